@@ -11,22 +11,25 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Groups missing machines by cause: a broken link, or what made them fall silent together.
+ * Groups missing machines by cause: a broken link, or going silent at about the same time.
  *
- * @param broken whether a link is down for longer than a moment
+ * @param broken whether a link has been down for longer than a brief interruption
  */
 public record Absences(LastLinks links, Predicate<LinkName> broken) {
-  /** Machines that fell silent within this time did so together. */
+  /** Machines that go silent within this time of each other are assumed to share a cause. */
   public static final long TOGETHER_MILLIS = 60_000;
 
-  /** The same by radio, where machines report every 15 minutes, and a report may be lost. */
+  /**
+   * {@link #TOGETHER_MILLIS} for radio links, where machines report every 15 minutes and a report
+   * may be lost.
+   */
   static final long TOGETHER_RADIO_MILLIS = 30 * 60_000;
 
   /**
    * Machines that are missing for one reason.
    *
    * @param link the broken link that cuts them off; empty if no link explains it
-   * @param machines the first to fall silent first
+   * @param machines ordered by the time at which they went silent
    */
   public record Group(Optional<LinkName> link, List<PeerView> machines) {
     public Group {
@@ -34,7 +37,10 @@ public record Absences(LastLinks links, Predicate<LinkName> broken) {
     }
   }
 
-  /** Returns the groups: first those that a link cuts off, by its name, then by time. */
+  /**
+   * Groups the missing machines. Groups behind a broken link come first, by link name; the others
+   * follow by time.
+   */
   public List<Group> byCause(List<PeerView> missing) {
     SortedMap<LinkName, List<PeerView>> cutOff = new TreeMap<>();
     List<PeerView> gone = new ArrayList<>();
@@ -72,7 +78,10 @@ public record Absences(LastLinks links, Predicate<LinkName> broken) {
     return groups;
   }
 
-  /** Members that never reported are a group of their own, whenever they joined. */
+  /**
+   * Whether two machines belong to one group. Members that have never reported form a separate
+   * group, whenever they joined.
+   */
   private boolean isAlike(PeerView one, PeerView other) {
     boolean never = one.peer().isEmpty();
     return never == other.peer().isEmpty() && (never || wentSilentTogether(one, other));

@@ -10,17 +10,17 @@ import io.echofield.swarmkit.core.time.HybridTime;
  * subject replaces it.
  *
  * @param about the subject: the name of a reading, {@link #MISSING}, {@link #task} or another word
- * @param level how bad it was; nothing worse is covered
- * @param untilMillis 0: it was withdrawn
- * @param note for people, or empty
- * @param by the node where it was made
+ * @param level the acknowledged severity; a more severe problem still raises an alert
+ * @param untilMillis when the acknowledgement expires; 0 if it was withdrawn
+ * @param note the user's comment; may be empty
+ * @param by the node on which the problem was acknowledged
  */
 public record Acknowledgement(
     String about, HealthState level, long untilMillis, String note, Author by, HybridTime at) {
-  /** The subject of a machine that is silent, cut off or late. */
+  /** Subject for acknowledging that a machine is silent, unreachable or overdue. */
   public static final String MISSING = "is-missing";
 
-  /** Returns the subject of a task that waits for people. */
+  /** Returns the subject for acknowledging a task that needs manual intervention. */
   public static String task(TaskKey task) {
     return "task-" + task.brief();
   }

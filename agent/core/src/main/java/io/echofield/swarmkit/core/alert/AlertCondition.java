@@ -10,11 +10,12 @@ import java.util.Optional;
 /**
  * One problem of a machine that needs an alert, now or soon.
  *
- * @param sinceMillis since when, by this node's wall clock
- * @param lasts whether it has lasted long enough for an alert
- * @param settled whether it has lasted nearly that long, so that it is no short interruption
- * @param fault the reading of a {@link Kind#CRITICAL} one
- * @param stalled the task of a {@link Kind#STUCK} one, or the stalled repair of its reading
+ * @param sinceMillis when the problem began, by this node's wall clock
+ * @param lasts whether the problem has lasted long enough for an alert
+ * @param settled whether an alert is almost due, which rules out a brief interruption
+ * @param fault the critical reading, if the kind is {@link Kind#CRITICAL}
+ * @param stalled the task of a {@link Kind#STUCK} condition, or the stalled repair of the critical
+ *     reading
  */
 record AlertCondition(
     PeerView view,
@@ -28,7 +29,10 @@ record AlertCondition(
     return AlertedMachine.idOf(view);
   }
 
-  /** Returns what distinguishes it from others of the same kind and machine; may be empty. */
+  /**
+   * Returns the reading or task that distinguishes conditions of the same kind and machine; may be
+   * empty.
+   */
   String subject() {
     return fault
         .map(each -> each.reading().name())
@@ -36,17 +40,17 @@ record AlertCondition(
         .orElse("");
   }
 
-  /** Whether it is a failed task of a group. */
+  /** Whether this condition is a failed task that belongs to a task group. */
   boolean isOfGroup() {
     return kind == Kind.STUCK && stalled.flatMap(StalledTask::group).isPresent();
   }
 
-  /** Whether an incident of its machine with this kind and subject is about it. */
+  /** Whether this condition is part of its machine's incident with the given kind and subject. */
   boolean belongsTo(Kind other, String subject) {
     return kind.isLike(other)
         && switch (kind) {
           case CRITICAL -> subject.isEmpty() || Incident.readings(subject).contains(subject());
-          // Released senders name the single task of a group.
+          // Earlier releases use the individual task as the subject, not its group.
           case STUCK ->
               subject.equals(subject())
                   || (isOfGroup() && subject.startsWith(stalled.orElseThrow().task() + " "));

@@ -13,21 +13,24 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the machines that need an alert. On the node's thread. */
+/** Finds the machines that need an alert. Confined to the driver thread. */
 final class AlertConditionFinder {
   /** A machine that restarts is expected back within this time. */
   static final long RESTART_MILLIS = 15 * 60_000;
 
-  /** A task that waits for people may still be settled by somebody who is there. */
+  /** Grace period before a stalled task raises an alert, in which a user may still resolve it. */
   private static final long STALLED_MILLIS = 5 * 60_000;
 
-  /** Machines behind others may report this rarely, by radio. */
+  /**
+   * Maximum report interval of a machine that is reachable only through other nodes, possibly by
+   * radio.
+   */
   private static final long FAR_MILLIS = 60 * 60_000;
 
-  /** How many times the usual interval between its reports a machine may be silent. */
+  /** Number of report intervals for which a machine may be silent. */
   private static final long PAUSES = 4;
 
-  /** The alert that a machine is back may be sent just after it has left again. */
+  /** Maximum time by which a machine's all-clear may follow its next shutdown. */
   private static final long CROSSING_MILLIS = 2 * 60_000;
 
   /** A broken connection shows as offline within this time. */
@@ -43,7 +46,7 @@ final class AlertConditionFinder {
   private final WatchedTime watched;
   private final CriticalReadings readings;
 
-  /** How often each machine behind others reports. */
+  /** Report intervals of the machines that are reachable only through other nodes. */
   private final SortedMap<Author, Rhythm> rhythms = new TreeMap<>();
 
   /** When a machine last reported, and its last two intervals; 0 if unknown. */
@@ -80,7 +83,7 @@ final class AlertConditionFinder {
    *
    * @param paused machines to leave out
    * @param repairs whether a machine is still trying to repair itself
-   * @param stalledTasks what machines wait for from people
+   * @param stalledTasks the tasks that need manual intervention
    */
   List<AlertCondition> find(
       List<PeerView> views,
@@ -138,8 +141,8 @@ final class AlertConditionFinder {
   }
 
   /**
-   * The repair of a critical reading is part of the alert about that reading. It needs one of its
-   * own only if it then waits for an approval which that alert did not offer.
+   * Returns the condition for a stalled task. The repair of a critical reading is covered by the
+   * alert about that reading, unless it later waits for an approval which that alert did not offer.
    */
   private AlertCondition stuck(PeerView view, StalledTask task, Now now) {
     boolean apart =
@@ -156,7 +159,7 @@ final class AlertConditionFinder {
   }
 
   /**
-   * Returns the machines in maintenance, if that has an end time.
+   * Returns the machines in a maintenance pause that has an end time.
    *
    * @param all whether the whole swarm is paused
    */
@@ -173,7 +176,7 @@ final class AlertConditionFinder {
         .toList();
   }
 
-  /** Reports whether a machine is still trying to change a reading. */
+  /** Tests whether a machine is still trying to repair a critical reading. */
   @FunctionalInterface
   interface Repairing {
     boolean tries(Author machine, String reading);
@@ -182,7 +185,8 @@ final class AlertConditionFinder {
   private Optional<AlertCondition> missing(PeerView view, Now now) {
     Author id = AlertedMachine.idOf(view);
     long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
-    // Another node may have received something later, if its clock can be trusted.
+    // An all-clear shows that another node saw the machine later. Ignore it if its time is in the
+    // future.
     long back = alertIndex.backMillis(id);
     long heard = back > now.wallMillis() ? here : Math.max(here, back);
     // An absence is over when the machine was reachable at its end or later.
@@ -230,7 +234,7 @@ final class AlertConditionFinder {
         Optional.empty());
   }
 
-  /** Records how rarely a machine reports that is reachable only through others. */
+  /** Records the report interval of a machine that is reachable only through other nodes. */
   private void follow(PeerView view) {
     view.peer()
         .filter(peer -> view.via().isPresent())
@@ -250,7 +254,8 @@ final class AlertConditionFinder {
     } else if (maybeRadio) {
       least = FAR_MILLIS;
     }
-    // A calm machine was there until its connection broke, minutes after its last beacon.
+    // An idle machine was reachable until its connection broke, which may be minutes after its last
+    // beacon.
     long heard = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
     long calm = view.via().isEmpty() ? view.sinceWallMillis() - heard - NOTICED_MILLIS : 0;
     return Math.max(usualMillis, least) + Math.max(0, Math.min(calm, CALM_MILLIS_MAX));

@@ -30,26 +30,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Indexes the ledger's records about alerts (see {@link AlertTasks}). On the node's thread; each
- * call takes some milliseconds at most.
+ * Indexes the ledger's alert records (see {@link AlertTasks}). Confined to the driver thread; each
+ * call takes at most a few milliseconds.
  */
 public final class AlertIndex {
-  /** Incidents that ended longer ago are forgotten. */
+  /** How long an incident is retained after it has ended. */
   private static final long KEPT_MILLIS = 8 * 86_400_000L;
 
-  /** Tasks that one call lists. */
+  /** Maximum number of tasks listed per page. */
   private static final int PAGE_TASKS = 2_000;
 
-  /** With more new entries than this, the lists of tasks show sooner what has changed. */
+  /** Maximum number of new entries to scan. Beyond that, listing tasks finds the changes faster. */
   private static final int ENTRIES_MAX = 500;
 
-  /** Tasks that one call reads. */
+  /** Maximum number of tasks read per call. */
   private static final int STEP_TASKS = 200;
 
-  /** A machine that restarts has left within this time. */
+  /** Maximum time between announcing a restart or power-off and shutting down. */
   private static final long POWER_MILLIS = 15 * 60_000;
 
-  /** More than a floor can list. */
+  /** Maximum number of records listed per action; a {@link Floor} cannot keep more. */
   private static final int RECORDS_MAX = Floor.KEPT_MAX;
 
   private static final int UNFINISHED_MAX = 1_000;
@@ -66,10 +66,16 @@ public final class AlertIndex {
   private final Deque<TaskKey> unread = new ArrayDeque<>();
   private final List<TaskView> read = new ArrayList<>();
 
-  /** Takes the tasks in place of {@link #read} while all are read again, which may be very many. */
+  /**
+   * The new index during a full rebuild, which avoids buffering a very large number of tasks in
+   * {@link #read}.
+   */
   private Optional<AlertIndex> draft = Optional.empty();
 
-  /** The actions whose tasks are still to be listed, and how far the first one is. */
+  /**
+   * The actions whose tasks are still to be listed; {@link #listed} is the position within the
+   * first.
+   */
   private final Deque<ActionName> unlisted = new ArrayDeque<>();
 
   private Optional<TaskSortKey> listed = Optional.empty();
@@ -82,7 +88,7 @@ public final class AlertIndex {
 
   private long rosterVersion;
 
-  /** Whether the lists lacked older tasks when they were read. */
+  /** Whether older tasks were not yet indexed when the tasks were listed. */
   private boolean partial;
 
   private OutdatedRecords outdated = new OutdatedRecords(KEPT_MILLIS);
@@ -92,7 +98,9 @@ public final class AlertIndex {
     return partial;
   }
 
-  /** Reads what is new. Returns false if more is left than one call may read. */
+  /**
+   * Reads new alert records from the ledger. Returns false if another call is needed to catch up.
+   */
   public boolean follow(SwarmNode node) {
     if (unread.isEmpty() && unlisted.isEmpty()) {
       findChanged(node);
@@ -130,7 +138,7 @@ public final class AlertIndex {
     old.putAll(next);
   }
 
-  /** Notes the tasks to read, or that they must be listed. */
+  /** Queues the changed tasks for reading, or starts a listing if there may be many. */
   private void findChanged(SwarmNode node) {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
@@ -155,7 +163,7 @@ public final class AlertIndex {
     arrival = newest;
   }
 
-  /** Returns the task of an entry that may change anything here. */
+  /** Returns the key of an entry's task; empty if the entry cannot affect this index. */
   private Optional<TaskKey> key(Entry entry) {
     return entry
         .key()
@@ -193,7 +201,7 @@ public final class AlertIndex {
       return;
     }
     if (task.status() != TaskStatus.DONE) {
-      // The entry that finishes it arrives a moment later, if at all.
+      // Remember the task: the entry that finishes it should arrive shortly.
       if (unfinished.size() < UNFINISHED_MAX) {
         unfinished.add(key);
       }
@@ -217,7 +225,10 @@ public final class AlertIndex {
     }
   }
 
-  /** Takes an announcement by the machine itself or by an operator. An open swarm has none. */
+  /**
+   * Indexes an announcement or acknowledgement. A closed swarm accepts it only from the machine
+   * itself or an operator.
+   */
   private void announced(SwarmNode node, TaskView task) {
     Optional<Author> named =
         AlertTasks.machine(task)
@@ -275,7 +286,7 @@ public final class AlertIndex {
         .orElse(0);
   }
 
-  /** Whether an alert said that a machine is missing, and none that it is back. */
+  /** Whether a machine was reported missing and has had no all-clear since. */
   public boolean isMissed(Author machine) {
     return incidents.values().stream()
         .anyMatch(each -> each.kind().isAbsence() && each.isMissing(machine));
@@ -292,8 +303,8 @@ public final class AlertIndex {
    * Whether another node knows that a machine was stopped as planned, or forgotten, after this
    * time.
    *
-   * @param unplanned whether its last shutdown was not planned. Released senders cannot tell, so
-   *     only incidents that they do not read apply then
+   * @param unplanned whether its last shutdown was unplanned. Earlier releases cannot detect that,
+   *     so only shutdown incidents, which they ignore, apply in this case
    */
   boolean isShutDown(Author machine, long sinceMillis, boolean unplanned) {
     return incidents.values().stream()
@@ -330,9 +341,9 @@ public final class AlertIndex {
   }
 
   /**
-   * Returns the machine that stands for several in the sender order and incident numbers: the first
-   * by key ID, those that can send alerts last. Two of these that miss the same machines may miss
-   * each other too.
+   * Returns the machine that represents a group in the sender order and in incident numbers: the
+   * first by key ID, with senders sorted last. Two senders that have lost the same machines may
+   * also have lost each other.
    */
   Author first(Collection<Author> machines) {
     List<Author> speaking = senders();
@@ -343,12 +354,12 @@ public final class AlertIndex {
         .orElseThrow();
   }
 
-  /** Whether it was announced that a machine is away, or that it comes and goes. */
+  /** Whether a machine was declared to be away or only intermittently online. */
   boolean isAnnounced(Author machine) {
     return away(machine).isPresent() || comesAndGoes(machine);
   }
 
-  /** Whether a machine comes and goes. */
+  /** Whether a machine was declared to be only intermittently online. */
   public boolean comesAndGoes(Author machine) {
     return on(machine, Announcement.Subject.HABIT)
         .filter(each -> each.state() == Announcement.State.SOMETIMES)

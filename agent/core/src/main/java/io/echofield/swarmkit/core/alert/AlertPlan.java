@@ -7,10 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What this node has to do about alerts.
+ * The alerts that this node must send, and the records that it must write.
  *
  * @param alerts the alerts to send now; report each success with {@link AlertWatch#sent}
- * @param records to write into the ledger; report each success with {@link AlertWatch#recorded}
+ * @param records the commands to write to the ledger; report each success with {@link
+ *     AlertWatch#recorded}
  * @param waits whether an alert may be due soon, so that the caller should probe the destinations
  */
 public record AlertPlan(List<DueAlert> alerts, SortedMap<String, Command> records, boolean waits) {

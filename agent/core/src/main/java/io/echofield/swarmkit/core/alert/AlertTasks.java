@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Writes and reads the ledger's records about alerts: finished tasks, because every released
- * version forwards these. The first parameter by name is what lists of tasks show. Pure.
+ * Writes and reads the ledger's alert records. They are stored as finished tasks, because every
+ * release forwards those. Task lists show the alphabetically first parameter. Has no side effects.
  *
  * <ul>
  *   <li>{@link #NOTICES}: whether its creator can send alerts.
@@ -38,10 +38,10 @@ public final class AlertTasks {
   public static final ActionName INCIDENT = new ActionName("swarm-alarm");
   public static final ActionName PRESENCE = new ActionName("swarm-presence");
 
-  /** All names of actions. */
+  /** The action names of all alert records. */
   static final List<ActionName> ACTIONS = List.of(NOTICES, INCIDENT, PRESENCE);
 
-  /** Machines in one task or note; further ones go into further notes. */
+  /** Maximum number of machines per task or note. Further machines go into additional notes. */
   private static final int MACHINES_MAX = 30;
 
   private static final int TEXT_BYTES_MAX = 200;
@@ -115,7 +115,7 @@ public final class AlertTasks {
   /**
    * Returns the record of a reported incident with its first machines.
    *
-   * @param over whether the alert also said that these are back
+   * @param over whether the alert also reported that the machines have recovered
    */
   static Command incident(
       String number,
@@ -155,7 +155,7 @@ public final class AlertTasks {
   /**
    * Returns the record of an all-clear.
    *
-   * @param shutDown those of the machines that were shut down since: only this node may know
+   * @param shutDown the machines that have since been shut down, which only this node may know
    */
   static Command back(
       TaskKey incidentTask, List<Author> machines, Collection<Author> shutDown, String text) {
@@ -175,7 +175,7 @@ public final class AlertTasks {
 
   // ------------------------------------------------------------- reading
 
-  /** Returns a note on an incident without its lists of machines, if the alert's text follows. */
+  /** Strips the machine lists from an incident note, provided that an alert text follows them. */
   public static String plain(String note) {
     return BEFORE_ALERT.matcher(note).replaceFirst("");
   }
@@ -249,7 +249,7 @@ public final class AlertTasks {
         told = remark.hlc();
       }
     }
-    // The note by which a machine joined may still be in transit.
+    // The note that added a machine to the incident may still be in transit.
     shutDown.removeIf(each -> !machines.containsKey(each));
     return Optional.of(
         new Incident(

@@ -31,15 +31,15 @@ import java.util.stream.Stream;
 /**
  * Decides which alerts this node sends about the machines of its swarm.
  *
- * <p>One incident is one alert, whichever node sends it: each is recorded in the ledger, and all
- * nodes that can send alerts take turns (see {@link SenderOrder}). Unsent alerts stay pending. Call
- * all methods on the node's thread; {@link #look} every few seconds.
+ * <p>Each incident causes one alert, whichever node sends it: alerts are recorded in the ledger,
+ * and the senders take turns (see {@link SenderOrder}). Unsent alerts stay pending. Confined to the
+ * driver thread. Call {@link #look} every few seconds.
  */
 public final class AlertWatch {
   /** A failed task is reported for this long. */
   private static final long FAILED_MILLIS = 86_400_000;
 
-  // fixed
+  // Set at construction.
   private final long silentAfterMillis;
   private final LastLinks links = new LastLinks();
   private final AlertIndex alertIndex = new AlertIndex();
@@ -50,12 +50,12 @@ public final class AlertWatch {
   private final PendingIncidents unreported;
   private final OpenIncidents reported;
 
-  // while the process runs
+  // In-memory state, lost on restart.
   private final ReturnTracker returns = new ReturnTracker();
   private final SortedMap<String, Command> records = new TreeMap<>();
   private boolean sendsStops;
 
-  /** Continues with the incidents that an earlier process could not report. */
+  /** Creates a watch that resumes the incidents that an earlier process could not report. */
   public AlertWatch(IncidentSettings settings, Collection<PendingIncident> waiting) {
     this.silentAfterMillis = settings.silentAfterMillis();
     SenderOrder order = new SenderOrder(alertIndex, links);
@@ -68,7 +68,7 @@ public final class AlertWatch {
   }
 
   /**
-   * Returns what to do now.
+   * Returns the alerts to send and the records to write now.
    *
    * @param broken whether a link has been down for longer than a moment
    * @param waitsForBroker whether this node's own broker is starting, so that no peer is reachable
@@ -106,7 +106,8 @@ public final class AlertWatch {
     reported.look(fleet, alerts, records);
     alerts.removeIf(each -> records.containsKey(each.key()));
     if (watched.isRecovering()) {
-      // Meanwhile the others may have come back, and another sender may have sent the alert.
+      // During this node's stall, peers may have come back, or another node may have sent the
+      // alert.
       alerts.removeIf(each -> !isOwnMatter(each, node));
     }
     return new AlertPlan(alerts, records, patience.asked());
@@ -117,13 +118,16 @@ public final class AlertWatch {
         && alert.machines().stream().allMatch(each -> each.id().equals(node.self()));
   }
 
-  /** Reads some of what is new in the ledger; returns whether {@link #look} can decide now. */
+  /**
+   * Reads a batch of new ledger entries. Returns whether the index is up to date for {@link #look}.
+   */
   public boolean catchUp(SwarmNode node) {
     return node.ledger().index().recentNext() && alertIndex.follow(node);
   }
 
   /**
-   * Returns which machines are still trying to repair themselves. Reads no tasks if all are well.
+   * Returns which machines are still trying to repair themselves. Reads no tasks if no machine is
+   * critical.
    */
   private static AlertConditionFinder.Repairing repairing(
       SwarmNode node, List<PeerView> views, Now now) {
@@ -137,7 +141,9 @@ public final class AlertWatch {
             .anyMatch(repair -> repair.isFresh(now.wallMillis()));
   }
 
-  /** Returns what each machine waits for from people. Reads no tasks if all are done. */
+  /**
+   * Returns the tasks that need manual intervention. Reads no tasks if all are done or cancelled.
+   */
   private List<StalledTask> stalledTasks(SwarmNode node, Now now) {
     boolean any =
         node.ledger().index().statuses().entrySet().stream()
@@ -166,7 +172,8 @@ public final class AlertWatch {
   }
 
   /**
-   * Sets whether this node sends the alerts of stopped rolls, which stand for their failed tasks.
+   * Sets whether this node sends alerts for stopped rollouts. These replace the alerts for their
+   * failed tasks.
    */
   public void sendsStops(boolean sends) {
     sendsStops = sends;
@@ -200,11 +207,11 @@ public final class AlertWatch {
   }
 
   /**
-   * Call when a message was accepted.
+   * Marks an alert as sent. Call when a destination has accepted the message.
    *
-   * @param text as it was sent
-   * @return its record, to write immediately: others resend the message if they do not see it.
-   *     Until {@link #recorded} is called, it is also part of {@link AlertPlan#records}
+   * @param text the text of the sent message
+   * @return the alert's record, which must be written immediately, or other nodes resend the alert.
+   *     It stays in {@link AlertPlan#records} until {@link #recorded} is called
    */
   public Command sent(DueAlert alert, String text) {
     List<Author> machines = alert.machines().stream().map(AlertedMachine::id).toList();
@@ -242,12 +249,12 @@ public final class AlertWatch {
     records.remove(record);
   }
 
-  /** Returns the incidents not reported yet, for the next process. */
+  /** Returns the unreported incidents, to be saved across a restart. */
   public List<PendingIncident> waiting() {
     return unreported.waiting();
   }
 
-  /** Restores the last links of machines as an earlier process knew them. Call before polling. */
+  /** Restores each machine's last link, as saved by an earlier process. Call before polling. */
   public void recall(Map<Author, LinkName> lastLinks) {
     links.recall(lastLinks);
   }

@@ -16,11 +16,11 @@ import java.util.Optional;
 /**
  * A machine in an alert.
  *
- * @param id its key ID; if only its name is known, a number that all nodes compute from that
- * @param session the run of its agent; 0 if unknown
+ * @param id the machine's key ID, or a hash of its name if the key is unknown
+ * @param session the session number of its agent; 0 if unknown
  * @param report its last health report
  * @param faults the readings that the alert is about, with their last critical values
- * @param flaps whether one of these is fine now and then
+ * @param flaps whether any of the critical readings is flapping
  * @param stalled the task that the alert is about, or the stalled repair of one of these readings
  */
 public record AlertedMachine(
@@ -35,17 +35,17 @@ public record AlertedMachine(
     faults = List.copyOf(faults);
   }
 
-  /** A machine that waits for nobody. */
+  /** Creates a machine without critical readings or a stalled task. */
   public AlertedMachine(Author id, long session, String name, Optional<HealthReport> report) {
     this(id, session, name, report, List.of(), false, Optional.empty());
   }
 
-  /** Whether it was never reachable. */
+  /** Whether the machine has never been reachable. */
   public boolean isUnknown() {
     return session == 0;
   }
 
-  /** Whether it was shut down properly. */
+  /** Whether the machine was shut down cleanly. */
   public boolean hasLeft() {
     return report.filter(last -> last.state() == HealthState.OFFLINE).isPresent();
   }

@@ -8,31 +8,31 @@ import java.util.stream.Stream;
 /**
  * What was announced about a machine's presence.
  *
- * @param untilMillis when it should be back; 0: no time was given
- * @param session of the machine when it was announced; 0 if another node did
- * @param reason for people, or empty
+ * @param untilMillis when the machine is expected back; 0 if no time was given
+ * @param session the machine's session at the time; 0 if another node made the announcement
+ * @param reason the user's explanation; may be empty
  */
 public record Announcement(
     State state, long untilMillis, long session, String reason, HybridTime at) {
-  /** What was announced. */
+  /** The announced state of a machine. */
   public enum State {
-    /** It is usually there. */
+    /** The machine is expected to be always online. */
     ALWAYS,
-    /** It comes and goes. */
+    /** The machine is only intermittently online. */
     SOMETIMES,
-    /** It is away for a while. */
+    /** The machine is temporarily away. */
     AWAY,
-    /** It is not away any more. */
+    /** The machine's absence has ended. */
     HERE,
-    /** A rule is switching it off. */
+    /** A rule is powering the machine off. */
     OFF,
-    /** It is restarting. */
+    /** The machine is restarting. */
     RESTART,
-    /** It was to restart or to go off, but that failed. */
+    /** An announced restart or power-off failed. */
     STAYS,
-    /** It starts no actions, for maintenance. */
+    /** The machine is paused for maintenance and starts no actions. */
     PAUSED,
-    /** It paused the whole swarm, and ends that at the given time. */
+    /** The machine has paused the whole swarm and will resume it at the given time. */
     PAUSED_SWARM;
 
     public String word() {
@@ -43,7 +43,7 @@ public record Announcement(
       return Stream.of(values()).filter(state -> state.word().equals(word)).findFirst();
     }
 
-    /** Returns what a later announcement replaces. */
+    /** Returns this state's subject. Only the latest announcement on each subject applies. */
     Subject subject() {
       return switch (this) {
         case ALWAYS, SOMETIMES -> Subject.HABIT;
@@ -55,7 +55,7 @@ public record Announcement(
     }
   }
 
-  /** An announcement replaces the earlier one on its subject. */
+  /** What an announcement is about. An announcement replaces the earlier one on its subject. */
   enum Subject {
     HABIT,
     JOURNEY,

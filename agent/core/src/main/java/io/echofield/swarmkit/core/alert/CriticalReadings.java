@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks each critical reading of each machine, also across the moments in which it is fine.
+ * Tracks the critical readings of each machine, even across brief recoveries.
  *
- * <p>Each has a leaky bucket that fills while the reading is critical and drains a quarter as fast
- * while it is not. A steady failure fills it in {@code silent_after}, one that is present half of
- * the time in under three times that, and one below a fifth of the time never.
+ * <p>Each reading has a leaky bucket that fills while the reading is critical and drains a quarter
+ * as fast while it is not. A steady failure fills it in {@code silent_after}, one that is present
+ * half of the time in under three times that, and one below a fifth of the time never.
  */
 final class CriticalReadings {
   private static final long DRAIN_PARTS = 4;
@@ -38,15 +38,15 @@ final class CriticalReadings {
   private final SortedMap<String, Long> endedMono = new TreeMap<>();
 
   /**
-   * A reading that is critical, or was so a moment ago.
+   * A reading that is critical now or was recently.
    *
    * @param reading its last critical value
    * @param inherited whether it was critical when this process first saw the machine
-   * @param healthyMillis how long it had been fine since an earlier fault; 0 if that is unknown, or
-   *     less than {@code silent_after}
-   * @param filledMillis the level of its bucket
-   * @param fineMono since when it is not critical; empty while it is
-   * @param flaps whether it has come back after such a moment
+   * @param healthyMillis how long the reading was healthy since its previous failure; 0 if unknown
+   *     or less than {@code silent_after}
+   * @param filledMillis the fill level of the leaky bucket
+   * @param fineMono when the reading stopped being critical; empty while it is critical
+   * @param flaps whether the reading has become critical again after a brief recovery
    */
   record Fault(
       Reading reading,
@@ -78,7 +78,7 @@ final class CriticalReadings {
           flaps);
     }
 
-    /** Whether it is critical now, or is expected to be so again. */
+    /** Whether the reading is critical now or is flapping. */
     boolean isActive() {
       return fineMono.isEmpty() || flaps;
     }
@@ -88,7 +88,7 @@ final class CriticalReadings {
     this.fullMillis = fullMillis;
   }
 
-  /** Takes the newest reports. The critical readings of a missing machine stay as they are. */
+  /** Applies the latest reports. The critical readings of a missing machine stay as they are. */
   void follow(List<PeerView> views, Now now, long stepMillis) {
     SortedSet<Author> known = new TreeSet<>();
     for (PeerView view : views) {

@@ -6,12 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node declares about itself, once, and again when its configuration changes. */
+/**
+ * Computes what a node must declare in the ledger at first start and after a configuration change:
+ * whether it sends alerts, and whether it is only intermittently online.
+ */
 public final class Declarations {
   private final AlertIndex alertIndex = new AlertIndex();
 
   /**
-   * Returns what the ledger lacks; empty while the ledger is not read yet.
+   * Returns the declarations that are missing from the ledger; empty until the ledger has been
+   * read.
    *
    * @param sends whether this node can send alerts
    * @param comesAndGoes whether its silence should raise no alert

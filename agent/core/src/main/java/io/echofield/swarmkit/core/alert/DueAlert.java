@@ -8,16 +8,16 @@ import java.util.Optional;
  * An alert that is due now.
  *
  * @param incidentTask the incident's record; empty if it is not reported yet
- * @param number the same in all messages about one incident
+ * @param number the incident number, shared by all messages about the incident
  * @param subject the broken link that caused an absence, the critical readings, or the stalled
  *     task; may be empty
- * @param machines those that the message is about
- * @param others if only some machines are back: when it began those that are, later those that are
- *     still missing
+ * @param machines the machines that the alert is about
+ * @param others the incident's other machines: in a first alert those already back, in an all-clear
+ *     those still missing
  * @param over where the machine was last reachable: a link or another machine; may be empty
- * @param sinceMillis when it began
- * @param untilMillis when it ended; 0 if it lasts
- * @param times how often this happened to the machine within a day, with this time
+ * @param sinceMillis when the incident began
+ * @param untilMillis when the incident ended; 0 if it is still open
+ * @param times number of such incidents of the machine within a day, including this one
  */
 public record DueAlert(
     Stage stage,
@@ -31,13 +31,13 @@ public record DueAlert(
     long sinceMillis,
     long untilMillis,
     int times) {
-  /** What the message is for. */
+  /** The stage of an incident that an alert reports. */
   public enum Stage {
     /** The first alert about the incident, which may be over already. */
     BEGUN,
     /** A reminder: nothing changed for a day. */
     LASTS,
-    /** Machines are back. */
+    /** An all-clear: machines have recovered or are reachable again. */
     BACK,
     /** Machines were removed from the swarm, which ends their incident. */
     REMOVED

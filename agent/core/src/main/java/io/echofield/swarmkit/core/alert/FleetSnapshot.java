@@ -14,10 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All machines at one moment.
+ * The state of all machines during one poll for alerts.
  *
  * @param views all machines, by ID
- * @param troubles what needs an alert, now or soon, by machine
+ * @param troubles the alert conditions of each machine
  * @param paused machines in maintenance; they raise no alerts meanwhile
  */
 record FleetSnapshot(
@@ -52,14 +52,14 @@ record FleetSnapshot(
         .toList();
   }
 
-  /** Whether an incident of a machine continues. */
+  /** Whether a machine still has a problem that keeps the incident open. */
   boolean lasts(Author machine, Kind kind, String subject) {
     return !matchingConditions(machine, kind, subject).isEmpty();
   }
 
   /**
    * Returns when a machine came back or recovered, by this node's wall clock; empty if it did not.
-   * One that has been stopped as planned since was back.
+   * A planned shutdown after the incident began shows that the machine was back.
    */
   Optional<Long> backMillis(Author machine, Kind kind, String subject, long sinceMillis) {
     PeerView view = views.get(machine);
@@ -89,15 +89,18 @@ record FleetSnapshot(
             .isPresent();
   }
 
-  /** Whether a reported shutdown continues, also if this node would not have reported it. */
+  /**
+   * Whether a machine that was reported as shut down is still down, even if this node would not
+   * have reported it.
+   */
   boolean staysDown(Author machine, Kind kind) {
     return kind == Kind.SHUTDOWN
         && machine(machine).report().filter(HealthReport::isUnplannedStop).isPresent();
   }
 
   /**
-   * Whether a missing machine only seems to be there, because this node has heard nothing of it
-   * since the alert. A metered node keeps an old report for 25 minutes.
+   * Whether a machine that was reported missing appears reachable only because of a report from
+   * before the alert. A metered node keeps an old report for 25 minutes.
    */
   boolean isOutdated(Author machine, Incident incident) {
     return incident.kind().isAbsence()
@@ -109,10 +112,11 @@ record FleetSnapshot(
             .isPresent();
   }
 
-  /** Whether this node's last news of a machine is older than its critical readings. */
+  /** Whether this node last saw a machine before its critical incident began. */
   boolean predates(Author machine, Incident incident) {
     long heard = node.board().peer(machine).map(Peer::heardWallMillis).orElse(Long.MAX_VALUE);
-    long since = incident.sinceMillis(); // by the reporter's clock, which may be ahead
+    // This time is from the reporter's clock, which may be ahead.
+    long since = incident.sinceMillis();
     return incident.kind() == Kind.CRITICAL && heard < since && since <= now.wallMillis();
   }
 
@@ -123,7 +127,10 @@ record FleetSnapshot(
         .filter(heard -> heard > sinceMillis);
   }
 
-  /** Whether an incident continues on these machines, and somebody acknowledged all of it. */
+  /**
+   * Whether all these machines still have the incident's problems, and every problem is
+   * acknowledged.
+   */
   boolean areAcknowledged(
       Collection<Author> machines, Kind kind, String subject, AlertIndex alertIndex) {
     return !machines.isEmpty()
@@ -143,7 +150,7 @@ record FleetSnapshot(
         .orElseGet(() -> new AlertedMachine(id, 0, node.nameOf(id), Optional.empty()));
   }
 
-  /** Returns machines, each with its part in an incident. */
+  /** Returns the given machines with their readings and tasks that belong to the incident. */
   List<AlertedMachine> machines(Collection<Author> ids, Kind kind, String subject) {
     return ids.stream().map(id -> machine(id).with(matchingConditions(id, kind, subject))).toList();
   }

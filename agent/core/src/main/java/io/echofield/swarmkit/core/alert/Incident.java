@@ -9,19 +9,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An incident that a node has reported, as the ledger has it.
+ * A reported incident, as recorded in the ledger.
  *
  * @param task the finished task that records it
  * @param reporter the node that reported it
- * @param number shown in each alert about it
+ * @param number the short identifier shown in each alert about the incident
  * @param subject the broken link that caused an absence, the critical readings, or the stalled
  *     task; may be empty
  * @param offered the stalled repair for which the alert gave a command, or empty
- * @param sinceMillis when it began
+ * @param sinceMillis when the incident began
  * @param reportedMillis when the first alert was sent
  * @param toldMillis when the last alert or reminder was sent
- * @param machines all that it concerns, with the time of each one's all-clear; 0 if none was sent
- * @param shutDown those of them that had been shut down properly by then
+ * @param machines the affected machines, each with the time of its all-clear; 0 if none was sent
+ * @param shutDown the machines that had been shut down cleanly at the time of their all-clear
  */
 public record Incident(
     TaskKey task,
@@ -40,17 +40,19 @@ public record Incident(
     shutDown = List.copyOf(shutDown);
   }
 
-  /** Returns the names in the subject of a critical incident; released senders record none. */
+  /**
+   * Returns the reading names in the subject of a critical incident. Earlier releases record none.
+   */
   public static List<String> readings(String subject) {
     return subject.isEmpty() ? List.of() : List.of(subject.split(" ", -1));
   }
 
-  /** Whether its alert was about this problem, if it was about that machine. */
+  /** Whether this incident's alert covered a condition. Does not compare the machines. */
   boolean covers(AlertCondition trouble) {
     if (kind == Kind.CRITICAL && trouble.kind() == Kind.STUCK) {
       return offered.equals(trouble.subject());
     }
-    // An incident without readings is about those that were critical then.
+    // An incident that names no readings covers those that were critical when it was reported.
     boolean later =
         subject.isEmpty()
             && trouble.fault().filter(fault -> !fault.inherited()).isPresent()
@@ -61,17 +63,17 @@ public record Incident(
     return trouble.belongsTo(kind, subject) && !later && !relapse;
   }
 
-  /** Whether it is about several readings. */
+  /** Whether this incident involves several critical readings. */
   boolean isShared() {
     return kind == Kind.CRITICAL && readings(subject).size() > 1;
   }
 
-  /** Returns the machines of which no end was reported yet. */
+  /** Returns the machines that have had no all-clear yet. */
   public List<Author> left() {
     return missing(machines);
   }
 
-  /** Returns the machines without a time of their return. */
+  /** Returns the machines whose recovery time is 0, that is, which have not recovered. */
   static List<Author> missing(SortedMap<Author, Long> machines) {
     return machines.keySet().stream().filter(machine -> machines.get(machine) == 0).toList();
   }
@@ -89,7 +91,7 @@ public record Incident(
     return machines.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  /** Whether it covers a machine that fell silent at this time. */
+  /** Whether this incident includes a machine and was not resolved for it before the given time. */
   public boolean tells(Author machine, long sinceMillis) {
     Long back = machines.get(machine);
     return back != null && (back == 0 || back >= sinceMillis);

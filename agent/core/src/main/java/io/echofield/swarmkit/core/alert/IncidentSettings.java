@@ -4,11 +4,11 @@ import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.PeerView;
 
 /**
- * What counts as an incident.
+ * Settings that determine when a problem becomes an incident.
  *
  * @param silentAfterMillis how long a machine is missing or a reading critical before an alert; by
  *     radio it takes about an hour
- * @param expectsShutdowns whether a machine that sent a shutdown notice may always stay away
+ * @param expectsShutdowns whether every clean shutdown is treated as planned and raises no alert
  * @param settleMillis how long a node waits for records of other nodes after its own start, after a
  *     link came up, and when it can send again
  */
@@ -17,15 +17,15 @@ public record IncidentSettings(
   /** When a link comes up, records arrive within this time. */
   public static final long SETTLE_MILLIS = 60_000;
 
-  /** Ten minutes, and only planned shutdowns are expected. */
+  /** The defaults: alert after ten minutes, including for unplanned shutdowns. */
   public static final IncidentSettings USUAL = new IncidentSettings(600_000, false, SETTLE_MILLIS);
 
-  /** Whether a machine has shut down and is expected back, although nobody has said when. */
+  /** Whether a machine had an unplanned shutdown and is therefore expected back. */
   public boolean expectsBack(PeerView view) {
     return !expectsShutdowns
         && view.report()
             .filter(HealthReport::isUnplannedStop)
-            // A pause without an end covers what people do to the machine meanwhile.
+            // A shutdown during an indefinite pause is part of the maintenance.
             .filter(last -> last.pauseEndMillis().orElse(0) != Long.MAX_VALUE)
             .isPresent();
   }

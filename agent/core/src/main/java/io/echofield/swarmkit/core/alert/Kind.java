@@ -4,24 +4,24 @@ import java.util.Locale;
 
 /** Why a machine needs an alert. */
 public enum Kind {
-  /** Nothing is received from it. */
+  /** No messages arrive from the machine. */
   SILENT,
-  /** A rule of its own switched it off. */
+  /** One of the machine's own rules powered it off. */
   OFF,
-  /** It shut down although nobody declared that, and has not come back. */
+  /** The machine had an unplanned shutdown and has not come back. */
   SHUTDOWN,
-  /** It is not back at the time that was announced. */
+  /** The machine is not back at the announced time. */
   LATE,
-  /** Some of its readings are critical, and its repairs do not end that. */
+  /** The machine has critical readings that self-healing does not fix. */
   CRITICAL,
-  /** One of its tasks continues only with a person. */
+  /** One of the machine's tasks needs manual intervention. */
   STUCK;
 
   String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether two kinds are one problem. */
+  /** Whether two kinds describe the same problem. All kinds of absence do. */
   boolean isLike(Kind other) {
     return this == other || (isAbsence() && other.isAbsence());
   }

@@ -12,12 +12,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Remembers on which link each machine was last reachable. On the node's thread. */
+/** Remembers on which link each machine was last reachable. Confined to the driver thread. */
 public final class LastLinks {
   private final SortedMap<Author, LinkName> links = new TreeMap<>();
   private final NavigableSet<LinkName> radios = new TreeSet<>();
 
-  /** Restores what an earlier process knew. Call before anything else. */
+  /** Restores the links saved by an earlier process. Call before any other method. */
   public void recall(Map<Author, LinkName> earlier) {
     links.putAll(earlier);
   }
@@ -42,7 +42,7 @@ public final class LastLinks {
     return Optional.ofNullable(links.get(author));
   }
 
-  /** As {@link #of(Author)}. */
+  /** Returns the last link on which a peer was reachable; empty if none is known. */
   public Optional<LinkName> of(PeerView view) {
     return view.author().flatMap(this::of);
   }

@@ -3,9 +3,12 @@ package io.echofield.swarmkit.core.alert;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.PeerView;
 
-/** Reads from a machine's health report whether it is in maintenance. Pure. */
+/** Reads from a machine's health report whether it is in maintenance. Has no side effects. */
 public final class Maintenance {
-  /** {@link HealthReport#PAUSE}; the reading of a paused service ends like it. */
+  /**
+   * Name of the pause reading ({@link HealthReport#PAUSE}), and the suffix of a paused service's
+   * reading.
+   */
   public static final String PAUSE = HealthReport.PAUSE;
 
   private static final long MINUTE_MILLIS = 60_000;

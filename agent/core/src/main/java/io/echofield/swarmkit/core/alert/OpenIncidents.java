@@ -12,10 +12,10 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
   /** An open incident gets a reminder after this time. */
   static final long AGAIN_MILLIS = 24 * 3_600_000L;
 
-  /** A machine that often falls silent is back only after this time. */
+  /** How long a flapping machine must be stable before its all-clear is sent. */
   private static final long STEADY_MILLIS = 3_600_000;
 
-  /** From this number of incidents a day on, a machine is flapping. */
+  /** Number of incidents per day at which a machine is considered to be flapping. */
   static final int OFTEN = 4;
 
   void look(FleetSnapshot fleet, List<DueAlert> alerts, SortedMap<String, Command> records) {
@@ -69,7 +69,7 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
                       alertIndex.timesLately(machine, each.kind(), each.subject(), now) >= OFTEN);
       due = after(until, often ? STEADY_MILLIS : 0, now, DueAlert.Stage.BACK);
     } else if (!back.isEmpty()) {
-      // That a machine is back shows only with a later beacon, and others may return with it.
+      // Wait for the other machines: they may be back too, which only a later beacon confirms.
       long millis = Math.max(usualMillis, fleet.node().reach().pauseMillisMax());
       due = after(until, millis + ReturnTracker.STEADY_MILLIS, now, DueAlert.Stage.BACK);
     } else if (!missing.isEmpty()) {
@@ -79,8 +79,8 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
         due = Optional.empty();
       }
     } else {
-      // Somebody announced that they are away. Or this node forgot them: then they are as good as
-      // shut down, since other nodes still miss them.
+      // The machines were declared away, or this node has forgotten them. Record forgotten ones as
+      // shut down, because other nodes still consider them missing.
       List<Author> forgotten =
           each.left().stream().filter(machine -> !alertIndex.isAnnounced(machine)).toList();
       records.put("away " + each.task(), AlertTasks.back(each.task(), each.left(), forgotten, ""));
@@ -96,7 +96,7 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
     boolean ends = due.get() != DueAlert.Stage.LASTS;
     List<Author> ended = removed.isEmpty() ? back : removed;
     if (ends && each.kind() == Kind.STUCK) {
-      // Somebody took care of it, and knows that.
+      // A user resolved the stalled task, so no all-clear is needed.
       records.put("done " + each.task(), AlertTasks.back(each.task(), ended, List.of(), ""));
       return;
     }
@@ -121,7 +121,7 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
         || ended.stream().anyMatch(machine -> fleet.node().board().isOverdue(machine, now))) {
       return;
     } else if (own.isPresent()) {
-      // This node has reported it already.
+      // This node has already sent the all-clear for its own record of the incident.
       records.put("told " + each.task(), AlertTasks.back(each.task(), ended, List.of(), ""));
     } else {
       alerts.add(alert);
@@ -134,8 +134,8 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
   }
 
   /**
-   * Returns this node's own report of an incident that another one reported too, because they could
-   * not reach each other. The all-clear here refers to that one.
+   * Returns this node's record of an incident that another node also reported during a partition.
+   * This node's all-clear refers to its own record.
    */
   private Optional<Incident> own(Incident each, Author self) {
     return each.reporter().equals(self)

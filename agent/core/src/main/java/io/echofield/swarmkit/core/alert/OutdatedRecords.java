@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reports to the ledger which records about alerts no longer apply, so that a start need not read
- * those of all years. On the node's thread.
+ * Marks alert records that no longer apply as outdated, so that startup need not read years of
+ * them. Confined to the driver thread.
  */
 final class OutdatedRecords {
   private record Latest(TaskKey task, HybridTime at) {}
@@ -17,7 +17,7 @@ final class OutdatedRecords {
   private final long keptMillis;
   private final SortedMap<String, Latest> latest = new TreeMap<>();
 
-  /** When each incident that is over, but not yet outdated, ended. */
+  /** End times of the incidents that are resolved but not yet outdated. */
   private final SortedMap<TaskKey, Long> ended = new TreeMap<>();
 
   private long newestIncidentMillis;
@@ -27,7 +27,9 @@ final class OutdatedRecords {
     this.keptMillis = keptMillis;
   }
 
-  /** Takes a record that replaces earlier ones of its subject; returns whether it is the newest. */
+  /**
+   * Registers a record that replaces earlier ones on its subject. Returns whether it is the newest.
+   */
   boolean latest(SwarmNode node, TaskView task, String subject) {
     Latest next = new Latest(task.id().key(), task.create().hlc());
     Latest before = latest.putIfAbsent(subject, next);
@@ -41,7 +43,7 @@ final class OutdatedRecords {
     return order >= 0;
   }
 
-  /** Takes an incident. */
+  /** Registers an incident, and marks incidents that ended long ago as outdated. */
   void incident(SwarmNode node, TaskView task, Incident incident) {
     TaskKey key = task.id().key();
     ended.remove(key);
@@ -54,7 +56,10 @@ final class OutdatedRecords {
     }
   }
 
-  /** A later incident must show its age too, or a wrong clock would outdate all for good. */
+  /**
+   * Marks an incident as outdated if both the clock and the newest incident show that it is old.
+   * Otherwise a wrong clock could permanently outdate all incidents.
+   */
   private boolean outdateIfOld(SwarmNode node, TaskKey key, long overMillis) {
     boolean old = Math.min(node.now().wallMillis(), newestIncidentMillis) - overMillis > keptMillis;
     if (old) {

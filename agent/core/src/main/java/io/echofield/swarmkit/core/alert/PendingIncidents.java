@@ -15,22 +15,22 @@ import java.util.TreeMap;
 
 /** The incidents that no node has reported yet, as far as this node knows. */
 final class PendingIncidents {
-  /** With more incidents than this, new ones wait until others are reported. */
+  /** Maximum number of pending incidents. New ones are deferred until others have been reported. */
   static final int WAITING_MAX = 1_000;
 
   private static final int NUMBER_CHARACTERS = 4;
 
-  /** Readings in one incident; further ones make another. */
+  /** Maximum number of readings per incident. Further readings form another incident. */
   private static final int READINGS_MAX = 6;
 
-  /** Without those that look alike. */
+  /** Alphabet of incident numbers, without characters that are easily confused. */
   private static final String DIGITS = "abcdefghjkmnpqrstuvwxyz23456789";
 
   private final AlertIndex alertIndex;
   private final LastLinks links;
   private final SendDelay patience;
 
-  /** By number. */
+  /** Pending incidents by incident number. */
   private final SortedMap<String, PendingIncident> waiting = new TreeMap<>();
 
   PendingIncidents(
@@ -70,7 +70,7 @@ final class PendingIncidents {
     for (PendingIncident each : waiting.values()) {
       DueAlert alert = alert(each, fleet);
       if (each.sent()) {
-        // An earlier process sent it, and ended before it could record that.
+        // An earlier process sent the alert but exited before recording it.
         records.putIfAbsent(alert.key(), record(each));
       } else if (each.machines().keySet().stream().noneMatch(fleet.paused()::contains)
           && !fleet.areAcknowledged(each.missing(), each.kind(), each.subject(), alertIndex)
@@ -145,7 +145,7 @@ final class PendingIncidents {
               } else if (fleet.paused().contains(machine)) {
                 machines.put(machine, back);
               } else if (each.kind() == Kind.STUCK) {
-                // Somebody took care of it before an alert was sent.
+                // The stalled task was resolved before an alert was sent.
                 return;
               } else if (back > 0) {
                 machines.put(machine, back);
@@ -186,7 +186,8 @@ final class PendingIncidents {
           add(trouble.kind(), trouble.subject(), withItsGroup(trouble, fleet), now);
         }
       }
-      // Readings that fail together are one alert, also for all machines on which they do.
+      // Readings that fail together form one alert, shared by all machines with the same failing
+      // readings.
       if (readings.stream().anyMatch(AlertCondition::lasts)) {
         List<AlertCondition> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
         String names = String.join(" ", first.stream().map(AlertCondition::subject).toList());
@@ -198,7 +199,7 @@ final class PendingIncidents {
     discoverAbsences(shutDown, new Absences(links, link -> false), records, now);
   }
 
-  /** Adds one incident for each cause. The problems are of one kind. */
+  /** Adds one incident for each cause of absence. All conditions must be of the same kind. */
   private void discoverAbsences(
       List<AlertCondition> troubles,
       Absences absences,
@@ -233,7 +234,10 @@ final class PendingIncidents {
             .toList();
   }
 
-  /** The alert about a group also stands for the machines that fail before its incident is over. */
+  /**
+   * Whether a task group already has an incident. That incident also covers machines that fail
+   * before it is resolved.
+   */
   private boolean isGroupKnown(AlertCondition trouble) {
     String subject = trouble.subject();
     return waiting.values().stream().anyMatch(each -> each.subject().equals(subject))

@@ -10,21 +10,21 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Remembers since when each machine is reachable, as long as the process runs. */
+/** Tracks, in memory, since when each machine has been reachable. */
 final class ReturnTracker {
   /** A machine that is reachable for this long is back. */
   static final long STEADY_MILLIS = 20_000;
 
   /**
-   * The same for a machine on which another one reports every change: that one may take this long
-   * to notice that there was only one message.
+   * {@link #STEADY_MILLIS} for a machine that is known through a gateway's feed. The gateway may
+   * take this long to notice that there was only one message.
    */
   private static final long STEADY_FED_MILLIS = 900_000;
 
   /**
    * The first message after a silence, by this node's wall clock.
    *
-   * @param seenMillis when it arrived; a retained one was sent long before
+   * @param seenMillis when the message arrived; a retained message may have been sent much earlier
    */
   private record First(long sentMillis, long seenMillis) {
     First earlier(First other) {
@@ -35,14 +35,15 @@ final class ReturnTracker {
 
   private final SortedMap<Author, First> first = new TreeMap<>();
 
-  /** The machines on which another one reported every change. */
+  /** The machines that were known through a gateway's feed at the last update. */
   private final SortedSet<Author> fed = new TreeSet<>();
 
   void follow(List<PeerView> views, long nowWallMillis) {
     for (PeerView view : views) {
       Author machine = AlertedMachine.idOf(view);
       if (fed.remove(machine) && !view.fed()) {
-        first.remove(machine); // from now on only its own messages apply
+        // The feed has ended, so only the machine's own messages apply from now on.
+        first.remove(machine);
       }
       if (view.state().isThere()) {
         view.peer()

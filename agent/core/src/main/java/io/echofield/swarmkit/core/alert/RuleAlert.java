@@ -11,9 +11,9 @@ import java.util.Optional;
 /**
  * An alert raised by a rule of a machine.
  *
- * @param task on which a note records that the alert was sent
- * @param text of a {@code notify}; of a repair the problem, as the rule names it
- * @param action that wrote the text, or that helped; may be empty
+ * @param task the task that gets a note when the alert is sent
+ * @param text the text of a {@code notify}, or for a repair the problem as the rule names it
+ * @param action the action that wrote the text or fixed the problem; may be empty
  * @param at when it happened, by the machine's clock
  */
 public record RuleAlert(
@@ -22,7 +22,7 @@ public record RuleAlert(
   public enum Cause {
     /** The rule ran a {@code notify} without an address. */
     NOTIFY,
-    /** An action of the rule helped. */
+    /** An action of the rule fixed the problem. */
     REPAIR
   }
 

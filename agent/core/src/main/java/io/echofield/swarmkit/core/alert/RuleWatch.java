@@ -16,34 +16,37 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides which alerts of rules this node sends.
+ * Decides which rule alerts this node sends.
  *
- * <p>Each is sent once, whichever node sends it: the senders take turns, the rule's own machine
- * first, and a note in the ledger records it. The ledger is also the queue, so nothing else is
- * stored. Call all methods on one thread at a time, those with a node on the node's; {@link #due}
- * every few seconds.
+ * <p>Each alert is sent once, by any one node: the senders take turns, the rule's own machine
+ * first, and a note in the ledger records the delivery. The ledger is also the queue, so nothing
+ * else is stored. Not thread-safe; methods that take a node must run on the driver thread. Call
+ * {@link #due} every few seconds.
  */
 public final class RuleWatch {
-  /** A backlog has arrived when no part of it came for this long. */
+  /** A backlog is considered complete when none of its entries has arrived for this long. */
   private static final long QUIET_MILLIS = 60_000;
 
-  /** A backlog delays a late alert no longer than this. */
+  /** Maximum time for which a late alert waits for the rest of a backlog. */
   private static final long BACKLOG_MILLIS_MAX = 30 * 60_000;
 
-  /** More late alerts than this, or two of which one is a week old, become one message. */
+  /**
+   * Maximum number of late alerts that are sent individually. More are combined into one summary,
+   * as are two or more if one is a week old.
+   */
   private static final int SINGLY_MAX = 5;
 
   private static final long WEEK_MILLIS = 7 * 86_400_000L;
 
-  // fixed
+  // Set at construction.
   private final LastLinks links = new LastLinks();
   private final UnsentAlerts unsent;
   private final SendDelay patience;
 
-  // while the process runs
+  // In-memory state, lost on restart.
   private final SortedMap<TaskKey, Found> found = new TreeMap<>();
 
-  /** Alerts that this node has sent, until the ledger shows that. */
+  /** Alerts that this node has sent but that the ledger does not yet show as sent. */
   private final NavigableSet<TaskKey> sent = new TreeSet<>();
 
   private final List<Command> records = new ArrayList<>();
@@ -57,7 +60,7 @@ public final class RuleWatch {
   /**
    * Creates a watch.
    *
-   * @param causes of the alerts that this node sends
+   * @param causes the causes for which this node sends alerts
    * @param alertIndex names the other senders; the caller keeps it up to date
    * @param settleMillis see {@link IncidentSettings}
    */
@@ -66,7 +69,9 @@ public final class RuleWatch {
     this.patience = new SendDelay(new SenderOrder(alertIndex, links), settleMillis);
   }
 
-  /** Reads some of what is new in the ledger; returns whether {@link #due} can decide now. */
+  /**
+   * Reads a batch of new ledger entries. Returns whether the state is up to date for {@link #due}.
+   */
   public boolean catchUp(SwarmNode node) {
     return unsent.follow(node);
   }
@@ -81,7 +86,7 @@ public final class RuleWatch {
     patience.at(node, now, openSinceMono);
     resumedMono = stoodStill(now) && !node.roster().open() ? now.monoMillis() : resumedMono;
     looked = Optional.of(now);
-    // Another sender may have taken over meanwhile, and its record is in transit.
+    // After a suspend, wait: another sender may have taken over, and its record may be in transit.
     if (!catchUp(node) || now.monoMillis() - resumedMono < QUIET_MILLIS) {
       return List.of();
     }
@@ -89,7 +94,8 @@ public final class RuleWatch {
     List<RuleAlert> all = unsent.all(now.wallMillis());
     forgetAllBut(all);
     List<RuleAlert> due = new ArrayList<>();
-    // None overtakes an earlier one of its machine, because a summary's record covers those too.
+    // Keep each machine's alerts in order, because the record of a summary also covers all earlier
+    // alerts.
     Set<Author> held = new TreeSet<>();
     for (RuleAlert alert : all) {
       if (sent.contains(alert.task())) {
@@ -104,7 +110,10 @@ public final class RuleWatch {
     return due;
   }
 
-  /** During a suspend only the wall clock runs. */
+  /**
+   * Whether the process was suspended or frozen since the last poll. During a suspend only the wall
+   * clock advances.
+   */
   private boolean stoodStill(Now now) {
     return looked
         .filter(
@@ -114,7 +123,7 @@ public final class RuleWatch {
         .isPresent();
   }
 
-  /** Returns the alerts of each message, for those that are {@link #due}. */
+  /** Groups the alerts that are {@link #due} into messages. */
   public static List<List<RuleAlert>> messages(List<RuleAlert> due, long nowWallMillis) {
     List<RuleAlert> late = due.stream().takeWhile(alert -> isLate(alert, nowWallMillis)).toList();
     boolean old = late.size() > 1 && nowWallMillis - late.get(0).at().wallMillis() > WEEK_MILLIS;
@@ -141,7 +150,10 @@ public final class RuleWatch {
     sent.retainAll(keys);
   }
 
-  /** The rest of a backlog may show that a late alert was sent, or bring more for one summary. */
+  /**
+   * Whether a late alert waits for the rest of a backlog, which may show that it was sent, or bring
+   * more alerts for one summary.
+   */
   private boolean awaitsBacklog(RuleAlert alert, Now now) {
     boolean late = isLate(alert, now.wallMillis());
     Found first = found.computeIfAbsent(alert.task(), key -> new Found(now.monoMillis(), late));
@@ -151,7 +163,7 @@ public final class RuleWatch {
   }
 
   private boolean isTurn(SwarmNode node, RuleAlert alert) {
-    // In an open swarm, no other node sends it.
+    // In an open swarm, each node sends only its own rule alerts.
     return node.roster().open()
         || patience.may(
             node,
@@ -181,7 +193,10 @@ public final class RuleWatch {
     records.addAll(UnsentAlerts.records(alerts));
   }
 
-  /** Returns what to write into the ledger: others resend an alert if they do not see it. */
+  /**
+   * Returns the records to write to the ledger. Other nodes resend an alert if they do not see its
+   * record.
+   */
   public List<Command> records() {
     return List.copyOf(records);
   }

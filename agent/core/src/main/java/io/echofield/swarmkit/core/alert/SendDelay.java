@@ -14,18 +14,23 @@ import java.util.TreeSet;
 
 /** Decides when this node may send an alert that another node may send too. */
 final class SendDelay {
-  /** Flapping links delay an alert by no more settling times than this. */
+  /** Maximum delay of an alert due to flapping links, in multiples of {@link #settleMillis}. */
   private static final int SETTLINGS_MAX = 5;
 
-  /** {@link IncidentSettings#settleMillis}. */
+  /**
+   * How long to wait for the records of other senders; see {@link IncidentSettings#settleMillis}.
+   */
   private final long settleMillis;
 
   private final SenderOrder order;
 
-  /** When each alert was due first. */
+  /** When each alert first became due. */
   private final SortedMap<String, Long> dueMono = new TreeMap<>();
 
-  /** Until when the records of other senders might not have arrived; turns begin after that. */
+  /**
+   * For each alert, the last time at which this node may have missed other senders' records. Turns
+   * begin after that.
+   */
   private final SortedMap<String, Long> deafMono = new TreeMap<>();
 
   private final NavigableSet<LinkName> up = new TreeSet<>();
@@ -43,7 +48,7 @@ final class SendDelay {
     this.order = order;
   }
 
-  /** Call before each poll. */
+  /** Updates the time and the link states. Call before each poll. */
   void at(SwarmNode node, Now time, OptionalLong openSince) {
     for (LinkView link : node.links()) {
       if (!link.up()) {
@@ -66,8 +71,8 @@ final class SendDelay {
   /**
    * Whether this node may send an alert now.
    *
-   * @param key of the alert
-   * @param machine the first one of the incident, by ID
+   * @param key the alert's key
+   * @param machine the incident's first machine by key ID
    * @param reporter the node that reported the incident; empty if none did
    */
   boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {

@@ -9,14 +9,14 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Decides which node sends an alert. All rank an incident alike; each next node sends only if no
- * record of the ones before it came in time.
+ * Decides which node sends an alert. All nodes compute the same sender order for an incident; a
+ * node sends only if no record from an earlier sender arrives in time.
  */
 record SenderOrder(AlertIndex alertIndex, LastLinks links) {
-  /** How long the next node waits for a record. */
+  /** How long a node waits for the record of each sender before it. */
   static final long TURN_MILLIS = 2 * 60_000;
 
-  /** The same if the one before is reachable only by radio. */
+  /** {@link #TURN_MILLIS} for a sender that is reachable only by radio. */
   static final long TURN_RADIO_MILLIS = 10 * 60_000;
 
   /**

@@ -26,25 +26,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks the rule alerts in the ledger that no node has sent. On the node's thread; each call takes
- * some milliseconds at most.
+ * Tracks the rule alerts in the ledger that no node has sent. Confined to the driver thread; each
+ * call takes at most a few milliseconds.
  */
 final class UnsentAlerts {
   private static final String SENT = "alert sent";
 
-  /** One note stands for a summary, however many alerts of a machine that has. */
+  /**
+   * Text of the note that marks an alert and all earlier ones of its source as sent, so that a
+   * summary needs only one note.
+   */
   private static final String SENT_ALL = "alert sent, with all earlier ones";
 
-  /** Tasks that are read from a list, and unsent alerts that are kept; of both the newest. */
+  /** Maximum number of tasks read per list, and of unsent alerts kept. The newest are preferred. */
   private static final int TASKS_MAX = 1_000;
 
-  /** With more new entries than this, the lists of tasks show sooner what has changed. */
+  /** Maximum number of new entries to scan. Beyond that, listing tasks finds the changes faster. */
   private static final int ENTRIES_MAX = 500;
 
-  /** Tasks that one call reads. */
+  /** Maximum number of tasks read per call. */
   private static final int STEP_TASKS = 200;
 
-  /** A repair is stale after this time, nor a text from so long before this node could send. */
+  /**
+   * Maximum age of a repair that is still reported. A notification's age is measured at the time
+   * when this node became a sender.
+   */
   private static final long NEWS_MILLIS = 86_400_000;
 
   /** An entry that arrives this late is part of a backlog. */
@@ -53,13 +59,13 @@ final class UnsentAlerts {
   private static final Comparator<RuleAlert> BY_TIME =
       Comparator.comparing(RuleAlert::at).thenComparing(RuleAlert::task);
 
-  // fixed
+  // Set at construction.
   private final Set<RuleAlert.Cause> causes;
 
-  // from the ledger
+  // State derived from the ledger.
   private final SortedMap<TaskKey, RuleAlert> unsent = new TreeMap<>();
 
-  /** By {@link #source}: the time up to which summaries have covered its alerts. */
+  /** For each {@link #source}, the time up to which summaries have covered its alerts. */
   private final SortedMap<String, HybridTime> covered = new TreeMap<>();
 
   private final NavigableSet<TaskKey> unread = new TreeSet<>();
@@ -71,14 +77,14 @@ final class UnsentAlerts {
   private long rosterVersion;
   private boolean backlog;
 
-  /** Whether the lists lacked older tasks when they were read. */
+  /** Whether older tasks were not yet indexed when the tasks were listed. */
   private boolean partial;
 
   UnsentAlerts(Set<RuleAlert.Cause> causes) {
     this.causes = causes;
   }
 
-  /** Reads what is new. Returns false if more is left than one call may read. */
+  /** Reads new alerts from the ledger. Returns false if another call is needed to catch up. */
   boolean follow(SwarmNode node) {
     if (unread.isEmpty() && !findChanged(node)) {
       return false;
@@ -91,7 +97,7 @@ final class UnsentAlerts {
     return unread.isEmpty() && arrival == node.ledger().arrivals();
   }
 
-  /** Notes the tasks to read; returns false if the lists of tasks are not ready for that. */
+  /** Queues the changed tasks for reading. Returns false if the task index is not ready yet. */
   private boolean findChanged(SwarmNode node) {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
@@ -176,7 +182,10 @@ final class UnsentAlerts {
     }
   }
 
-  /** In an open swarm, anybody could write an alert, or claim to have sent one. */
+  /**
+   * Whether an author's alerts and notes are trusted. In an open swarm only this node's are,
+   * because anybody could write an alert or claim to have sent one.
+   */
   private static boolean trusts(SwarmNode node, Author author) {
     return !node.roster().open() || author.equals(node.self());
   }
@@ -211,7 +220,7 @@ final class UnsentAlerts {
     return any;
   }
 
-  /** Returns the notes which record that one message had these alerts. */
+  /** Returns the notes that mark the alerts of one message as sent. */
   static List<Command.AddNote> records(List<RuleAlert> sent) {
     SortedMap<String, Command.AddNote> notes = new TreeMap<>();
     for (RuleAlert alert : sent.stream().sorted(BY_TIME).toList()) {

@@ -17,18 +17,21 @@ final class WatchedTime {
   /** A longer time between two polls, or a step of the wall clock, is a stall. */
   private static final long STALL_MILLIS = 12_000;
 
-  /** Stalls that follow each other delay an alert no longer than this. */
+  /** Maximum time for which consecutive stalls delay an alert. */
   private static final long HOLD_MILLIS_MAX = 300_000;
 
-  /** A broker that needs longer is broken, and the machines that it cuts off are reported. */
+  /**
+   * Maximum wait for this node's broker. After that it is considered broken, and the machines
+   * behind it are reported.
+   */
   private static final long BROKER_MILLIS_MAX = 600_000;
 
   private static final int STALLS_MAX = 100;
 
-  /** After a stall, links need this long: the settling time, and a quarter of it to reconnect. */
+  /** Time that links need after a stall: the settling time, plus a quarter of it to reconnect. */
   private final long recoveryMillisMax;
 
-  /** The end of each stall, by its beginning. */
+  /** The end time of each stall, by its start time. */
   private final NavigableMap<Long, Long> stalls = new TreeMap<>();
 
   private Optional<Now> last = Optional.empty();
@@ -43,7 +46,7 @@ final class WatchedTime {
     this.recoveryMillisMax = settleMillis + settleMillis / 4;
   }
 
-  /** Call before each poll. */
+  /** Advances the observed time and detects stalls. Call before each poll. */
   void look(Now now, boolean waitsForBroker) {
     Now before = last.orElse(now);
     startedMono = last.isEmpty() ? now.monoMillis() : startedMono;
@@ -88,7 +91,7 @@ final class WatchedTime {
     return nowMono - from - stalled;
   }
 
-  /** Whether what this node knows of the others may be outdated by a stall. */
+  /** Whether this node's view of its peers may still be outdated after a stall. */
   boolean isRecovering() {
     return recoveryMillis > 0 && heldMillis <= HOLD_MILLIS_MAX;
   }

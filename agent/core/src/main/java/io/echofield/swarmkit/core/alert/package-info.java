@@ -1,5 +1,5 @@
 /**
- * Decides which alerts about the machines of a swarm are sent, and which node sends each. Pure: the
- * shell sends them and writes what the decisions need to remember.
+ * Decides which alerts about the machines of a swarm are sent, and which node sends each. Does no
+ * I/O: the caller sends the alerts and stores the state.
  */
 package io.echofield.swarmkit.core.alert;

@@ -9,31 +9,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The actions of the last week, for limits that a restart does not reset.
+ * Records the actions of the last week, to enforce rate limits across restarts.
  *
- * <p>Times are running time, see {@link RunningTime}. One thread.
+ * <p>Times are running time, see {@link RunningTime}. Not thread-safe.
  */
 public final class ActionHistory {
-  /** Older ones are forgotten. */
+  /** How long an action run is retained. */
   static final long KEPT_MILLIS = 7 * 86_400_000L;
 
-  /** Most deeds. */
+  /** Maximum number of retained action runs. */
   static final int KEPT_MAX = 512;
 
-  /** Default of {@link #all}. */
+  /** Default rate limit for all rules of a node together. */
   public static final Allowance NODE = new Allowance(6, 3_600_000);
 
   /** Limit for restarting a machine that can reach no other node. */
   static final Allowance ALONE = new Allowance(1, 86_400_000);
 
-  /** Names the limit of all rules together, in place of an action. */
+  /** Label shown in place of an action name when the node-wide limit is reached. */
   public static final String ALL = "all repairs of this node";
 
   private final List<ActionRun> actionRuns;
 
   /**
-   * Limit of all rules together. A rule that had no repair in that time may still have one, and
-   * attempts that did not help count only for their own rule: they must not hold others back.
+   * Rate limit for all rules together. A rule with no repair in the period may still run one.
+   * Failed attempts count only against their own rule, so that they do not block other rules.
    */
   private final Allowance all;
 
@@ -54,7 +54,7 @@ public final class ActionHistory {
     actionRuns.add(past);
   }
 
-  /** Returns the oldest deed of the most frequent action, so that rare ones keep their limits. */
+  /** Returns the oldest run of the most frequent action, so that rare ones keep their limits. */
   private ActionRun oldestOfMost() {
     SortedMap<ActionName, Integer> times = new TreeMap<>();
     actionRuns.forEach(past -> times.merge(past.action(), 1, Integer::sum));
@@ -63,7 +63,7 @@ public final class ActionHistory {
         .orElseThrow();
   }
 
-  /** Marks the newest action of a rule as successful, or as not if the trouble returned. */
+  /** Marks a rule's latest action as successful, or as unsuccessful if the problem returned. */
   void mark(String rule, boolean cured) {
     for (int i = actionRuns.size() - 1; i >= 0; i--) {
       ActionRun past = actionRuns.get(i);
@@ -74,7 +74,7 @@ public final class ActionHistory {
     }
   }
 
-  /** Returns how often a rule's actions helped within the last week. */
+  /** Returns how often a rule's actions fixed its problem within the last week. */
   int cures(String rule, long run) {
     return (int)
         actionRuns.stream()
@@ -86,7 +86,7 @@ public final class ActionHistory {
   /** A limit that is reached. {@code untilRun}: when it permits the next action. */
   record Held(String what, Allowance limit, long untilRun) {}
 
-  /** Returns the limit that holds an action back the longest; empty if it may start. */
+  /** Returns the rate limit that delays an action the longest; empty if the action may start. */
   Optional<Held> held(
       String rule, ActionName action, Precautions precautions, boolean alone, long run) {
     if (!precautions.changes()) {

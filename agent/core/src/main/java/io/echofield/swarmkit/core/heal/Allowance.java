@@ -5,8 +5,8 @@ import io.echofield.swarmkit.core.time.Spans;
 /**
  * How often an action may run within a period.
  *
- * @param times 0 or more
- * @param millis the period
+ * @param times maximum number of runs per period; 0 or more
+ * @param millis length of the period
  */
 public record Allowance(int times, long millis) {
   public Allowance {
@@ -16,7 +16,7 @@ public record Allowance(int times, long millis) {
     }
   }
 
-  /** {@code 3 in 10m}. */
+  /** Returns the limit as text, such as {@code 3 in 10m}. */
   public String text() {
     return times + " in " + Spans.text(millis);
   }

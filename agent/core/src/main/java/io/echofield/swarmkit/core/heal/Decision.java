@@ -10,12 +10,12 @@ public sealed interface Decision {
   /** The rule fires and needs a task. */
   record Begin(Episode episode) implements Decision {}
 
-  /** The action helped, so the task is done. */
+  /** The action fixed the problem, so the task is done. */
   record Cured(Episode episode, TaskKey task) implements Decision {}
 
-  /** The action did not help in time. */
+  /** The action did not fix the problem in time. */
   record Useless(Episode episode, TaskKey task, ActionName action) implements Decision {}
 
-  /** The trouble ended before the next action. */
+  /** The problem went away before the next action. */
   record Over(Episode episode, TaskKey task) implements Decision {}
 }

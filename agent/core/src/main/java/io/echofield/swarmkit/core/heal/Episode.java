@@ -10,13 +10,14 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * The state of one rule: what the health cycles showed, and how far its actions got. One thread.
+ * The state of one rule: what the health cycles showed, and how far its actions got. Not
+ * thread-safe.
  */
 public final class Episode {
   private final Rule rule;
   private final List<TermWatch> watches;
 
-  /** Whether the newest cycle showed the trouble; empty: its reading was missing. */
+  /** Whether the latest health cycle showed the problem; empty if its reading was missing. */
   private Optional<Boolean> trouble = Optional.empty();
 
   /** The first term that did not hold in the newest cycle. */
@@ -25,10 +26,10 @@ public final class Episode {
   /** Whether the condition had held for long enough in the newest cycle. */
   private boolean heldLately;
 
-  /** Whether the trouble returned soon after the last repair. */
+  /** Whether the problem returned soon after the last repair. */
   boolean relapsed;
 
-  /** Whether the newest action only notified people. */
+  /** Whether the latest action was only a notification. */
   boolean notified;
 
   private long lookedMono;
@@ -54,7 +55,7 @@ public final class Episode {
     return state.phase();
   }
 
-  /** Returns the task of this episode; empty while the rule is calm. */
+  /** Returns the task of this episode; empty while the rule is idle. */
   public Optional<TaskKey> task() {
     return state.phase() == Phase.CALM ? Optional.empty() : state.task();
   }
@@ -64,7 +65,7 @@ public final class Episode {
     return rule.steps().get(Math.min(state.step(), rule.steps().size() - 1));
   }
 
-  /** Whether all terms held in the newest cycle, however long they must hold. */
+  /** Whether all terms were true in the latest cycle, regardless of their required duration. */
   public boolean holdsNow() {
     return lacking.isEmpty();
   }
@@ -110,14 +111,14 @@ public final class Episode {
     return watches.stream().allMatch(watch -> watch.satisfied(mono));
   }
 
-  /** Whether the trouble has been gone for as many cycles as the rule needs to fire. */
+  /** Whether the problem has been gone for as many cycles as the rule needs to fire. */
   boolean cleared() {
     return watches.get(0).cleared();
   }
 
   /**
-   * Whether the trouble has ended, however briefly. One good cycle does not show that if the rule
-   * expects some, as with "10 of 20 cycles".
+   * Whether the problem has ended, however briefly. One healthy cycle is not enough if the rule
+   * tolerates some, as in "10 of 20 cycles".
    */
   public boolean hasRecovered() {
     Hold hold = rule.trouble().hold();
@@ -125,24 +126,24 @@ public final class Episode {
   }
 
   /**
-   * Returns how much longer the trouble must last until the rule fires, in milliseconds if the rule
+   * Returns how much longer the problem must last until the rule fires, in milliseconds if the rule
    * gives a time, else in cycles.
    */
   public long missing() {
     return watches.get(0).missing(lookedMono);
   }
 
-  /** Returns how long the trouble has lasted without interruption. */
+  /** Returns how long the problem has lasted without interruption. */
   public long troubleMillis(long mono) {
     return watches.get(0).heldMillis(mono);
   }
 
-  /** Returns how long the trouble's reading has been missing. */
+  /** Returns how long the problem's reading has been missing. */
   long unseenMillis(long mono) {
     return mono - seenMono;
   }
 
-  /** Returns whether the newest cycle showed the trouble; empty if its reading was missing. */
+  /** Returns whether the newest cycle showed the problem; empty if its reading was missing. */
   public Optional<Boolean> trouble() {
     return trouble;
   }

@@ -7,16 +7,17 @@ import java.util.Optional;
 /**
  * The stored state of a rule's episode. Times are running time.
  *
- * @param rule its name
- * @param text the whole rule; the state is void if the configured rule differs
- * @param task the one task of this episode; in phase CALM that of the last one, if it was cured
+ * @param rule the rule's name
+ * @param text the rule's full text; the state is discarded if the configured rule differs
+ * @param task this episode's task; in phase CALM, the previous episode's task if its repair
+ *     succeeded
  * @param step index of the action that runs now or next
- * @param failures actions in a row that did not help
- * @param flaps episodes in a row that ended without a repair
+ * @param failures number of consecutive actions that did not fix the problem
+ * @param flaps number of consecutive episodes that ended without a repair
  * @param notBefore earliest start of the next action or episode
- * @param acted when the newest action started, or ended if it has
+ * @param acted when the latest action ended, or when it started if it is still running
  * @param ended when the newest episode ended
- * @param boot identifies the machine's start before the newest action
+ * @param boot the machine's boot ID when the latest action started
  */
 public record EpisodeState(
     String rule,
@@ -32,20 +33,20 @@ public record EpisodeState(
     long boot) {
   /** How far an episode has got. */
   public enum Phase {
-    /** There is no trouble, or not for long enough. */
+    /** There is no problem, or it has not lasted long enough. */
     CALM,
     /** The rule fired, and its next action runs as soon as nothing holds it back. */
     OPEN,
-    /** An action runs. */
+    /** An action is running. */
     ACTS,
     /** An action ended, and its effect is awaited. */
     VERIFIES,
     /**
-     * All actions are done or the task was settled; nothing more happens until the trouble ends.
+     * All actions are done or the task was closed. The rule stays inactive until the problem ends.
      */
     FINISHED;
 
-    /** Returns the name in JSON, where the last one was released as "told". */
+    /** Returns the phase's name in JSON. {@link #FINISHED} is "told", for compatibility. */
     public String word() {
       return this == FINISHED ? "told" : name().toLowerCase(Locale.ROOT);
     }
@@ -82,12 +83,12 @@ public record EpisodeState(
         rule, text, Phase.OPEN, task, nextStep, failed, flaps, notBeforeRun, acted, ended, boot);
   }
 
-  /** Ends the episode, but remembers the step in case the trouble returns soon. */
+  /** Ends the episode, but remembers the step in case the problem returns soon. */
   EpisodeState cured(long run) {
     return new EpisodeState(rule, text, Phase.CALM, task, step, failures, 0, 0, acted, run, boot);
   }
 
-  /** Continues where the last episode ended, because the trouble returned. */
+  /** Continues where the last episode ended, because the problem returned. */
   EpisodeState relapsed(TaskKey key) {
     return new EpisodeState(
         rule, text, Phase.OPEN, Optional.of(key), step, failures, 0, 0, acted, ended, boot);

@@ -17,12 +17,12 @@ import java.util.Optional;
  *
  * <p>A node is unhealthy if it reports a critical state or the same problem. A ledger that outgrows
  * heap or disk is ignored, because it does so on all nodes together, and so are unreachable nodes.
- * Pure.
+ * Has no side effects.
  */
 public final class FleetCircuitBreaker {
   /**
-   * A node that fell silent at most this long before a problem began may have gone by the same
-   * cause.
+   * A node that went silent at most this long before the problem began may have failed for the same
+   * reason.
    */
   private static final long TOGETHER_MILLIS = 300_000;
 

@@ -17,25 +17,27 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Applies a node's remediation rules, from the first bad reading to the proof that an action
- * helped.
+ * Applies a node's remediation rules, from the first bad reading to verifying that an action fixed
+ * the problem.
  *
  * <p>A rule fires when its condition has held for long enough. Its actions run one after the other
- * until the trouble is gone; the last one is repeated after growing pauses. Times are running time
- * (see {@link RunningTime}), except that health cycles are timed by the monotonic clock. Writes
- * nothing itself. One thread.
+ * until the problem is gone; the last one is retried with backoff. Times are running time (see
+ * {@link RunningTime}), except that health cycles are timed by the monotonic clock. Writes nothing
+ * itself. Not thread-safe.
  */
 public final class Healer {
-  /** Default of how long the effect of an action is awaited. */
+  /** Default time to wait for an action to take effect. */
   public static final long VERIFY_MILLIS = 120_000;
 
-  /** After this long without trouble, earlier episodes that ended without a repair do not count. */
+  /** Problem-free time after which a rule's flap count is reset. */
   private static final long CALM_MILLIS = 6 * 3_600_000L;
 
-  /** How much longer an effect is awaited while the trouble's reading is missing. */
+  /** Additional time to wait for an action's effect while the problem's reading is missing. */
   private static final long BLIND_MILLIS = 600_000;
 
-  /** How often an action that helped only for a moment is repeated before the next one runs. */
+  /**
+   * Maximum number of retries of an action that helped only briefly, before the next action runs.
+   */
   private static final int RELAPSES_MAX = 2;
 
   private final List<Episode> episodes = new ArrayList<>();
@@ -46,11 +48,11 @@ public final class Healer {
   private final List<TaskKey> orphans = new ArrayList<>();
 
   /**
-   * Continues from the stored state, as far as the rules are the same.
+   * Creates a healer that resumes the stored state of each unchanged rule.
    *
    * @param cycleMillis the usual time between two health cycles; further ones in between do not
    *     count for rules that wait for a number of cycles
-   * @param all how often all rules together may repair something
+   * @param all the rate limit for all rules together
    * @throws IllegalArgumentException if two rules have one name
    */
   public Healer(
@@ -81,7 +83,10 @@ public final class Healer {
     known.values().forEach(state -> state.task().ifPresent(orphans::add));
   }
 
-  /** Whether a task belongs to a rule that is no longer configured, and was not taken yet. */
+  /**
+   * Whether a task belongs to a rule that is no longer configured, and has not been returned by
+   * {@link #takeOrphans} yet.
+   */
   public boolean isOrphan(TaskKey task) {
     return orphans.contains(task);
   }
@@ -131,9 +136,9 @@ public final class Healer {
   /**
    * Applies the rules to the findings of a health cycle.
    *
-   * @param late whether they are from a late check; rules without its readings are skipped
+   * @param late whether the findings are from a late check; rules without its readings are skipped
    * @param begunRun when the cycle began; it does not show the effect of later actions
-   * @return what follows; call {@link #begun} for each {@link Decision.Begin} that gets a task
+   * @return the decisions; call {@link #begun} for each {@link Decision.Begin} that gets a task
    */
   public List<Decision> observe(Findings found, boolean late, long begunRun, long run, long mono) {
     SortedMap<String, Reading> readings = new TreeMap<>();
@@ -198,7 +203,7 @@ public final class Healer {
     return Optional.empty();
   }
 
-  /** Ends an episode without a repair. Trouble that comes and goes gets growing pauses. */
+  /** Ends an episode without a repair. A flapping problem delays the next episode with backoff. */
   private Optional<Decision> over(Episode episode, long run) {
     EpisodeState state = episode.state();
     int flaps = run - state.ended() > CALM_MILLIS ? 1 : state.flaps() + 1;
@@ -208,10 +213,10 @@ public final class Healer {
   }
 
   /**
-   * Call when the rule has its task.
+   * Starts an episode. Call when the rule's task has been created.
    *
-   * @return whether the trouble returned soon after the last repair. That repair then does not
-   *     count, and the new episode continues after it.
+   * @return whether the problem returned soon after the last repair. If so, that repair is marked
+   *     as unsuccessful, and the new episode continues from it.
    */
   public boolean begun(Episode episode, TaskKey task, long run) {
     boolean again = episode.relapsed;
@@ -242,7 +247,9 @@ public final class Healer {
     episode.become(episode.state().over(0, run, run));
   }
 
-  /** Call when a person cancelled the task: the rule then rests until the trouble is over. */
+  /**
+   * Call when a user has cancelled the task. The rule then stays inactive until the problem ends.
+   */
   public void cancelled(Episode episode) {
     episode.become(episode.state().in(Phase.FINISHED));
   }
@@ -252,7 +259,7 @@ public final class Healer {
     episode.become(episode.state().in(Phase.OPEN));
   }
 
-  /** What holds an episode's next action back, and until when. */
+  /** Why an episode's next action is delayed, and until when. */
   public record Held(Reason reason, long untilRun) {}
 
   /** Returns why it is too early for the next action; empty if it is not. */
@@ -275,9 +282,9 @@ public final class Healer {
   }
 
   /**
-   * Returns the limit that holds the next action back; empty if none does.
+   * Returns the rate limit that delays the next action; empty if none does.
    *
-   * @param dryRun whether it changes nothing, so that no limit applies
+   * @param dryRun whether the action is a dry run, to which no limit applies
    * @param alone whether no other node is reachable
    */
   public Optional<Held> held(Episode episode, boolean dryRun, boolean alone, long run) {
@@ -301,7 +308,7 @@ public final class Healer {
    * Chooses another action if a limit holds the next one back for long: first the notification at
    * the end of the rule, if there is one, then the first action that is permitted.
    *
-   * @return whether there is one
+   * @return whether a fallback action was chosen
    */
   public boolean fallsBack(Episode episode, Held held, boolean alone, long run) {
     Optional<Integer> step = meanwhile(episode, held, alone, run);
@@ -378,18 +385,21 @@ public final class Healer {
     return Ended.FAILED;
   }
 
-  /** Call when the action only reported what it would do, although others may act. */
+  /**
+   * Advances to the next step. Call when this action was a dry run but other steps may run for
+   * real.
+   */
   public Ended passed(Episode episode, long run) {
     advance(episode, run);
     return Ended.FAILED;
   }
 
-  /** Call when this node refuses the action for good: the next one follows. */
+  /** Advances to the next step. Call when this node permanently refuses the action. */
   public void refused(Episode episode, long run) {
     advance(episode, run);
   }
 
-  /** Call when the action's object does not exist: the same action is tried again later. */
+  /** Schedules a retry of the same action. Call when the action's target does not exist. */
   public Ended untried(Episode episode, long run) {
     EpisodeState state = episode.state();
     int failures = state.failures() + 1;
@@ -435,7 +445,7 @@ public final class Healer {
     }
   }
 
-  /** Returns how often the actions of a rule helped in the last week. */
+  /** Returns how often the actions of a rule fixed its problem in the last week. */
   public int cures(Episode episode, long run) {
     return history.cures(episode.rule().name(), run);
   }

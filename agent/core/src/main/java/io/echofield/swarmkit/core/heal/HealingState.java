@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The stored state of a node's remediation rules, so that a restart resets no limit.
  *
- * @param run when it was written, in running time (see {@link RunningTime}), in milliseconds
- * @param wallMillis the same by the wall clock
- * @param actionRuns oldest first
+ * @param run when the state was written, in running time (see {@link RunningTime}), in milliseconds
+ * @param wallMillis when the state was written, by the wall clock
+ * @param actionRuns the recent action runs, oldest first
  */
 public record HealingState(
     long run, long wallMillis, List<EpisodeState> episodes, List<ActionRun> actionRuns) {

@@ -6,9 +6,10 @@ import io.echofield.swarmkit.core.time.Spans;
  * How long a condition must hold before its rule fires: in a number of health cycles, or for a
  * time.
  *
- * @param cycles cycles in which it must hold, 1 to {@value #CYCLES_MAX}; 1 if {@code millis} is set
- * @param of how many of the latest cycles count; equal to {@code cycles} if they must be in a row
- * @param millis how long it must hold without interruption; 0: cycles are counted
+ * @param cycles number of cycles in which the condition must hold, 1 to {@value #CYCLES_MAX}; 1 if
+ *     {@code millis} is set
+ * @param of number of recent cycles considered; equal to {@code cycles} if they must be consecutive
+ * @param millis how long the condition must hold without interruption; 0 to count cycles instead
  */
 public record Hold(int cycles, int of, long millis) {
   public static final int CYCLES_MAX = 1_000;
@@ -17,7 +18,7 @@ public record Hold(int cycles, int of, long millis) {
   /** The condition must hold in the newest cycle. */
   public static final Hold NOW = cycles(1);
 
-  /** The default. */
+  /** The default: three consecutive cycles. */
   public static final Hold USUAL = cycles(3);
 
   public Hold {

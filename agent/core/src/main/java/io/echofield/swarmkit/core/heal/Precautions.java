@@ -6,9 +6,10 @@ import java.util.Optional;
 /**
  * The precautions for an action that a rule starts.
  *
- * @param changes whether it changes anything; if not, there is nothing to verify or to limit
- * @param disruptive whether it disturbs other nodes. Only one node at a time may run it, and none
- *     while most nodes are unwell.
+ * @param changes whether the action changes anything; if not, there is nothing to verify or to
+ *     limit
+ * @param disruptive whether the action disrupts other nodes. Only one node at a time may run it,
+ *     and none while most nodes are unhealthy.
  * @param calmReading a reading that is 0 while nothing runs that the action could disturb
  * @param restarts whether it restarts the machine, and with it this process
  * @param limits how often rules may run it
@@ -21,19 +22,19 @@ public record Precautions(
     List<Allowance> limits) {
   private static final long HOUR = 3_600_000;
 
-  /** For actions that only observe or notify. */
+  /** Precautions for actions that only observe or notify. */
   public static final Precautions NONE =
       new Precautions(false, false, Optional.empty(), false, List.of());
 
-  /** Limits of an action without configured ones. */
+  /** Default rate limits of an action. */
   public static final List<Allowance> USUAL =
       List.of(new Allowance(3, HOUR / 6), new Allowance(5, HOUR), new Allowance(10, 24 * HOUR));
 
-  /** Limits of a restart of the machine. */
+  /** Rate limits for restarting the machine. */
   public static final List<Allowance> RESTART =
       List.of(new Allowance(1, 6 * HOUR), new Allowance(2, 24 * HOUR));
 
-  /** For a repair that does not disturb other nodes. */
+  /** Precautions for a repair that does not disrupt other nodes. */
   public static final Precautions REPAIR =
       new Precautions(true, false, Optional.empty(), false, USUAL);
 

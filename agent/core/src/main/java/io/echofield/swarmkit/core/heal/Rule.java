@@ -15,8 +15,9 @@ public final class Rule extends io.echofield.swarmkit.core.health.Rule {
   private final List<ActionName> steps;
 
   /**
-   * @param name for operators and logs; unique on a node
-   * @param terms all must hold; the first one is the trouble, which is over when it no longer holds
+   * @param name the name shown to operators and in logs; unique on a node
+   * @param terms the terms, which must all hold; the first defines the problem, which ends when
+   *     that term no longer holds
    * @param steps the actions, the mildest first; the last one is repeated
    */
   public Rule(String name, List<Term> terms, List<ActionName> steps) {
@@ -45,7 +46,7 @@ public final class Rule extends io.echofield.swarmkit.core.health.Rule {
         List.of(action));
   }
 
-  /** Returns the same rule, also if a program made it for an earlier version. */
+  /** Converts a rule that may have been created through the API of an earlier release. */
   public static Rule of(io.echofield.swarmkit.core.health.Rule rule) {
     return rule instanceof Rule same
         ? same
@@ -82,7 +83,10 @@ public final class Rule extends io.echofield.swarmkit.core.health.Rule {
     return terms.stream().map(this::text).collect(Collectors.joining(" and "));
   }
 
-  /** Later terms that must only hold in the newest cycle have no {@code for}. */
+  /**
+   * Formats a term. Omits {@code for} from additional terms that need to hold only in the latest
+   * cycle.
+   */
   private String text(Term term) {
     boolean now = !term.equals(trouble()) && term.hold().equals(Hold.NOW);
     return term.text() + (now ? "" : " for " + term.hold().text());

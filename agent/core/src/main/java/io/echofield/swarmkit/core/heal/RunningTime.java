@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.time.WallTime;
  * Measures the time since this node first ran, for limits that a restart does not reset.
  *
  * <p>Time while the node did not run is taken from the wall clock; it does not count if that clock
- * was never set. One thread.
+ * was never set. Not thread-safe.
  */
 public final class RunningTime {
   private final long baseRun;

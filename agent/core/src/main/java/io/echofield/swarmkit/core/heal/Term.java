@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.health.Reading;
 /**
  * One part of a rule's condition: a reading is compared with a number for some time.
  *
- * @param thresholdMilli thousandths of the reading's unit
+ * @param thresholdMilli the threshold, in thousandths of the reading's unit
  */
 public record Term(String reading, Comparison comparison, long thresholdMilli, Hold hold) {
   /** Suffix of readings that are 1 while something works, else 0. */

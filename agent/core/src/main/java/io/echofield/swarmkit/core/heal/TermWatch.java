@@ -9,7 +9,7 @@ import java.util.SortedMap;
 
 /**
  * Remembers in which health cycles a term held, since the process started or since its rule was
- * last calm. A cycle without the reading does not count. One thread.
+ * last reset. Cycles without the reading are ignored. Not thread-safe.
  */
 final class TermWatch {
   private static final String CHARGE = "battery_pct";
@@ -41,7 +41,7 @@ final class TermWatch {
     return holds;
   }
 
-  /** Whether the term is about a low battery that is being charged, which is no trouble. */
+  /** Whether the term is about a low battery that is being charged, which is not a problem. */
   private boolean isCharging(SortedMap<String, Reading> readings) {
     boolean isLow =
         term.comparison() == Comparison.LESS || term.comparison() == Comparison.LESS_OR_EQUAL;
@@ -51,7 +51,7 @@ final class TermWatch {
 
   private void take(boolean holds, long mono) {
     if (!looks.isEmpty() && looks.peekLast() == holds && mono - countedMono < cycleMillis / 2) {
-      // The node looks more often while it awaits the effect of a repair.
+      // Ignore the extra cycles that run while the node verifies a repair.
       return;
     }
     countedMono = mono;
@@ -70,12 +70,12 @@ final class TermWatch {
     return !looks.isEmpty() && looks.peekLast();
   }
 
-  /** Returns how long it has held without interruption; 0 if it does not hold. */
+  /** Returns how long the term has held without interruption; 0 if it does not hold. */
   long heldMillis(long mono) {
     return holds() ? mono - sinceMono : 0;
   }
 
-  /** Whether it has held for as long as it must. */
+  /** Whether the term has held for its required duration. */
   boolean satisfied(long mono) {
     return term.hold().millis() > 0
         ? holds() && heldMillis(mono) >= term.hold().millis()
@@ -83,7 +83,8 @@ final class TermWatch {
   }
 
   /**
-   * Returns how much longer it must hold, in milliseconds if its rule gives a time, else in cycles.
+   * Returns how much longer the term must hold, in milliseconds if its rule gives a time, else in
+   * cycles.
    */
   long missing(long mono) {
     return term.hold().millis() > 0
@@ -91,7 +92,7 @@ final class TermWatch {
         : Math.max(holds() ? 0 : 1, term.hold().cycles() - held);
   }
 
-  /** Whether it has not held for as many cycles in a row as it must hold. */
+  /** Whether the term has been false for as many consecutive cycles as it needs to fire. */
   boolean cleared() {
     return against >= term.hold().cycles();
   }

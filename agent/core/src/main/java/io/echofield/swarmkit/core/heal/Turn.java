@@ -8,12 +8,17 @@ import java.util.List;
 /** What a node announces about its disruptive actions; later values take precedence. */
 public enum Turn {
   NONE,
-  /** It wants to run one, and waits whether another node comes first. */
+  /**
+   * The node wants to run a disruptive action, and waits to see whether another node has priority.
+   */
   WANTS,
-  /** It runs one, or checks whether it helped. */
+  /** The node is running a disruptive action or verifying its effect. */
   ACTS;
 
-  /** Name of the reading that carries the turn, which older programs show and forward. */
+  /**
+   * Name of the reading that carries the turn. Earlier releases show and forward it like any other
+   * reading.
+   */
   public static final String READING = "repair_turn";
 
   /** Returns the reading for a health report; none for {@link #NONE}. */
@@ -23,7 +28,7 @@ public enum Turn {
         : List.of(new Reading(READING, this == ACTS ? 2_000 : 1_000, HealthState.DEGRADED));
   }
 
-  /** Returns what a report announces. */
+  /** Returns the turn that a health report announces. */
   public static Turn of(HealthReport report) {
     return report
         .reading(READING)

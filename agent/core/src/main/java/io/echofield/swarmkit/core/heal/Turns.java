@@ -8,10 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides which node may run a disruptive action next. One thread.
+ * Decides which node may run a disruptive action next. Not thread-safe.
  *
- * <p>A node that already runs one comes first; of those that want to, the one with the lowest key
- * id.
+ * <p>A node that is already running such an action has priority, then the waiting node with the
+ * lowest key ID.
  */
 public final class Turns {
   /** A node that was silent for this long loses its turn, since it may never return. */
@@ -21,7 +21,7 @@ public final class Turns {
 
   private final SortedMap<Author, Announced> others = new TreeMap<>();
 
-  /** Takes a report that another node sent at this time. */
+  /** Records the turn announced in a peer's health report. */
   public void heard(Author author, HealthReport report, long mono) {
     Turn turn = Turn.of(report);
     if (turn == Turn.NONE) {

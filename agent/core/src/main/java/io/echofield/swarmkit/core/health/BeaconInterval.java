@@ -5,21 +5,22 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How often a peer sends something, from which follows when its silence is suspicious.
+ * The intervals between a peer's messages, which determine when its silence is suspicious.
  *
- * @param wallMillis when it was last reachable
+ * @param wallMillis when the peer was last reachable
  * @param pauses intervals between its last messages, the newest first; 0 if there were fewer
  * @param radio whether the last message came by radio, where long silences are normal
- * @param promisedMillis time within which the next message comes; 0 if the peer does not say
+ * @param promisedMillis the peer's announced maximum time until its next message; 0 if it announces
+ *     none
  */
 record BeaconInterval(long wallMillis, List<Long> pauses, boolean radio, long promisedMillis) {
-  /** No peer becomes suspect earlier, because machines are busy at times. */
+  /** Minimum silence before a peer becomes suspect, which allows for busy machines. */
   private static final long QUIET_MILLIS_MIN = 60_000;
 
   /** How many times its usual interval a peer may be silent. */
   private static final long PAUSES = 6;
 
-  /** Of three intervals the median is usual: a beacon may be early, and an outage may be over. */
+  /** Number of intervals kept. The median of three ignores one early beacon or one outage. */
   private static final int REMEMBERED = 3;
 
   private static final long PAUSE_MILLIS_MAX = 600_000;
@@ -28,7 +29,7 @@ record BeaconInterval(long wallMillis, List<Long> pauses, boolean radio, long pr
     this(wallMillis, Collections.nCopies(REMEMBERED, 0L), radio, promisedMillis);
   }
 
-  /** Adds a message of the peer itself. */
+  /** Returns the intervals updated with a message received directly from the peer. */
   BeaconInterval next(long nowWallMillis, boolean byRadio, long promise) {
     long pause = Math.min(Math.abs(nowWallMillis - wallMillis), PAUSE_MILLIS_MAX);
     return pause == 0
@@ -57,7 +58,7 @@ record BeaconInterval(long wallMillis, List<Long> pauses, boolean radio, long pr
     if (promisedMillis > 0) {
       return !radio && quietMillis > Math.max(QUIET_MILLIS_MIN, patienceMillis());
     }
-    // Of fewer intervals the longest applies.
+    // With fewer than three intervals, use the longest instead of the median.
     int place = pauses.contains(0L) ? REMEMBERED - 1 : REMEMBERED / 2;
     long usual = pauses.stream().sorted().skip(place).findFirst().orElseThrow();
     return !radio && quietMillis > Math.max(QUIET_MILLIS_MIN, PAUSES * usual);

@@ -16,7 +16,7 @@ public enum Comparison {
     this.symbol = symbol;
   }
 
-  /** As it is written in a rule. */
+  /** Returns the operator as written in a rule. */
   public String symbol() {
     return symbol;
   }

@@ -18,12 +18,12 @@ import java.util.function.Predicate;
  * anything was received from them.
  */
 final class ExpectedNodes {
-  // from the roster
+  // State derived from the roster.
   private SortedMap<Author, EnrolledMember> members = new TreeMap<>();
   private Predicate<Author> writes = author -> false;
   private SortedSet<String> removedNames = new TreeSet<>();
 
-  // from the configuration
+  // State derived from the configuration.
   private final SortedMap<NodeId, Long> expectedSince = new TreeMap<>();
 
   void expect(Collection<NodeId> names, long nowWallMillis) {
@@ -48,7 +48,7 @@ final class ExpectedNodes {
   }
 
   /**
-   * Returns the nodes that were never heard.
+   * Returns the expected nodes that have never been seen.
    *
    * @param heard whether anything was received from a member
    * @param heardName whether anything was received from a node of this name
@@ -72,7 +72,7 @@ final class ExpectedNodes {
     return views;
   }
 
-  /** Returns the view of a member that was never heard; empty if it is none. */
+  /** Returns the view of a member that has never been seen; empty if the author is not a member. */
   Optional<PeerView> view(Author author, long nowWallMillis) {
     String reason =
         writes.test(author)

@@ -8,15 +8,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Derives a peer's state from what the board knows of it.
+ * Derives a peer's state from the data in the {@link HealthBoard}.
  *
- * <p>Two questions have different answers. People want to see early that a peer fell silent: {@link
- * #view} shows it as suspect after a minute or so. The node's own decisions, such as whose turn it
- * is to claim a task, count it for as long as its last report is valid: {@link #isPresent}.
+ * <p>Users want to see early that a peer went silent, so {@link #view} shows it as suspect after
+ * about a minute. The node's own decisions, such as whose turn it is to claim a task, use {@link
+ * #isPresent}, which is true as long as the peer's last report is valid.
  *
- * @param peers the board's own map, like the next two
+ * @param peers the known peers; all three maps are shared with the health board
  * @param live the peers that were reachable since this process started
- * @param retained how long a retained message of a peer is fresh, if not as usual
+ * @param retained how long each peer's retained message stays fresh, if that differs from the
+ *     default
  */
 record FailureDetector(
     long maxAgeMillis,
@@ -28,7 +29,10 @@ record FailureDetector(
   /** A message that the transport retained is fresh for this many beacon intervals. */
   private static final int FRESH_BEACONS = 6;
 
-  /** How long a member that reports every change may be silent, in maximum ages. */
+  /**
+   * Silence timeout of a peer that is known through a gateway's feed, in multiples of the maximum
+   * report age.
+   */
   private static final int FED_AGES = 4;
 
   private static final int MEMBERS_MAX = 8;
@@ -48,7 +52,7 @@ record FailureDetector(
    * Returns the state and its reason.
    *
    * @param impatient whether a peer that sends nothing for unusually long is suspect
-   * @param members how many members to follow, each of which reported the one before
+   * @param members maximum number of relaying members to follow
    */
   private PeerView view(KnownPeer known, long now, boolean impatient, int members) {
     Peer peer = known.peer();
@@ -60,7 +64,7 @@ record FailureDetector(
       return disconnected(known, known.suspectSince().getAsLong(), now);
     }
     long quiet = now - heard;
-    // If a member that reports every change is gone, another one soon takes its place.
+    // Ignore a brief loss of the gateway that sends the feed, because another one soon takes over.
     boolean follows = !known.fed() || quiet > maxAgeMillis;
     Optional<PeerView> member =
         known
@@ -104,7 +108,10 @@ record FailureDetector(
     return rhythm == null ? 0 : rhythm.patienceMillis();
   }
 
-  /** No broker reports that a node of a shared folder vanished, or one behind a dead network. */
+  /**
+   * Whether a directly connected peer has been silent for unusually long. No broker reports the
+   * loss of a node on a shared folder or behind a failed network.
+   */
   private boolean isQuiet(KnownPeer known, long quietMillis) {
     BeaconInterval rhythm = live.get(known.peer().author());
     return known.via().isEmpty()

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /**
  * The results of a health cycle.
  *
- * @param readings published to all nodes
- * @param details for rules and operators at this node; never rated, never published
+ * @param readings the readings that are published to all nodes
+ * @param details additional readings for local rules and operators; never rated or published
  * @param reasons the cause of a reading in one line, by the reading's name: {@code no process}
  */
 public record Findings(
@@ -25,7 +25,7 @@ public record Findings(
     return new Findings(readings, List.of(), new TreeMap<>());
   }
 
-  /** Returns the findings of both. */
+  /** Returns these findings combined with the given ones. */
   public Findings and(Findings other) {
     SortedMap<String, String> why = new TreeMap<>(reasons);
     why.putAll(other.reasons);

@@ -21,44 +21,45 @@ import java.util.function.Predicate;
 /**
  * Keeps the newest health report of every other node.
  *
- * <p>Reports of a node are ordered by its own stamps (session, counter), never by arrival. Times
- * are of this node's wall clock and serve only for display and for the age of a report. {@link
- * #forget} and {@link #remove} drop a peer; time never does. All lists have a fixed order. One
- * thread, no I/O.
+ * <p>A node's reports are ordered by their stamps (session, counter), never by arrival. Times use
+ * this node's wall clock and serve only for display and for the age of a report. Peers never
+ * expire; only {@link #forget} and {@link #remove} drop them. All lists have a fixed order. Not
+ * thread-safe; does no I/O.
  */
 public final class HealthBoard {
-  /** Most peers; a full board refuses new ones. */
+  /** Maximum number of peers. A full board ignores new ones. */
   public static final int PEERS_MAX = 16_384;
 
   /** A peer whose connection broke counts as offline after this many beacon intervals. */
   static final int MISSED_BEACONS = 3;
 
-  // fixed
+  // Set at construction.
   private final long maxAgeMillis;
   private final long beaconMillis;
   private final FailureDetector judge;
 
-  // durable: rebuilt by restore()
+  // Persistent state, rebuilt by restore().
   private final NavigableMap<Author, KnownPeer> known = new TreeMap<>();
   private final SortedMap<String, SortedSet<Author>> byName = new TreeMap<>();
   private final SortedMap<Author, Peer> forgotten = new TreeMap<>();
 
-  // from the roster and the configuration
+  // State derived from the roster and the configuration.
   private SortedSet<Author> removed = new TreeSet<>();
   private final ExpectedNodes unheard = new ExpectedNodes();
 
-  // since the process started: the peers that were reachable
+  // Beacon intervals of the peers that have been reachable since the process started.
   private final SortedMap<Author, BeaconInterval> live = new TreeMap<>();
 
-  // since the process started: how long a retained message of each peer counts as new
+  // How long each peer's retained message stays fresh. Not persisted.
   private final SortedMap<Author, Long> retained = new TreeMap<>();
-  // since the process started: the time of the last report before a peer was restored
+  // For each peer restored from a disk image, the time of its last report before that. Not
+  // persisted.
   private final SortedMap<Author, Long> superseded = new TreeMap<>();
 
   /**
    * Creates an empty board.
    *
-   * @param maxAgeMillis age at which a report no longer counts, 1 or more
+   * @param maxAgeMillis age at which a report expires, 1 or more
    * @param beaconMillis how often a reachable peer sends a beacon, 1 or more
    */
   public HealthBoard(long maxAgeMillis, long beaconMillis) {
@@ -86,7 +87,9 @@ public final class HealthBoard {
     }
   }
 
-  /** Copies the content of an earlier core of this process. Call before anything else. */
+  /**
+   * Copies the state of the previous board when the core is rebuilt. Call before any other method.
+   */
   public void resume(HealthBoard earlier) {
     forgotten.putAll(earlier.forgotten);
     earlier.known.values().forEach(this::put);
@@ -111,7 +114,7 @@ public final class HealthBoard {
   }
 
   /**
-   * Moves all times after this node's wall clock was set.
+   * Adjusts all stored times after a step of this node's wall clock.
    *
    * @return the peers whose stored time changed
    */
@@ -130,25 +133,26 @@ public final class HealthBoard {
   }
 
   /**
-   * Takes what a peer reports of itself.
+   * Applies a peer's report about itself.
    *
    * <p>Fields that it leaves out (empty name, key or report) keep their values. {@code
    * heardWallMillis} is when the message was sent, as far as that is known: now for a live frame,
    * earlier for a retained one or a file.
    *
-   * @return what to store; empty if the message is not newer, or if the board is full
+   * @return the peer record to store; empty if the message is not newer, or if the board is full
    */
   public Optional<Peer> offer(Peer news) {
     return offer(news, Optional.empty(), false);
   }
 
   /**
-   * Takes what a peer reports of itself now, although its stamp is not the newest. A peer that was
-   * restored from a disk image repeats old stamps. And any member can send too high a stamp in
-   * another's name, which would leave that peer silent for good.
+   * Applies a peer's current report even though its stamp is not the newest. A peer that was
+   * restored from a disk image repeats old stamps. Any member can also forge too high a stamp,
+   * which would make that peer appear permanently silent.
    *
-   * @param signed whether the peer signed it; called only if the answer matters
-   * @return what to store; empty if the report is old, or the peer is neither back nor silent
+   * @param signed whether the peer signed the report; evaluated only if needed
+   * @return the peer record to store; empty if the report is old, or the peer is neither restarted
+   *     nor silent
    */
   public Optional<Peer> correct(Peer news, BooleanSupplier signed, long nowWallMillis) {
     KnownPeer before = known.get(news.author());
@@ -168,8 +172,8 @@ public final class HealthBoard {
   }
 
   /**
-   * Whether a report comes from a process that started after the known one, or still runs after
-   * that one's shutdown, as its duplicate does. All times are by the peer's clock.
+   * Whether a report comes from a process that started after the known report, or from a duplicate
+   * node that still runs after the known shutdown. All times are by the peer's clock.
    */
   private static boolean outlives(Peer news, Peer before) {
     if (before.report().isEmpty()) {
@@ -194,12 +198,13 @@ public final class HealthBoard {
   }
 
   /**
-   * Takes what a member reports of a node that this one cannot reach. If the node was reachable
-   * lately, the report counts only if it is newer than the silence.
+   * Applies a report that a member relays about a node that this node cannot reach. If the node was
+   * recently reachable, the report applies only if it dates from after the node went silent.
    *
    * @param via the reporting member
    * @param suspect whether that member regards the node as lost
-   * @param instead whether this node hears that member in place of all others
+   * @param instead whether the report is from a feed, which this node receives instead of its
+   *     peers' beacons
    * @return as {@link #offer(Peer)}
    */
   public Optional<Peer> offerFar(
@@ -216,13 +221,14 @@ public final class HealthBoard {
             && (instead
                 ? now.peer().session() == news.session() && !isOutdated(news, now.peer())
                 : now.via().isPresent() && !newer(now.peer(), news));
-    // The feed does not repeat that a node is there, so other members must not contradict it.
+    // The feed does not repeat that a node is reachable, so other members must not contradict it.
     if (suspect && same && now.suspectSince().isEmpty() && (instead || !now.fed())) {
-      // A carried report may be days old: the node has not vanished just now.
+      // A relayed report may be days old. In that case, date the loss from the report, not from
+      // now.
       long heard = now.peer().heardWallMillis();
       put(now.suspect(!instead && nowWallMillis - heard > maxAgeMillis ? heard : nowWallMillis));
     } else if (!suspect && same && instead && !now.fed()) {
-      // Nothing new, but from now on the member reports it.
+      // The report is unchanged, but from now on the peer is tracked through this member's feed.
       long heard = Math.max(now.peer().heardWallMillis(), news.heardWallMillis());
       KnownPeer there = now.via().isPresent() ? now.cleared() : now;
       put(there.from(Optional.of(via), true).heardAt(heard));
@@ -231,16 +237,16 @@ public final class HealthBoard {
   }
 
   /**
-   * Whether a member knows only a far older report of a node than this one, so that the silence may
-   * be its own: its network was cut off. Both times are by the clock of that node.
+   * Whether a relayed report is much older than the known one, which suggests that the relaying
+   * member was itself cut off. Both times are by the reported node's clock.
    */
   private boolean isOutdated(Peer news, Peer now) {
     return news.report().isPresent() && reportedMillis(news) < reportedMillis(now) - pauseMillis();
   }
 
   /**
-   * Returns how long a peer may be silent that announced its next message within this time: one may
-   * be lost, and its successor late.
+   * Returns the silence timeout for an announced message interval. It allows for one lost message
+   * and a late successor.
    */
   public static long patienceMillis(long promisedMillis) {
     return promisedMillis * 5 / 2;
@@ -277,7 +283,7 @@ public final class HealthBoard {
     }
     KnownPeer after = before == null ? KnownPeer.of(news) : before.with(news, maxAgeMillis);
     if (before != null && before.fed() && !after.peer().hasLeft()) {
-      // A member may have confirmed since then that it is there.
+      // The feed may have confirmed the peer as reachable after this message was sent.
       after = after.heardAt(Math.max(news.heardWallMillis(), before.peer().heardWallMillis()));
     }
     forgotten.remove(news.author());
@@ -286,10 +292,10 @@ public final class HealthBoard {
   }
 
   /**
-   * Notes that a live message of a peer arrived.
+   * Records that a live message of a peer arrived.
    *
-   * @param radio whether it came by radio
-   * @param promisedMillis time within which the next one comes; 0 if that is not known
+   * @param radio whether the message came by radio
+   * @param promisedMillis the announced maximum time until the next message; 0 if unknown
    */
   public void heardLive(Author author, boolean radio, long promisedMillis) {
     KnownPeer peer = known.get(author);
@@ -305,10 +311,10 @@ public final class HealthBoard {
   }
 
   /**
-   * Notes that a live message of a member arrived that can reach this peer.
+   * Records a live message from a member that can reach this peer.
    *
-   * @param fed whether that member reports every change. If it stops, this node listens to the peer
-   *     itself
+   * @param fed whether that member sends a feed of all changes. If the feed stops, this node
+   *     listens to the peer directly
    */
   public void heardOf(Author author, boolean fed) {
     KnownPeer peer = known.get(author);
@@ -320,9 +326,10 @@ public final class HealthBoard {
   }
 
   /**
-   * Notes that the transport retained a complete message of a peer.
+   * Records that the transport retained a complete message of a peer.
    *
-   * @param seldom whether such a message may be the newest one until it is too old to count
+   * @param seldom whether the peer updates it so rarely that it stays fresh for the maximum report
+   *     age
    */
   public void heardRetained(Author author, boolean seldom) {
     if (known.containsKey(author)) {
@@ -330,9 +337,7 @@ public final class HealthBoard {
     }
   }
 
-  /**
-   * Notes that a peer is heard no more, because a member reports every change of it from now on.
-   */
+  /** Records that a peer is now tracked through a feed instead of its own beacons. */
   public void followed(Author author) {
     KnownPeer before = known.get(author);
     if (before != null) {
@@ -341,7 +346,9 @@ public final class HealthBoard {
     }
   }
 
-  /** Notes that a member that reports every change is there: all others are as before. */
+  /**
+   * Records that the feed is alive, which confirms that the peers tracked through it are unchanged.
+   */
   public void confirm(long nowWallMillis) {
     for (KnownPeer peer : List.copyOf(known.values())) {
       if (peer.fed() && peer.suspectSince().isEmpty() && !peer.peer().hasLeft()) {
@@ -351,8 +358,8 @@ public final class HealthBoard {
   }
 
   /**
-   * Notes that no member reports every change any more. From now on only news of a peer itself show
-   * that it is there: call this when the newest ones have arrived.
+   * Records that the feed has ended, so only a peer's own messages show that it is reachable. Call
+   * after the latest of those have arrived.
    */
   public void unfed() {
     for (KnownPeer peer : List.copyOf(known.values())) {
@@ -362,7 +369,10 @@ public final class HealthBoard {
     }
   }
 
-  /** Notes that a peer holds the same entries as this node, which sent this report. */
+  /**
+   * Records that a peer has the same entries as this node, by copying the ledger figures from this
+   * node's report.
+   */
   public void agreed(Author author, HealthReport own) {
     KnownPeer before = known.get(author);
     if (before != null
@@ -376,7 +386,7 @@ public final class HealthBoard {
   }
 
   /**
-   * Makes the peers suspect that were reachable only by a link which broke, until their next
+   * Marks the peers that were reachable only through a broken link as suspect, until their next
    * message.
    */
   public void cutOff(Predicate<Author> reachableElsewhere, long nowWallMillis) {
@@ -389,17 +399,17 @@ public final class HealthBoard {
   }
 
   /**
-   * Takes a broker's notice that a connection broke. The notice is unsigned, so it only makes a
+   * Applies a broker's notice that a connection broke. The notice is unsigned, so it only makes a
    * peer suspect, and only if name and session match; the peer's next message clears it.
    *
-   * @return whether it changed anything
+   * @return whether any peer became suspect
    */
   public boolean hint(String name, long session, long nowWallMillis) {
     boolean changed = false;
     for (Author author : List.copyOf(named(name))) {
       KnownPeer peer = known.get(author);
       if (peer.peer().session() == session && peer.suspectSince().isEmpty()) {
-        // To a node that has just started, a retained notice may be old news.
+        // Just after this node's start, the notice may be an old retained message.
         long since = peer.peer().heardWallMillis() + beaconMillis;
         boolean isNew = live.containsKey(author);
         put(peer.suspect(isNew ? nowWallMillis : Math.min(nowWallMillis, since)));
@@ -410,9 +420,9 @@ public final class HealthBoard {
   }
 
   /**
-   * Forgets a peer at an operator's wish. Only a newer beacon brings it back.
+   * Forgets a peer at an operator's request. Only a newer beacon brings it back.
    *
-   * @return what to store in its place; empty if it was not known
+   * @return the tombstone to store; empty if the peer was unknown
    */
   public Optional<Peer> forget(Author author) {
     boolean unheardMember = unheard.isMember(author) && !forgotten.containsKey(author);
@@ -432,9 +442,9 @@ public final class HealthBoard {
   /**
    * Drops the authors that the roster removed, and ignores their beacons from now on.
    *
-   * @param authors all that are removed, not only the latest
+   * @param authors all removed authors, not only the newly removed ones
    * @param names names that no member has any more: they are no longer expected
-   * @return those of which something was stored
+   * @return the removed authors that had a stored record
    */
   public List<Author> remove(SortedSet<Author> authors, SortedSet<String> names) {
     removed = new TreeSet<>(authors);
@@ -482,7 +492,7 @@ public final class HealthBoard {
     return known.values().stream().map(KnownPeer::peer).toList();
   }
 
-  /** Returns how people see a peer; empty if nothing is known of it. */
+  /** Returns a peer's state for display; empty if the peer is unknown. */
   public Optional<PeerView> view(Author author, long nowWallMillis) {
     return Optional.ofNullable(known.get(author))
         .map(peer -> judge.view(peer, nowWallMillis))
@@ -493,7 +503,7 @@ public final class HealthBoard {
                     : unheard.view(author, nowWallMillis));
   }
 
-  /** Returns the view of the peer with this name; of several, the one that was heard last. */
+  /** Returns the view of the peer with this name; if several share it, the most recently seen. */
   public Optional<PeerView> viewByName(NodeId name, long nowWallMillis) {
     return named(name.text()).stream()
         .map(known::get)
@@ -523,8 +533,8 @@ public final class HealthBoard {
   }
 
   /**
-   * Returns the peers that this node's own decisions count, by key id: their reports are valid, and
-   * they are not known to be gone.
+   * Returns the peers that this node's decisions treat as present, ordered by key ID: those that
+   * have a valid report and are not known to be gone.
    */
   public List<Author> present(long nowWallMillis) {
     return known.values().stream()
@@ -567,7 +577,7 @@ public final class HealthBoard {
         : news.counter() > before.counter();
   }
 
-  /** Whether a member has a newer report under the same stamp, which was lost on its way here. */
+  /** Whether an update has the known stamp but a newer report, which this node missed. */
   private static boolean completes(Peer news, Peer before) {
     return news.session() == before.session()
         && news.counter() == before.counter()

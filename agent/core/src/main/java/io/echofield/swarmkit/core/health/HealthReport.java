@@ -28,25 +28,26 @@ public record HealthReport(
     long ledgerPrefix,
     int peers,
     boolean confidential) {
-  /**
-   * Most readings in one report; of more, the worst are kept, and among equals the first by name.
-   */
+  /** Maximum number of readings per report. The worst are kept; ties are broken by name. */
   public static final int READINGS_MAX = 32;
 
   /**
-   * Name of the reading of a machine on which people work: minutes until the pause ends, or 0 if it
-   * has no end.
+   * Name of the reading of a machine in maintenance: minutes until the pause ends, or 0 if it is
+   * indefinite.
    */
   public static final String PAUSE = "pause";
 
-  /** Name of the reading that marks the shutdown notice of a node that nobody told to stop. */
+  /** Name of the reading that marks a shutdown notice as unplanned. */
   public static final String UNPLANNED_STOP = "unplanned_stop";
 
   private static final Reading UNPLANNED = new Reading(UNPLANNED_STOP, 1_000, HealthState.OK);
 
   private static final long MINUTE_MILLIS = 60_000;
 
-  /** Most readings in a report that is shortened for a radio, beside a pause. */
+  /**
+   * Maximum number of readings in a report shortened for radio, not counting markers such as a
+   * pause.
+   */
   private static final int BRIEF_READINGS_MAX = 3;
 
   public HealthReport {
@@ -98,7 +99,7 @@ public record HealthReport(
   }
 
   /**
-   * Returns this report as that of a shutdown notice.
+   * Returns a copy of this report for a shutdown notice.
    *
    * @param planned whether a person told the node to stop
    */
@@ -122,7 +123,7 @@ public record HealthReport(
         confidential);
   }
 
-  /** Whether this is the shutdown notice of a node that nobody told to stop. */
+  /** Whether this report announces an unplanned shutdown. */
   public boolean isUnplannedStop() {
     return state == HealthState.OFFLINE && readings.contains(UNPLANNED);
   }
@@ -131,7 +132,7 @@ public record HealthReport(
     return reading.name().equals(PAUSE) || reading.equals(UNPLANNED);
   }
 
-  /** Returns a copy with the ledger's numbers of another node that holds the same. */
+  /** Returns a copy with the ledger figures of another node that has the same entries. */
   HealthReport withLedgerOf(HealthReport other) {
     return new HealthReport(
         state,
@@ -146,7 +147,10 @@ public record HealthReport(
         confidential);
   }
 
-  /** Returns a copy for small frames, with only the worst readings and those that are marks. */
+  /**
+   * Returns a copy for small frames, with only the worst readings and the pause and shutdown
+   * markers.
+   */
   public HealthReport brief() {
 
     return with(
@@ -155,7 +159,7 @@ public record HealthReport(
             .toList());
   }
 
-  /** Returns some of the readings that are not well, the worst first. */
+  /** Returns up to {@code max} readings that are not OK, worst first. */
   Stream<Reading> worst(int max) {
     return readings.stream()
         .filter(reading -> reading.state() != HealthState.OK)
@@ -174,8 +178,8 @@ public record HealthReport(
   }
 
   /**
-   * Returns when the pause of the machine ends, by its own clock; empty if it has none, and the
-   * greatest number if it has no end.
+   * Returns when the machine's pause ends, by its own clock; empty if it is not paused, {@code
+   * Long.MAX_VALUE} if the pause is indefinite.
    */
   public OptionalLong pauseEndMillis() {
     return reading(PAUSE)

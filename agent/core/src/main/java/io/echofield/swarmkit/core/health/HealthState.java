@@ -13,7 +13,7 @@ public enum HealthState {
     return compareTo(other) >= 0 ? this : other;
   }
 
-  /** The word used in JSON and tables. */
+  /** Returns the name used in JSON and tables. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

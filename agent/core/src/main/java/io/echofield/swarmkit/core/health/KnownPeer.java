@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A peer, and what is known of it only while the process runs.
+ * A peer's stored record together with its in-memory state.
  *
- * @param stateSince since when it reports its present state
+ * @param stateSince when the peer began to report its current state
  * @param suspectSince when the connection of its present session broke; empty if it did not
- * @param via the member that sent the newest report of it; empty if the peer did so itself
- * @param fed whether that member reports every change, so that its silence means that all is as
- *     before
+ * @param via the member that relayed the latest report; empty if it came directly from the peer
+ * @param fed whether the peer is tracked through a feed, in which silence means that nothing has
+ *     changed
  * @param reportedMillis when its newest health report came
  */
 record KnownPeer(
@@ -70,13 +70,13 @@ record KnownPeer(
     return new KnownPeer(merged, since, OptionalLong.empty(), via, fed, reported);
   }
 
-  /** Notes that it is still there. */
+  /** Returns a copy with a new last-seen time. */
   KnownPeer heardAt(long wallMillis) {
     return new KnownPeer(
         peer.heardAt(wallMillis), stateSince, suspectSince, via, fed, reportedMillis);
   }
 
-  /** Replaces what it reported of its ledger by the numbers of another node that holds the same. */
+  /** Returns a copy with the ledger figures of another node that has the same entries. */
   KnownPeer withLedgerOf(HealthReport other) {
     Peer same = peer.reporting(peer.report().map(report -> report.withLedgerOf(other)));
     return new KnownPeer(same, stateSince, suspectSince, via, fed, reportedMillis);

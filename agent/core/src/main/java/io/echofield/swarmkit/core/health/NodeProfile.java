@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 /**
  * The part of a node's description that changes rarely, for operators on other machines.
  *
- * @param labels by name, without the one that contains the node's own name
+ * @param labels the node's labels by name, except the one that contains the node's own name
  * @param remediation the value of the setting {@code remediation.mode}; empty if unknown
- * @param page address of its page for browsers on other machines; empty if there is none
- * @param actions the actions that tasks of others may name, in the order of names
- * @param partial whether there are further actions
- * @param consent empty if the node does not tell it
+ * @param page the address of its dashboard for other machines; empty if there is none
+ * @param actions the actions that other nodes may request, sorted by name
+ * @param partial whether the list of actions is incomplete
+ * @param consent what the node's owner has accepted; empty if the node does not publish it
  */
 public record NodeProfile(
     SortedMap<String, String> labels,
@@ -34,7 +34,7 @@ public record NodeProfile(
     actions = List.copyOf(actions);
   }
 
-  /** A profile that tells no consent. */
+  /** Creates a profile without consent or machine details. */
   public NodeProfile(
       SortedMap<String, String> labels,
       String remediation,
@@ -50,11 +50,10 @@ public record NodeProfile(
   }
 
   /**
-   * Facts about the machine, only for people.
+   * Details of the machine, for display only.
    *
    * @param system the operating system; empty if unknown
-   * @param startSeconds from the boot to the start of the node, so that no wall clock is needed; 0
-   *     if unknown
+   * @param startSeconds time from boot to the node's start, which needs no wall clock; 0 if unknown
    */
   public record Machine(String system, List<String> addresses, long startSeconds) {
     public static final Machine UNKNOWN = new Machine("", List.of(), 0);
@@ -63,7 +62,7 @@ public record NodeProfile(
       addresses = List.copyOf(addresses);
     }
 
-    /** Returns the part that strangers may read. */
+    /** Returns the part that non-members may read. */
     public Machine forAnyone() {
       return new Machine("", List.of(), startSeconds);
     }
@@ -73,25 +72,25 @@ public record NodeProfile(
     }
   }
 
-  /** Returns {@link Consent#needs}; nothing if they are unknown. */
+  /** Returns {@link Consent#needs}; an empty list if the consent is unknown. */
   public List<String> needs() {
     return consent.map(Consent::needs).orElse(List.of());
   }
 
   /**
-   * A node's consent in the words of {@code config accept}. Only for people: nothing is allowed or
-   * refused by it.
+   * A node's consent, as arguments of {@code config accept}. For display only; it is not used for
+   * authorisation.
    *
-   * @param needs what shared settings need there, and its owner has not accepted
+   * @param needs the consents that shared settings require but the node's owner has not given
    */
   public record Consent(List<String> accepts, List<String> needs) {}
 
   /**
    * An action that a task may name.
    *
-   * @param help what it does, in a few words; may be empty
+   * @param help a short description; may be empty
    * @param operators whether it is reserved for operators
-   * @param order whether it runs in dry-run mode too
+   * @param order whether the action is an order, which also runs in dry-run mode
    */
   public record Action(
       ActionName name, String help, List<Parameter> parameters, boolean operators, boolean order) {
@@ -101,13 +100,13 @@ public record NodeProfile(
   }
 
   /**
-   * A value that a task may give to an action.
+   * A parameter of an action.
    *
-   * @param min least number or time in milliseconds
-   * @param max greatest number, time in milliseconds, or length of a text in bytes
+   * @param min the minimum number, or duration in milliseconds
+   * @param max the maximum number, duration in milliseconds, or string length in bytes
    * @param choices the permitted values, if there is a fixed list
    * @param usual the default; empty if a task must give a value
-   * @param help what it means, in a few words; may be empty
+   * @param help a short description; may be empty
    */
   public record Parameter(
       String name,
@@ -129,7 +128,7 @@ public record NodeProfile(
     }
   }
 
-  /** Which values are permitted. */
+  /** The type of a parameter's value. */
   public enum Kind {
     /** A kind that this version does not know; only the other node can check the value. */
     OTHER,
@@ -138,9 +137,9 @@ public record NodeProfile(
     TIME,
     TRUTH,
     CHOICE,
-    /** A text that does not begin with a hyphen. */
+    /** A string that does not begin with a hyphen. */
     ARGUMENT,
-    /** As {@link #ARGUMENT}, and never leaves its folder. */
+    /** An {@link #ARGUMENT} that is a path which cannot escape its directory. */
     PATH
   }
 }

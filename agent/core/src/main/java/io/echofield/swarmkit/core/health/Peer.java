@@ -5,17 +5,18 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.util.Optional;
 
 /**
- * The stored record of another node. It is never dropped because of time.
+ * The stored record of another node. It never expires.
  *
- * @param name from the roster or its beacons; if two keys share it, both nodes are shown
+ * @param name the node's name, from the roster or its beacons; if two keys share it, both nodes are
+ *     shown
  * @param publicKey 32 bytes, or empty if unknown
- * @param session of its newest beacon
- * @param counter of its newest beacon
+ * @param session the session number of its latest beacon
+ * @param counter the counter of its latest beacon
  * @param report its newest health report
  * @param heardWallMillis when its newest beacon was sent, by this node's wall clock
  * @param goodbye whether its newest beacon was a shutdown notice
- * @param version of its program, or empty if unknown
- * @param profile the newest one that it signed; empty if there is none
+ * @param version its software version; empty if unknown
+ * @param profile its latest signed profile; empty if there is none
  */
 public record Peer(
     Author author,
@@ -51,14 +52,14 @@ public record Peer(
         Optional.empty());
   }
 
-  /** Whether it reported its shutdown, even if the signature cannot be checked. */
+  /** Whether the peer reported its shutdown, even if the signature cannot be checked. */
   public boolean hasLeft() {
     return goodbye || report.filter(last -> last.state() == HealthState.OFFLINE).isPresent();
   }
 
   /**
-   * Returns its profile after a newer message. The old profile is dropped if the program's version
-   * changed. A new session may follow a reboot.
+   * Returns the peer's profile after an update. The old profile is dropped if the version changed.
+   * A new session drops its start time, because the machine may have rebooted.
    */
   Optional<NodeProfile> profileAfter(Peer news) {
     boolean sameProgram = news.version().isEmpty() || news.version().equals(version);
@@ -84,7 +85,7 @@ public record Peer(
         profile);
   }
 
-  /** Returns a copy with another time. */
+  /** Returns a copy with a new last-seen time. */
   Peer heardAt(long wallMillis) {
     return new Peer(
         author, name, publicKey, session, counter, report, wallMillis, goodbye, version, profile);
@@ -97,7 +98,7 @@ public record Peer(
 
   /**
    * Returns what remains of a forgotten node: its newest stamp, so that no older beacon brings it
-   * back. Older programs show it as a node without a name that was shut down.
+   * back. Earlier releases show it as a node without a name that was shut down.
    */
   Peer tombstone() {
     return new Peer(
@@ -108,15 +109,12 @@ public record Peer(
     return equals(tombstone());
   }
 
-  /**
-   * Whether it is known to have release 3775dedd or an earlier one, which all call themselves
-   * 0.1.0.
-   */
+  /** Whether the peer is known to run version 0.1.x (commit 3775dedd or earlier). */
   public boolean hasFirstVersion() {
     return version.startsWith("0.1.");
   }
 
-  /** Whether its release is known to send {@link HealthReport#confidential}. */
+  /** Whether the peer's release is known to send {@link HealthReport#confidential}. */
   public boolean marksConfidential() {
     return !version.isEmpty() && !hasFirstVersion() && !version.startsWith("0.2.");
   }

@@ -7,19 +7,19 @@ public enum PeerState {
   OK,
   DEGRADED,
   CRITICAL,
-  /** It was shut down, or its connection broke and it has missed three beacons since. */
+  /** The peer was shut down, or its connection broke and it has missed three beacons since. */
   OFFLINE,
-  /** Its connection broke, or it has been silent for unusually long. */
+  /** The peer's connection broke, or it has been silent for unusually long. */
   SUSPECT,
-  /** Its last health report is too old, or there never was one. */
+  /** The peer's last health report is too old, or there never was one. */
   SILENT;
 
-  /** Whether it seems to be running and reachable. */
+  /** Whether the peer appears to be running and reachable. */
   public boolean isThere() {
     return compareTo(OFFLINE) < 0;
   }
 
-  /** The word used in JSON and tables. */
+  /** Returns the name used in JSON and tables. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

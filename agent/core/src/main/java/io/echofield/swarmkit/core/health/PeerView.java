@@ -9,12 +9,12 @@ import java.util.Optional;
  *
  * @param label its name; with the beginning of its key where two keys use one name: {@code node-a
  *     (key 1a2b..)}
- * @param reason one phrase for operators
- * @param sinceWallMillis since when, by this node's wall clock
+ * @param reason a short explanation of the state, for operators
+ * @param sinceWallMillis when the state began, by this node's wall clock
  * @param author its key ID; empty if only the configuration names it
  * @param peer its record; empty if it never sent anything
- * @param via the member that sent the newest report on it; empty if the peer did so itself
- * @param fed whether that member reports every change at once
+ * @param via the member that relayed the latest report; empty if it came directly from the peer
+ * @param fed whether the peer is tracked through a feed, which reports every change immediately
  * @param reportedWallMillis when its newest health report came
  */
 public record PeerView(
@@ -27,7 +27,7 @@ public record PeerView(
     Optional<Author> via,
     boolean fed,
     long reportedWallMillis) {
-  /** The view of a peer on which nobody reports every change. */
+  /** Creates the view of a peer that is not tracked through a feed. */
   public PeerView(
       String label,
       PeerState state,
@@ -58,7 +58,7 @@ public record PeerView(
     return peer.flatMap(Peer::report);
   }
 
-  /** Returns the readings of that report; none without one. */
+  /** Returns the readings of the peer's latest report; empty if there is no report. */
   public List<Reading> readings() {
     return report().map(HealthReport::readings).orElse(List.of());
   }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  *
  * @param name {@code [a-z][a-z0-9_]{0,31}}, with its unit as suffix where it has one ({@code
  *     disk_pct}, {@code temp_c}, {@code load1})
- * @param milli thousandths of the unit
+ * @param milli the value, in thousandths of the unit
  * @param state how the check rates it: OK, DEGRADED or CRITICAL
  */
 public record Reading(String name, long milli, HealthState state) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Words a reading for people: {@code nginx is down}, not {@code nginx_up 0}. Each text is a clause
- * without the machine's name. Pure.
+ * Describes a reading in plain language: {@code nginx is down}, not {@code nginx_up 0}. Each text
+ * is a clause without the machine's name. Has no side effects.
  */
 public final class ReadingText {
   private static final String UP = "_up";
@@ -19,21 +19,22 @@ public final class ReadingText {
   /** A clock that is 20 years behind has started from its default, in 1970 or 2000. */
   private static final long UNSET_CLOCK_MILLIS = 20 * 365 * 86_400_000L;
 
-  /** Fractions are rounded to this many digits in all. */
+  /** Number of significant digits to which fractional values are rounded. */
   private static final int DIGITS = 3;
 
   /**
-   * How to word the readings with a name, or with an ending.
+   * A text template for the readings with a given name or suffix.
    *
-   * @param subject empty for an ending, which leaves the name of the check
-   * @param says follows the subject; {@code #} stands for the value
+   * @param subject the subject of the clause; empty for a suffix, where the name of the check is
+   *     used
+   * @param says the text after the subject; {@code #} is the placeholder for the value
    */
   private record Form(String name, String subject, String says) {
     boolean fits(String reading) {
       return subject.isEmpty() ? reading.endsWith(name) : reading.equals(name);
     }
 
-    /** Returns {@link #says}, unless this value has words of its own. */
+    /** Returns the text for a value: {@link #says}, or a special case such as the singular. */
     String at(long milli) {
       return switch (name) {
         case "clock_off_min" -> "is " + clockOffset(milli * 60);
@@ -54,7 +55,7 @@ public final class ReadingText {
     }
   }
 
-  /** The first form that fits applies. */
+  /** The templates for all known readings. The first match applies. */
   private static final List<Form> FORMS =
       List.of(
           new Form("mem_pct", "memory use", "is at # %"),

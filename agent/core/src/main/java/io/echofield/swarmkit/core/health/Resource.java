@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.health;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a growing ledger uses up, and the readings that report it. */
+/** A resource that a growing ledger consumes, and the readings that report it. */
 public enum Resource {
   HEAP("heap"),
   DISK("ledger_disk");
@@ -19,7 +19,10 @@ public enum Resource {
     return prefix + "_pct";
   }
 
-  /** Returns the name of the reading of a node that refuses new tasks for lack of this. */
+  /**
+   * Returns the name of the reading that a node reports when this resource is exhausted and it
+   * refuses new tasks.
+   */
   public String fullReading() {
     return prefix + "_full";
   }

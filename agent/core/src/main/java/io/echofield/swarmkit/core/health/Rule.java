@@ -3,8 +3,7 @@ package io.echofield.swarmkit.core.health;
 import io.echofield.swarmkit.core.id.ActionName;
 
 /**
- * A rule with one comparison and one action: what programs made for an earlier version read, and
- * add to the settings.
+ * A rule with one comparison and one action. Kept for programs written against earlier releases.
  */
 public class Rule {
   private final String name;

@@ -2,21 +2,24 @@ package io.echofield.swarmkit.core.health;
 
 import java.util.Optional;
 
-/** The readings by which a machine reports a schedule: its name with underscores, and an ending. */
+/**
+ * The readings that report a schedule's state. Each is named after the schedule, with underscores
+ * and a suffix.
+ */
 public enum ScheduleReading {
-  /** When the last run that has ended began, in seconds since 1970; missing before the first. */
+  /** Start time of the last finished run, in epoch seconds; absent until a run has finished. */
   LAST_RUN("_last_run"),
   /** When the next run is due, in seconds since 1970; 0 while the machine's clock is not set. */
   NEXT_RUN("_next_run"),
   /** How many runs in a row have failed; degraded, and missing after a run that succeeded. */
   FAILURES("_bad_runs"),
   /**
-   * How many runs were dropped because another job ran; 0 if one only waits long. Degraded, and
-   * otherwise missing.
+   * Number of runs skipped because another job was running; 0 if a run is only much delayed. Rated
+   * degraded; absent if neither happened.
    */
   LEFT_OUT("_left_out");
 
-  /** Leaves room for an ending. */
+  /** Maximum length of a schedule's name, which leaves room for the suffix in a reading's name. */
   public static final int NAME_CHARACTERS_MAX = 23;
 
   private final String ending;
@@ -40,7 +43,7 @@ public enum ScheduleReading {
         : Optional.empty();
   }
 
-  /** Whether a reading is the time of a run, and so no measurement. */
+  /** Whether a reading is the timestamp of a run rather than a measurement. */
   public static boolean isTime(Reading reading) {
     return reading.name().endsWith(LAST_RUN.ending) || reading.name().endsWith(NEXT_RUN.ending);
   }

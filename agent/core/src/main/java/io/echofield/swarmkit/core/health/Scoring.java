@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sums up readings as one state and one number.
+ * Summarises readings as an overall state and a score.
  *
  * <p>State: the worst of all readings; OK without any. Score: 100, less {@value #DEGRADED_COSTS}
  * for each degraded reading and {@value #CRITICAL_COSTS} for each critical one, not below 0. With
@@ -31,9 +31,9 @@ public record Scoring(HealthState state, int score) {
   }
 
   /**
-   * Returns the readings for a report in the order of names: of two with the same name the worse
-   * one, and at most {@link HealthReport#READINGS_MAX}, the worst. The times of schedules are left
-   * out first.
+   * Selects the readings for a report, sorted by name. Keeps the worse of two with the same name,
+   * and at most the {@link HealthReport#READINGS_MAX} worst overall. Schedule timestamps are
+   * dropped first.
    */
   public static List<Reading> forReport(List<Reading> readings) {
     SortedMap<String, Reading> byName = new TreeMap<>();

@@ -3,7 +3,8 @@ package io.echofield.swarmkit.core.health;
 /**
  * How much a node uses of a resource.
  *
- * @param percent of the limit, at which the node refuses new tasks; a reserve lies beyond it
+ * @param percent usage as a percentage of the limit at which the node refuses new tasks; a reserve
+ *     remains above it
  * @param detail the amounts, for an operator: {@code 410 of 800 MB}
  */
 public record Usage(Resource resource, long percent, String detail) {
@@ -11,10 +12,10 @@ public record Usage(Resource resource, long percent, String detail) {
   public static final int CRITICAL_PERCENT = 75;
   public static final int FULL_PERCENT = 100;
 
-  /** A state ends this many points below the value at which it begins. */
+  /** Hysteresis: a state ends this many percentage points below its threshold. */
   public static final int MARGIN_POINTS = 5;
 
-  /** Lower values have no effect, so they need not be measured exactly. */
+  /** Lowest usage that can affect the health state. Lower values need not be measured exactly. */
   public static final int NOTABLE_PERCENT = DEGRADED_PERCENT - MARGIN_POINTS;
 
   /** Returns a usage that is too low to be measured. */

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** A map that forgets its oldest entry when it gets too many. Not thread-safe. */
+/** A map that evicts its eldest entry when it exceeds a maximum size. Not thread-safe. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
   private static final long serialVersionUID = 1L;
 
@@ -16,19 +16,19 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     this.entriesMax = entriesMax;
   }
 
-  /** Returns a map that forgets the key that was added first. */
+  /** Returns a map that evicts the key that was added first. */
   public static <K, V> Map<K, V> fifo(int entriesMax) {
     return new BoundedMap<>(entriesMax, false);
   }
 
-  /** Returns a map that forgets the key that was read or written least recently. */
+  /** Returns a map that evicts the key that was read or written least recently. */
   public static <K, V> Map<K, V> lru(int entriesMax) {
     return new BoundedMap<>(entriesMax, true);
   }
 
   /**
-   * Returns a set that forgets the value that was added least recently. Adding a value again
-   * counts; asking for it does not.
+   * Returns a set that evicts the least recently added value. Adding a value again refreshes it; a
+   * lookup does not.
    */
   public static <T> Set<T> recent(int valuesMax) {
     return Collections.newSetFromMap(lru(valuesMax));

@@ -44,7 +44,7 @@ public final class Bytes implements Comparable<Bytes> {
   /**
    * Checks the size of an ID.
    *
-   * @throws IllegalArgumentException if it is another one
+   * @throws IllegalArgumentException if the size differs from the expected one
    */
   void requireSize(int bytes, String what) {
     if (size() != bytes) {
@@ -63,7 +63,7 @@ public final class Bytes implements Comparable<Bytes> {
   /**
    * Reads four bytes as a big-endian number.
    *
-   * @throws IndexOutOfBoundsException if there are not four from {@code from} on
+   * @throws IndexOutOfBoundsException if fewer than four bytes remain at {@code from}
    */
   public int intAt(int from) {
     return array[from] << 24
@@ -75,7 +75,7 @@ public final class Bytes implements Comparable<Bytes> {
   /**
    * Reads eight bytes as a big-endian number.
    *
-   * @throws IndexOutOfBoundsException if there are not eight from {@code from} on
+   * @throws IndexOutOfBoundsException if fewer than eight bytes remain at {@code from}
    */
   public long longAt(int from) {
     return (long) intAt(from) << 32 | (intAt(from + 4) & 0xffff_ffffL);
@@ -88,7 +88,7 @@ public final class Bytes implements Comparable<Bytes> {
 
   /** Returns a new copy, which the caller may change. */
   public byte[] toArray() {
-    // Under the compiler that agents use, clone is a call into the JVM.
+    // Avoid clone(): with the JIT compiler that agents use, it is a call into the JVM.
     return Arrays.copyOf(array, array.length);
   }
 

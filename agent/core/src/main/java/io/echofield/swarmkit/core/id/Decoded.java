@@ -13,7 +13,7 @@ public sealed interface Decoded<T> {
   /** The bytes were refused; {@code reason} is a short phrase that is counted and shown. */
   record Rejected<T>(String reason) implements Decoded<T> {}
 
-  /** Calls the one function that fits. */
+  /** Applies {@code accepted} to the value, or {@code rejected} to the reason. */
   default <R> R fold(Function<T, R> accepted, Function<String, R> rejected) {
     return this instanceof Accepted<T> good
         ? accepted.apply(good.value())

@@ -3,16 +3,18 @@ package io.echofield.swarmkit.core.id;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Functions on a {@link Decoded}, whose own members are supported API. */
+/**
+ * Utilities for {@link Decoded}, kept here so that they do not become part of its supported API.
+ */
 public final class Decoding {
   private Decoding() {}
 
-  /** Converts an accepted value, and passes a reason on. */
+  /** Converts an accepted value; a rejection is propagated. */
   public static <T, R> Decoded<R> map(Decoded<T> read, Function<T, R> convert) {
     return flatMap(read, value -> new Decoded.Accepted<>(convert.apply(value)));
   }
 
-  /** Reads on from an accepted value, and passes a reason on. */
+  /** Applies a further decoding step to an accepted value; a rejection is propagated. */
   public static <T, R> Decoded<R> flatMap(Decoded<T> read, Function<T, Decoded<R>> next) {
     return read.fold(next, Decoded.Rejected::new);
   }
@@ -24,7 +26,10 @@ public final class Decoding {
         : new Decoded.Accepted<>(value);
   }
 
-  /** Returns the accepted value, or throws what {@code failure} makes of the reason. */
+  /**
+   * Returns the accepted value, or throws the exception that {@code failure} creates from the
+   * reason.
+   */
   public static <T, E extends Exception> T orThrow(Decoded<T> decoded, Function<String, E> failure)
       throws E {
     if (decoded instanceof Decoded.Accepted<T> good) {

@@ -16,7 +16,7 @@ public record LinkName(String text) implements Comparable<LinkName> {
     Texts.requireMatch("link name", LEGAL, text);
   }
 
-  /** Returns the proposed name; if it is taken, with the next number behind it. */
+  /** Returns the proposed name, with the first free numeric suffix if the name is taken. */
   public static LinkName unused(String proposal, Predicate<LinkName> taken) {
     LinkName name = new LinkName(proposal);
     for (int number = 2; taken.test(name); number++) {

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.core.id;
 
 import java.nio.ByteBuffer;
 
-/** A log: one author in one epoch (32 random bits). */
+/** Identifies the log of one author in one epoch. An epoch is 32 random bits. */
 public record LogId(Author author, int epoch) implements Comparable<LogId> {
-  /** Bytes of a {@link #key}. */
+  /** Length of a {@link #key} in bytes. */
   public static final int KEY_BYTES = Author.BYTES + Integer.BYTES;
 
   /** Returns author and epoch, big-endian. Logs are ordered by these bytes. */

@@ -1,23 +1,26 @@
 package io.echofield.swarmkit.core.id;
 
-/** The links that a node has without a line in its configuration. */
+/** Names of the links that a node creates automatically, without configuration. */
 public final class OwnLinks {
   /** The link to the node's own broker. */
   public static final LinkName LOCAL = new LinkName("local");
 
-  /** The link for calls of other nodes. */
+  /** The link for incoming calls from other nodes. */
   public static final LinkName CALLERS = new LinkName("callers");
 
   private static final String SHARED = "shared-";
 
   private OwnLinks() {}
 
-  /** Returns the name of the link to an address that an operator shared, from number 1. */
+  /** Returns the name of the link to an address that an operator shared. Numbers start at 1. */
   public static LinkName shared(int number) {
     return new LinkName(SHARED + number);
   }
 
-  /** Whether a node has a link of this name only while it or a neighbour is cut off. */
+  /**
+   * Whether a link is a fallback, which exists only while the node or a nearby peer is
+   * disconnected.
+   */
   public static boolean isFallback(LinkName name) {
     return isShared(name) || name.text().matches("nearby(-[0-9]+)?");
   }
@@ -27,7 +30,8 @@ public final class OwnLinks {
   }
 
   /**
-   * Returns whether it is one of these names, which tell people nothing about a machine's place.
+   * Whether a name is {@link #LOCAL} or {@link #CALLERS}, which say nothing about where a machine
+   * is.
    */
   public static boolean has(String name) {
     return name.equals(LOCAL.text()) || name.equals(CALLERS.text());

@@ -22,12 +22,12 @@ public record TaskKey(Bytes bytes) implements Comparable<TaskKey> {
     return new TaskKey(create.bytes().slice(0, BYTES));
   }
 
-  /** Returns the key whose bytes are those of a number, the most significant first. */
+  /** Returns the key with the big-endian bytes of a number. */
   public static TaskKey of(long number) {
     return new TaskKey(Bytes.copyOf(ByteBuffer.allocate(BYTES).putLong(number).array()));
   }
 
-  /** Returns the 8 digits that people read and type. */
+  /** Returns the short form for users: the first 8 hex digits. */
   public String brief() {
     return toString().substring(0, 8);
   }

@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.core.id;
 
-/** Texts that have to fit into a number of bytes. Pure. */
+/** Truncates strings to a number of UTF-8 bytes. */
 public final class Utf8 {
   private static final char REPLACEMENT = '\ufffd';
 
   private Utf8() {}
 
   /**
-   * Returns the longest beginning of a text that has at most {@code bytesMax} bytes in UTF-8. Never
+   * Returns the longest prefix of a string that has at most {@code bytesMax} bytes in UTF-8. Never
    * splits a character; replaces a lone surrogate with U+FFFD.
    */
   public static String clip(String text, int bytesMax) {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Puts floors together from their notes in the ledger. One thread. */
+/** Reassembles each {@link Floor} from its notes in the ledger. Not thread-safe. */
 public final class ArrivingFloors {
   private static final int PAGE_ENTRIES = 256;
 
-  /** A floor of which parts are missing. */
+  /** A floor whose head note has arrived but some of whose parts are missing. */
   private static final class Incomplete {
     final Entry entry;
     final FloorNotes.Head head;
@@ -26,10 +26,10 @@ public final class ArrivingFloors {
     }
   }
 
-  /** The parts before a head, in the log of its author. */
+  /** The range of an author's log that holds the parts of one floor. */
   public record Parts(LogId log, long fromSeq, long toSeq) {}
 
-  // fixed
+  // Set at construction.
   private final SwarmHash hash;
   private final RosterState roster;
   private final LedgerReader reader;
@@ -52,13 +52,15 @@ public final class ArrivingFloors {
     stale |= FloorNotes.isOne(entry);
   }
 
-  /** Returns the sum of all complete floors: the same object until one adds something. */
+  /**
+   * Returns the union of all complete floors. The instance stays the same until a floor adds to it.
+   */
   public Floor sum() {
     update();
     return sum;
   }
 
-  /** Returns the head with the highest number. */
+  /** Returns the head note of the floor with the highest number. */
   public Optional<Entry> newestHead() {
     update();
     return newest;
@@ -75,7 +77,7 @@ public final class ArrivingFloors {
     return awaited().anyMatch(floor -> create.hlc().compareTo(floor.head.time()) <= 0);
   }
 
-  /** Returns where the parts of the awaited floors are. */
+  /** Returns the log ranges that hold the parts of incomplete floors. */
   public List<Parts> awaitedParts() {
     return awaited()
         .map(
@@ -87,7 +89,10 @@ public final class ArrivingFloors {
         .toList();
   }
 
-  /** A floor with a higher number ends the wait, or a base that died in between would never. */
+  /**
+   * Returns the incomplete floors that no higher floor has superseded. Otherwise a node would wait
+   * for ever if the author failed while sending one.
+   */
   private Stream<Incomplete> awaited() {
     update();
     return incomplete.stream().filter(floor -> floor.head.number() >= sum.number());
@@ -117,7 +122,7 @@ public final class ArrivingFloors {
     }
   }
 
-  /** Reads the next parts; returns whether the floor has all. */
+  /** Reads the available parts of a floor. Returns whether the floor is complete. */
   private boolean complete(Incomplete floor) {
     while (floor.parts.size() < floor.head.parts()) {
       Optional<Bytes> part =

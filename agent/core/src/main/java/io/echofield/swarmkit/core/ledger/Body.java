@@ -10,13 +10,14 @@ import java.util.Optional;
 /**
  * The content of an entry. Units and limits are those of the wire schema ({@code entry.proto}).
  *
- * <p>S-kinds cause, stop or authorise an action and have a signature of their author.
+ * <p>Signed kinds ("S-kinds" in the protocol) cause, stop or authorise an action, and carry their
+ * author's signature.
  */
 public sealed interface Body {
-  /** Most UTF-8 bytes of a reason. */
+  /** Maximum length of a reason, in UTF-8 bytes. */
   int REASON_BYTES_MAX = 256;
 
-  /** Most UTF-8 bytes of a note, a result, a parameter's value. */
+  /** Maximum length of a note, a result or a parameter value, in UTF-8 bytes. */
   int TEXT_BYTES_MAX = 512;
 
   /** Calls the visitor's method for this kind of body. */
@@ -27,12 +28,12 @@ public sealed interface Body {
     return true;
   }
 
-  /** Returns whether it creates a task, or is a step of its run. */
+  /** Returns whether this body creates a task or changes its phase. */
   default boolean isOfTask() {
     return this instanceof Create || this instanceof Life;
   }
 
-  /** One method for each kind. */
+  /** A visitor with one method for each kind of entry body. */
   interface Visitor<R> {
     R create(Create create);
 
@@ -56,8 +57,8 @@ public sealed interface Body {
   }
 
   /**
-   * A new task; {@code salt} has 16 bytes; {@code targetEpoch} 0 = any; {@code exclusive}: a second
-   * run would do harm.
+   * Creates a task. The {@code salt} has 16 bytes. A {@code targetEpoch} of 0 matches any epoch. A
+   * task is {@code exclusive} if running it twice would do harm.
    */
   record Create(
       Bytes salt,
@@ -105,7 +106,7 @@ public sealed interface Body {
     }
   }
 
-  /** Cancels a generation for good. */
+  /** Permanently cancels one generation of a task. */
   record Cancel(int gen, String reason) implements Body {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -113,7 +114,7 @@ public sealed interface Body {
     }
   }
 
-  /** Begins a new generation. */
+  /** Reopens a task, which begins a new generation. */
   record Reopen(int gen) implements Body {
     @Override
     public <R> R accept(Visitor<R> visitor) {
@@ -129,7 +130,7 @@ public sealed interface Body {
     }
   }
 
-  /** A remark for people. */
+  /** A free-text note on a task. */
   record Note(String text) implements Body {
     @Override
     public boolean isSkind() {
@@ -155,7 +156,9 @@ public sealed interface Body {
     }
   }
 
-  /** First entry of a later log epoch: the ends of the earlier ones, the one written last first. */
+  /**
+   * The first entry of a new log epoch. Lists where the earlier epochs ended, most recent first.
+   */
   record EpochStart(List<Earlier> earlier, Cause cause) implements Body {
     public static final int EARLIER_MAX = 64;
 
@@ -179,9 +182,9 @@ public sealed interface Body {
     /** Why the author began a new epoch. */
     public enum Cause {
       UNSPECIFIED,
-      /** At its start it could not prove that it may continue its log. */
+      /** At startup, the author could not prove that it may continue its log. */
       NONCE,
-      /** A signature of its own covers entries that it does not hold. */
+      /** The author found its own signature over entries that it does not have. */
       SEEN
     }
   }
@@ -217,7 +220,7 @@ public sealed interface Body {
       }
     }
 
-    /** The end of a prefix that stays accepted. */
+    /** The end of a log prefix that stays accepted after its author is revoked. */
     public record Head(int epoch, long seq, Bytes chain) {}
 
     /** A new swarm key for one member. */

@@ -15,11 +15,11 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
- * The canonical bytes of several task states, as the ledger hash covers them: each after its length
- * in two bytes, in the order of task keys. One thread.
+ * The canonical bytes of several task states, as the ledger hash covers them: each with a two-byte
+ * length prefix, in the order of task keys. Not thread-safe.
  */
 final class CanonicalTasks {
-  /** Changes that are collected, because each merge copies all bytes. */
+  /** Number of changes buffered before a merge, which copies all bytes. */
   private static final int FRESH_MAX = 16;
 
   private final SortedMap<TaskKey, Bytes> fresh = new TreeMap<>();
@@ -54,7 +54,7 @@ final class CanonicalTasks {
    * in the order of keys, or 32 zero bytes if there is none.
    */
   static Bytes hash(List<CanonicalTasks> parts) {
-    // All keys have the same sign.
+    // Signed comparison is safe, because all keys in a bucket have the same sign.
     PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparingLong(one -> one.key));
     for (CanonicalTasks part : parts) {
       Cursor cursor = new Cursor(part.all());
@@ -97,7 +97,7 @@ final class CanonicalTasks {
     }
   }
 
-  /** Returns the size without the last few changes. */
+  /** Returns the approximate size, which ignores buffered changes. */
   int roughBytes() {
     return merged.length;
   }
@@ -138,7 +138,10 @@ final class CanonicalTasks {
     return Long.compareUnsigned(key(all, at), key.bytes().longAt(0));
   }
 
-  /** A task's bytes begin with its ID, and the ID with its key. */
+  /**
+   * Returns the key of the task at an offset. The key is a prefix of the ID, with which the task's
+   * bytes begin.
+   */
   private static long key(ByteBuffer all, int at) {
     return all.getLong(at + Short.BYTES);
   }

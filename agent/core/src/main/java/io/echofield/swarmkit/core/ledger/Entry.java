@@ -12,7 +12,7 @@ import java.util.Optional;
  * One immutable record in its author's log; most entries belong to a task.
  *
  * @param id SHA-256 of the canonical bytes under the swarm's domain
- * @param seq place in its log, from 1
+ * @param seq the sequence number in its log, starting at 1
  * @param task the reference as written: empty (create, epoch start), 8 or 16 bytes
  * @param canonical the bytes as their author produced them, at most {@value #BYTES_MAX}
  * @param signed whether the canonical bytes end in a signature, valid or not
@@ -39,7 +39,7 @@ public record Entry(
     return log.author();
   }
 
-  /** Returns whether this is the next entry in the log of another one. */
+  /** Returns whether this entry directly follows the given one in the same log. */
   public boolean follows(Entry before) {
     return log.equals(before.log) && seq == before.seq + 1;
   }
@@ -54,7 +54,7 @@ public record Entry(
         : Optional.of(new TaskKey(task.slice(0, TaskKey.BYTES)));
   }
 
-  /** Returns the text of a note; an empty one for any other entry. */
+  /** Returns the text of a note; an empty string for any other entry. */
   public String noteText() {
     return body instanceof Body.Note note ? note.text() : "";
   }

@@ -4,12 +4,13 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 
 /**
- * Port: encodes entries as canonical bytes and decodes them. Implemented by {@code wire}. Pure; any
- * thread.
+ * Encodes entries as canonical bytes and decodes them. Implemented in {@code wire}. Thread-safe;
+ * has no side effects.
  */
 public interface EntryCodec {
   /**
-   * Creates an entry with its canonical bytes and ID; signs S-kinds with {@code signer}.
+   * Creates an entry with its canonical bytes and ID; signs it with {@code signer} if its kind
+   * requires that.
    *
    * @throws IllegalArgumentException if the draft breaks a limit of the schema or would exceed
    *     {@link Entry#BYTES_MAX}; the message names the limit

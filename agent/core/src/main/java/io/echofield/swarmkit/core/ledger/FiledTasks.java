@@ -19,18 +19,22 @@ import java.util.stream.LongStream;
  * or in one file.
  *
  * <p>The newest tasks of each status stay in heap, so first pages of lists read no file. After a
- * failed read all results are incomplete, and {@link #isDamaged} says so. One thread.
+ * failed read all results are incomplete, and {@link #isDamaged} says so. Not thread-safe.
  */
 final class FiledTasks {
-  /** After so many damaged files no more are written: the disk does not keep them. */
+  /**
+   * Number of damaged files after which the disk is considered unreliable and no more files are
+   * written.
+   */
   private static final int DAMAGES_MAX = 3;
 
   /**
-   * Bounds, in tasks. One takes some 140 bytes, in heap as in a file.
+   * Size limits, in tasks. A task takes about 140 bytes, in the heap or in a file.
    *
-   * @param fileTasks a file is written when so many can leave the heap
-   * @param newestTasks so many with the same flags stay in heap
-   * @param waitingTasksMax with so many that find no room on the disk, no older ones are computed
+   * @param fileTasks number of movable tasks at which a file is written
+   * @param newestTasks number of newest tasks that stay in the heap for each combination of flags
+   * @param waitingTasksMax number of tasks waiting for disk space at which indexing of older tasks
+   *     pauses
    */
   record Sizes(int fileTasks, int newestTasks, int waitingTasksMax) {
     static final Sizes USUAL = new Sizes(16_384, 1_024, 131_072);
@@ -44,7 +48,7 @@ final class FiledTasks {
   private int damages;
   private boolean lacksRoom;
 
-  /** Moves tasks to these files from now on; without any, all stay in heap. */
+  /** Sets the storage for task files. Without it, all tasks stay in the heap. */
   void use(TaskFiles newPort, Sizes newSizes) {
     port = Optional.of(newPort);
     sizes = newSizes;
@@ -80,10 +84,10 @@ final class FiledTasks {
   }
 
   /**
-   * Moves one file's worth of the oldest finished tasks out of the heap, if there are so many.
+   * Moves one file's worth of the oldest finished tasks out of the heap, if there are enough.
    *
-   * @param unreadTo tasks whose create arrived up to this number stay
-   * @return whether it did
+   * @param unreadTo tasks created up to this arrival number stay in the heap
+   * @return whether a file was written
    */
   boolean takeFrom(List<TaskBucket> buckets, long unreadTo) {
     lacksRoom = false;
@@ -124,7 +128,9 @@ final class FiledTasks {
   private final class Choice {
     private final long unreadTo;
 
-    /** By flags: the hybrid time of the newest task that may leave the heap. */
+    /**
+     * For each combination of flags, the hybrid time of the newest task that may leave the heap.
+     */
     private final SortedMap<Integer, Long> newest = new TreeMap<>();
 
     private final int movable;
@@ -185,7 +191,7 @@ final class FiledTasks {
             });
   }
 
-  /** Returns the place of a task in lists; empty if it is in no file. */
+  /** Returns a task's sort key; empty if the task is not in any file. */
   Optional<TaskSortKey> place(TaskKey key, long arrivals) {
     return find(key, any -> true).map(found -> TaskSortKey.of(found.rows(), found.row(), arrivals));
   }
@@ -205,7 +211,7 @@ final class FiledTasks {
     return Optional.empty();
   }
 
-  /** Offers a page the rows of those files that may have a task for it. */
+  /** Fills a page from the files that may contain matching tasks. */
   void fill(TaskPage page) {
     record Fitting(TaskFile file, long newest) {}
     List<Fitting> newestFirst =
@@ -236,7 +242,7 @@ final class FiledTasks {
     return read;
   }
 
-  /** Returns about how many canonical bytes the files have of each bucket. */
+  /** Returns the average number of canonical bytes per bucket, over all files. */
   long bucketBytes() {
     return canonicalBytes / TaskBucket.COUNT;
   }
@@ -264,7 +270,7 @@ final class FiledTasks {
     files.forEach(file -> file.save(to));
   }
 
-  /** Takes the saved summaries in place of the own ones; returns false if a file is missing. */
+  /** Replaces the file summaries with saved ones. Returns false if a file is missing. */
   boolean load(ByteBuffer from) {
     clear();
     int saved = from.getInt();

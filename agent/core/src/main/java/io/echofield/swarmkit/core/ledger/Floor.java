@@ -17,15 +17,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which entries a swarm has forgotten: of each log those up to a mark, except the ones that it
- * lists (O-1). Floors only add up, so nodes with the same floors forget the same, in any order.
+ * The retention boundary of a swarm's ledger. In each log, the entries up to a mark are forgotten
+ * (pruned), except those listed as kept (O-1). Floors combine by union, so nodes with the same
+ * floors forget the same entries, in any order.
  *
- * @param number one more than that of the floor in force at its author; 0 for none
+ * @param number the number of its author's previous floor plus one; 0 if there is no floor
  */
 public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
   public static final Floor NONE = new Floor(0, new TreeMap<>());
 
-  /** Most listed entries. They take 36 bytes each, in every floor and on every link. */
+  /**
+   * Maximum number of entries that a floor lists as kept. Each takes 36 bytes, in every floor and
+   * on every link.
+   */
   public static final int KEPT_MAX = 32_768;
 
   private static final int TIME_BYTES = Long.BYTES;
@@ -41,9 +45,9 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
    * The part of one log that a floor covers.
    *
    * @param chain the chain value at {@code seq}
-   * @param count of all covered entries, the listed ones too
-   * @param sum of their IDs
-   * @param time the latest of their timestamps
+   * @param count the number of covered entries, including the kept ones
+   * @param sum the sum of the covered entries' IDs
+   * @param time the latest timestamp of the covered entries
    * @param kept the covered entries that stay, with their sequence numbers
    */
   public record Mark(
@@ -93,7 +97,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     return exists() && mark(entry.log()).forgets(entry.id(), entry.seq());
   }
 
-  /** Returns the floor that forgets what either of the two does (O-2). */
+  /** Returns the union of two floors, which forgets every entry that either forgets (O-2). */
   public Floor plus(Floor other) {
     SortedMap<LogId, Mark> both = new TreeMap<>(marks);
     other.marks.forEach((log, mark) -> both.merge(log, mark, Mark::plus));
@@ -117,14 +121,14 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
   }
 
   /**
-   * Returns the state of a log of which nothing is stored. Forgotten entries count as held, so the
-   * listed ones are ordinary gaps (O-5).
+   * Returns the state of a log with no stored entries. Forgotten entries are treated as held, so
+   * the kept ones are ordinary gaps (O-5).
    */
   public LogState state(LogId log) {
     return state(log, new TreeSet<>());
   }
 
-  /** As {@link #state(LogId)}, with some of the listed entries stored. */
+  /** As {@link #state(LogId)}, with some of the kept entries stored. */
   LogState state(LogId log, Set<EntryId> stored) {
     Mark mark = mark(log);
     long count = mark.count();
@@ -143,7 +147,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     return new LogState(log, held, count, sum, Optional.empty());
   }
 
-  /** Returns the bytes of O-1. */
+  /** Encodes this floor in its wire format (O-1). */
   public Bytes encode() {
     ByteBuffer out =
         ByteBuffer.allocate(Integer.BYTES + marks.size() * MARK_BYTES + keptEntries() * KEPT_BYTES)
@@ -158,7 +162,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     return Bytes.copyOf(out.array());
   }
 
-  /** Returns empty for anything but the result of {@link #encode}. */
+  /** Decodes a floor; empty unless the bytes are exactly a result of {@link #encode}. */
   public static Optional<Floor> decode(Bytes bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes.toArray());
     try {

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Computes in steps what the states of logs are under a higher floor. That needs all stored entries
- * below it: they may be fewer than the floor covers, or of another branch. One thread.
+ * Incrementally computes the log states under a higher floor. Reads all stored entries below it,
+ * because some may be missing or belong to another branch of a fork. Not thread-safe.
  */
 public final class FloorChange {
   private static final int PAGE_SEQS = 512;
@@ -89,7 +89,10 @@ public final class FloorChange {
     return Collections.unmodifiableSet(logs.keySet());
   }
 
-  /** Returns the first arrival at a forked number below a log's mark; the greatest long if none. */
+  /**
+   * Returns the lowest arrival number of a forked entry below a log's mark; {@code Long.MAX_VALUE}
+   * if there is none.
+   */
   public long forkArrival(LogId log) {
     return logs.get(log).forkArrival;
   }

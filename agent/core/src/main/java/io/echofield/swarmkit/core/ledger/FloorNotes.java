@@ -11,21 +11,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes and reads the notes in which a floor travels (O-3). They belong to no task. The authority
- * signs the head, which names the first part by its hash, as each part names the next. Pure.
+ * Writes and reads the notes that replicate a floor (O-3). They belong to no task. The authority
+ * signs the head, which names the first part by its hash, as each part names the next. Has no side
+ * effects.
  */
 public final class FloorNotes {
-  /** The task key of all heads. */
+  /** The task key under which the head notes of all floors are written. */
   public static final TaskKey HEADS = new TaskKey(Bytes.ofHex("0000000000000001"));
 
-  /** Most parts of a floor, 2 MB. One event writes them all. */
+  /** Maximum number of parts per floor (2 MB). All parts are written in one event. */
   public static final int PARTS_MAX = 6_000;
 
   static final int HASH_BYTES = 16;
 
   private static final String PREFIX = "floor ";
 
-  /** With the hash of the next part, in base64, this fills a note. */
+  /**
+   * Payload size of one part. With the next part's hash, it fills a note when encoded in Base64.
+   */
   private static final int PART_BYTES = 360;
 
   private static final int SIGNED_BYTES = 2 * Integer.BYTES + Long.BYTES + HASH_BYTES;
@@ -37,14 +40,14 @@ public final class FloorNotes {
   public record Note(TaskKey key, String text) {}
 
   /**
-   * The signed name of a floor.
+   * The signed header of a floor.
    *
    * @param time no entry with a later timestamp is covered
    * @param first the hash of the first part
    */
   record Head(long number, long parts, HybridTime time, Bytes first) {}
 
-  /** Returns how many notes a floor takes, beside its head. */
+  /** Returns the number of notes that a floor needs, excluding its head note. */
   public static int parts(Floor floor) {
     return (floor.encode().size() + PART_BYTES - 1) / PART_BYTES;
   }
@@ -70,7 +73,7 @@ public final class FloorNotes {
     return new Note(key, PREFIX + content.base64Url());
   }
 
-  /** Whether an entry looks like a head or a part. */
+  /** Whether an entry looks like the head note or a part of a floor. */
   public static boolean isOne(Entry entry) {
     return entry.body() instanceof Body.Note note && note.text().startsWith(PREFIX);
   }

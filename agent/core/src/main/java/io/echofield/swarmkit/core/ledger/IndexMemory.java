@@ -4,18 +4,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Passes a ledger's computed task states to files, and to a later ledger on the same store. One
- * thread.
+ * Saves snapshots of a ledger's computed task states, and restores them in a later ledger on the
+ * same store. Not thread-safe.
  */
 public final class IndexMemory {
   /**
-   * Most entries that may have arrived after an earlier process saved its task states. With more,
-   * computing the newest tasks again gives the first answer sooner.
+   * Maximum number of entries added since a snapshot for it to be restored. With more, recomputing
+   * the newest tasks gives the first answer sooner.
    */
   private static final int RECALL_ENTRIES_MAX = 100_000;
 
   /**
-   * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
+   * Version of the snapshot format. Increment it whenever rows or task states change their meaning.
    */
   private static final int MEMORY_FORMAT = 8;
 
@@ -28,7 +28,7 @@ public final class IndexMemory {
   }
 
   /**
-   * Keeps finished tasks in files from now on, and recalls the task states that were saved there.
+   * Keeps finished tasks in files from now on, and restores the task states that were saved there.
    *
    * @return as {@link #recall}
    */
@@ -53,7 +53,10 @@ public final class IndexMemory {
     long unused = recall(earlier.memory().remember());
   }
 
-  /** Uses the task files of a ledger whose uncommitted changes are void, unless it has them. */
+  /**
+   * Adopts the task files of a ledger whose uncommitted changes were discarded, unless this ledger
+   * already has task files.
+   */
   public void resume(Ledger earlier) {
     FiledTasks filed = earlier.index().filed();
     if (ledger.index().filed().port().isEmpty() && filed.port().isPresent()) {
@@ -77,14 +80,14 @@ public final class IndexMemory {
   }
 
   /**
-   * Takes the task states that an earlier process computed, if they are of this store and not too
-   * many entries came since.
+   * Restores the task states that an earlier process computed, if the snapshot belongs to this
+   * store and is recent enough.
    *
-   * <p>Before they are used, their live entries are compared with those of the store: a wrong
-   * memory costs time and nothing else.
+   * <p>The snapshot's live entries are checked against the store before use, so a wrong snapshot
+   * only costs time.
    *
-   * @param memory from {@link #remember}
-   * @return the last arrival that it includes, 0 if it is refused
+   * @param memory a snapshot from {@link #remember}
+   * @return the last arrival number in the snapshot; 0 if the snapshot is rejected
    */
   public long recall(ByteBuffer memory) {
     if (memory.getInt() != MEMORY_FORMAT) {

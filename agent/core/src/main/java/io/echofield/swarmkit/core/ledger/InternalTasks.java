@@ -5,22 +5,22 @@ import java.util.List;
 
 /**
  * The actions that the protocol reserves for records: finished tasks in which nodes store values
- * for each other. Lists for people hide them. Features declare what they mean, in a {@code
+ * for each other. User-facing lists hide them. Features declare what they mean, in a {@code
  * RecordType}.
  *
  * <p>These lists are closed: stored {@link TaskRows} depend on them, and a script may have any
  * other name, such as {@code swarm-update}. New types share the action {@link #RECORD}.
  */
 public final class InternalTasks {
-  /** Names the tasks of one command for several machines. */
+  /** Action of the record that lists the tasks of a command for several machines. */
   public static final ActionName GROUP = new ActionName("swarm-group");
 
-  /** Continues a group that does not fit into one entry. */
+  /** Action of the continuation records of a group that does not fit into one entry. */
   public static final ActionName GROUP_PART = new ActionName("swarm-group-part");
 
   /**
-   * The action of typed records (Z-1). Release 3775dedd hides such a task, and its floors keep it,
-   * because it takes it for a part of settings that are still on their way.
+   * The action of typed records (Z-1). Version 0.1.0 (3775dedd) treats such a task as part of
+   * incomplete shared settings, so it hides the task and never prunes it.
    */
   public static final ActionName RECORD = SettingsTasks.PART;
 
@@ -30,7 +30,7 @@ public final class InternalTasks {
   /** The parameter of all tasks of a typed record. */
   public static final String RECORD_VALUE = "value";
 
-  /** Records by which a person asks for something. */
+  /** Actions of the records that represent a user's request. */
   private static final List<String> ORDERS =
       List.of("swarm-pause", "swarm-keep", "swarm-links", SettingsTasks.HEAD.text());
 
@@ -43,12 +43,15 @@ public final class InternalTasks {
           GROUP.text(),
           RECORD.text());
 
-  /** Never listed among the {@code TaskIndex.records}. */
+  /** Internal actions that {@code TaskIndex.records} never lists. */
   private static final List<String> OTHERS = List.of("swarm-notify", GROUP_PART.text());
 
   private InternalTasks() {}
 
-  /** Returns one of the actions; throws {@link IllegalArgumentException} for any other name. */
+  /**
+   * Returns the reserved action with this name; throws {@link IllegalArgumentException} for any
+   * other name.
+   */
   public static ActionName reserved(String name) {
     ActionName action = new ActionName(name);
     if (!has(action, TaskStatus.DONE)) {
@@ -57,7 +60,7 @@ public final class InternalTasks {
     return action;
   }
 
-  /** Returns whether a task is internal. A failed one never is, because it needs a person. */
+  /** Returns whether a task is internal. A failed one never is, because it needs attention. */
   public static boolean has(ActionName action, TaskStatus status) {
     return status != TaskStatus.FAILED && (isRecord(action) || OTHERS.contains(action.text()));
   }
@@ -71,7 +74,10 @@ public final class InternalTasks {
     return ORDERS.contains(action.text()) || STATES.contains(action.text());
   }
 
-  /** Whether people must be told if the other nodes may never have seen this record (O-7). */
+  /**
+   * Whether a record is a user's request, so that users must be warned if peers may never have seen
+   * it (O-7).
+   */
   public static boolean isOrder(TaskView task) {
     return ORDERS.contains(task.body().action().text()) || (isTyped(task.body()) && !isPart(task));
   }
@@ -81,7 +87,9 @@ public final class InternalTasks {
     return create.action().equals(RECORD) && create.spec().parameters().containsKey(RECORD_VALUE);
   }
 
-  /** Whether a task is a part of settings or of a typed record, which means nothing to people. */
+  /**
+   * Whether a task is a part of settings or of a typed record, and so has no meaning on its own.
+   */
   public static boolean isPart(TaskView task) {
     return task.body().action().equals(RECORD)
         && !task.body().spec().parameters().containsKey(RECORD_TYPE);

@@ -17,10 +17,13 @@ import java.util.TreeSet;
 public record KeyHolders(List<Author> leftOut, boolean exact) {
   static final KeyHolders EXACT = new KeyHolders(List.of(), true);
 
-  /** What one authority wrote in one version. */
+  /** Identifies a roster change by its version and the authority's log epoch. */
   private record Change(int version, long epoch) {}
 
-  /** {@code items}: all from the first version that has the newest key. */
+  /**
+   * Compares key recipients and members, given all roster items since the first version with the
+   * newest key.
+   */
   static KeyHolders of(List<Entry> items, RosterState roster) {
     Comparator<Change> byEpoch = Comparator.comparingLong(Change::epoch);
     TreeMap<Change, Set<Author>> given = new TreeMap<>(byEpoch.thenComparingInt(Change::version));
@@ -29,7 +32,7 @@ public record KeyHolders(List<Author> leftOut, boolean exact) {
       Body.RosterItem body = (Body.RosterItem) entry.body();
       Change change = new Change(body.version(), Integer.toUnsignedLong(entry.log().epoch()));
       if (body.item() instanceof Body.RosterItem.Member && body.items() == 2) {
-        admissions.add(change); // it passes on a key that exists
+        admissions.add(change); // Admitting a member passes on an existing key.
       } else if (body.item() instanceof Body.RosterItem.WrappedKey key
           && key.keyVersion() == roster.keyVersion()
           && body.version() <= roster.version()
@@ -39,7 +42,8 @@ public record KeyHolders(List<Author> leftOut, boolean exact) {
     }
     List<Change> made = given.keySet().stream().filter(one -> !admissions.contains(one)).toList();
     if (made.isEmpty()) {
-      return EXACT; // it is the first key, or the version that brought it is still to come
+      // The key is the initial one, or the roster version that created it has not arrived.
+      return EXACT;
     }
     Set<Author> holders = new TreeSet<>(given.get(made.get(made.size() - 1)));
     if (made.size() == 1) {

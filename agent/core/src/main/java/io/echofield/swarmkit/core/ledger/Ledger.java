@@ -23,37 +23,37 @@ import java.util.TreeMap;
  *
  * <p>Keeps in heap one {@link LogState} for each log, two digests, and bounded caches; the entries
  * themselves stay behind the {@link LedgerReader}. Merging is set union: order, repetition and
- * grouping do not matter. One thread.
+ * grouping do not matter. Not thread-safe.
  */
 public final class Ledger implements Trust {
   /**
-   * Cached results for signatures that could not be verified when their entry arrived. When full,
-   * the least recently used one is dropped and verified again on demand.
+   * Maximum number of cached results for signatures that could not be verified when their entry
+   * arrived. When full, the least recently used one is dropped and verified again on demand.
    */
   static final int VERDICTS_MAX = 16_384;
 
-  /** A ledger with at most this many entries is computed in one step: some 50 ms. */
+  /** A ledger with at most this many entries is computed in one step: about 50 ms. */
   public static final int SMALL_ENTRIES_MAX = 1_024;
 
-  /** Heads in one revoke, so that it fits in an entry. */
+  /** Maximum number of log heads per revocation, so that it fits in one entry. */
   public static final int HEADS_MAX = 16;
 
-  // fixed
+  // Set at construction.
   private final RosterState roster;
   private final TaskFold fold;
   private final OverlayReader reader;
-  // durable: rebuilt from Restored
+  // Persistent state, rebuilt from Restored.
   private final SortedMap<LogId, LogState> logs = new TreeMap<>();
   private LiveDigest live;
   private long arrivals;
   private RosterEntries rosterEntries = new RosterEntries();
   private Floor floor;
 
-  // while the process runs
+  // In-memory state, lost on restart.
   private final ArrivingFloors arriving;
   private Optional<FloorChange> change = Optional.empty();
   private long removed;
-  // caches
+  // Caches.
   private final RevokedLogs revoked;
   private final LiveIndex liveIndex;
   private final TaskIndex index;
@@ -62,9 +62,9 @@ public final class Ledger implements Trust {
   /**
    * The changes of a merge, which the caller stores.
    *
-   * @param reopens whether a new standing may change or orphan a task that is known here
-   * @param newStanding whether other entries are accepted now, so that any task state may change: a
-   *     roster came into force, or it is now known what a revoked author wrote before
+   * @param reopens whether the change in trust may alter or orphan a known task
+   * @param newStanding whether the set of accepted entries changed, which may affect any task: a
+   *     new roster took effect, or a revoked author's accepted entries became known
    */
   public record Merged(
       StoredEntry stored,
@@ -114,7 +114,7 @@ public final class Ledger implements Trust {
     return new IndexMemory(this);
   }
 
-  /** Notes that all merges so far are committed. */
+  /** Records that all merges so far are committed. */
   public void settled() {
     reader.settled();
   }
@@ -151,7 +151,8 @@ public final class Ledger implements Trust {
       return Optional.of(mergeRoster(stored, grown, othersCount));
     }
     List<EntryId> liveEntries = select(key, stored);
-    // Its entries are at hand now; later, thousands would have to be read from the disk again.
+    // Compute the task now, while its entries are in memory. Later, thousands would have to be read
+    // from disk again.
     if (!isSmall()) {
       key.ifPresent(index::foldNow);
     }
@@ -192,7 +193,7 @@ public final class Ledger implements Trust {
         reopens || othersCount || roster.revoked().size() > removed);
   }
 
-  /** Returns whether the roster must be updated. */
+  /** Registers a roster entry. Returns whether the roster must be updated. */
   private boolean addToRoster(StoredEntry stored) {
     rosterEntries.add(stored.entry().id());
     return roster.add(stored);
@@ -214,7 +215,8 @@ public final class Ledger implements Trust {
     if (othersCount) {
       standingChanged();
     }
-    // It may be accepted although an earlier entry that is not has its place in LIVE.
+    // Recompute the task: this entry may be accepted even if a rejected one displaces it from the
+    // live set.
     entry.key().ifPresent(index::forget);
     return othersCount;
   }
@@ -224,7 +226,7 @@ public final class Ledger implements Trust {
     return floor;
   }
 
-  /** Returns the floors whose notes are here, in force or not. */
+  /** Returns the floors found in the ledger's notes, including those not yet applied. */
   public ArrivingFloors floors() {
     return arriving;
   }
@@ -238,8 +240,8 @@ public final class Ledger implements Trust {
   }
 
   /**
-   * Puts the floor of a finished change in force; the caller stores it with the states of its logs.
-   * What it forgets is ignored from now on, and stays until {@link #remove}.
+   * Applies the floor of a finished change; the caller stores it with the log states. Forgotten
+   * entries are ignored from now on, but stay stored until {@link #remove}.
    */
   public void raise(FloorChange finished) {
     finished.logs().forEach(log -> logs.put(log, finished.after(log(log))));
@@ -261,8 +263,8 @@ public final class Ledger implements Trust {
   /**
    * Removes the forgotten entries of a task.
    *
-   * @param history all its entries
-   * @return its live entries afterwards
+   * @param history all entries of the task
+   * @return the task's remaining live entries
    */
   public List<EntryId> remove(TaskKey key, List<StoredEntry> history) {
     boolean isRoster = key.equals(TaskKey.ROSTER);
@@ -281,7 +283,7 @@ public final class Ledger implements Trust {
     index.unfile(key, before);
     decide(key, before, after);
     if (isRoster) {
-      // Only a member that writes items in its own name gets here.
+      // This happens only if a member has written roster items under its own key.
       rosterEntries = RosterEntries.of(reader);
       return rosterEntries.liveList();
     }
@@ -369,12 +371,15 @@ public final class Ledger implements Trust {
     return live.sum().w3() - rosterEntries.digest().sum().w3();
   }
 
-  /** Returns a number that differs if the roster or the set of verifiable signatures differs. */
+  /**
+   * Returns a fingerprint of the roster and the known public keys, which determine the accepted
+   * entries.
+   */
   public long standing() {
     return roster.keySum() + rosterEntries.digest().sum().w3();
   }
 
-  /** Forgets the task states that may differ now that the key of an author is known. */
+  /** Invalidates the task states that may differ now that the key of an author is known. */
   public void keyLearned(Author author) {
     if (isSmall() || hasLogOf(author)) {
       standingChanged();
@@ -382,7 +387,8 @@ public final class Ledger implements Trust {
   }
 
   /**
-   * Forgets all task states: keys or the roster changed, so they may differ without a new entry.
+   * Invalidates all task states: keys or the roster changed, so they may differ without a new
+   * entry.
    */
   private void standingChanged() {
     verdicts.clear();
@@ -414,8 +420,9 @@ public final class Ledger implements Trust {
   }
 
   /**
-   * Returns the ends of the verified prefixes of an author's logs, for the revoke that removes it:
-   * entries up to there stay accepted. The {@value #HEADS_MAX} logs written last, the newest first.
+   * Returns the ends of the verified prefixes of an author's logs, up to which entries stay
+   * accepted after a revocation. Covers the {@value #HEADS_MAX} most recently written logs, newest
+   * first.
    */
   public List<Body.RosterItem.Head> headsOf(Author author) {
     return LogState.of(author, logs).stream()
@@ -469,7 +476,7 @@ public final class Ledger implements Trust {
     index.forget(task);
   }
 
-  /** All that the roster contributes to the states of the tasks that one author wrote about. */
+  /** Everything in the roster that affects how one author's entries change task states. */
   private record Rights(
       Optional<Bytes> key,
       boolean writes,
@@ -485,8 +492,8 @@ public final class Ledger implements Trust {
   }
 
   /**
-   * Returns whether the entries of a log are judged as under the earlier rights of its author. That
-   * includes the usual removal, which accepts all that the member wrote.
+   * Returns whether a roster change leaves the treatment of a log's entries unchanged. That
+   * includes a normal removal, which accepts everything that the member wrote.
    */
   private boolean stillHold(Map.Entry<LogId, Rights> earlier) {
     LogState log = log(earlier.getKey());
@@ -500,18 +507,18 @@ public final class Ledger implements Trust {
                 .anyMatch(head -> head.epoch() == log.log().epoch() && head.seq() >= log.maxSeq()));
   }
 
-  /** Returns whether all tasks can be computed in one step, so that nothing needs to be spared. */
+  /** Returns whether the ledger is small enough to compute all tasks in one step. */
   public boolean isSmall() {
     return arrivals <= SMALL_ENTRIES_MAX;
   }
 
-  /** Whether a head signature covers an entry, and no other one has its place in the log. */
+  /** Whether a head signature covers an entry, and the log is not forked at its sequence number. */
   public boolean isVerified(Entry entry) {
     long verified = Math.max(log(entry.log()).provenSeq(), floor.mark(entry.log()).seq());
     return verified >= entry.seq() && !isForked(entry);
   }
 
-  /** Whether another entry has the same place in the log. */
+  /** Whether the log has another entry with the same sequence number. */
   public boolean isForked(Entry entry) {
     return log(entry.log()).forked()
         && reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() != 1;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Port: looks up entries in a ledger that may be larger than the heap.
+ * Looks up entries in a ledger that may be larger than the heap.
  *
  * <p>Sees all committed writes. Called only from the thread that owns the node. Lists are bounded
  * by the caller's {@code max}. | @implSpec an I/O failure is thrown as {@link
@@ -33,7 +33,10 @@ public interface LedgerReader extends HistoryReader {
    */
   List<StoredEntry> live(TaskKey key);
 
-  /** As {@link #live(TaskKey)}, but need not read the entries that are given by their arrival. */
+  /**
+   * Like {@link #live(TaskKey)}, but may reuse the given entries, keyed by arrival number, instead
+   * of reading them.
+   */
   default List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
     return live(key);
   }

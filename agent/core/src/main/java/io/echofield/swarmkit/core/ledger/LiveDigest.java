@@ -28,7 +28,7 @@ public record LiveDigest(long count, IdSum sum) {
     return new LiveDigest(count - before.size() + after.size(), changed);
   }
 
-  /** Compares the IDs at two places of two lists; the end of a list comes after all. */
+  /** Compares the IDs at the given indexes of two lists. The end of a list sorts last. */
   private static int order(List<StoredEntry> a, int inA, List<StoredEntry> b, int inB) {
     if (inA == a.size() || inB == b.size()) {
       return inA == a.size() ? 1 : -1;

@@ -18,19 +18,22 @@ import java.util.function.LongSupplier;
  *
  * <p>It needs heap for every live entry. It is therefore built only when a peer reconciles LIVE, a
  * few tasks at a time, and kept until the live set is too large for it. It must not be read until
- * it is ready. One thread.
+ * it is ready. Not thread-safe.
  */
 public final class LiveIndex {
-  /** Bytes of the hybrid time before the ID: the newest entries come last. */
+  /**
+   * Length of the hybrid time that precedes the ID in a record, so that the newest entries sort
+   * last.
+   */
   public static final int KEY_BYTES = 6;
 
   /**
-   * Nodes with complete logs compare only HEADS if a live set has more entries (X-7). The index
-   * then has 5 MB, and takes some 10 s to build after each start.
+   * Maximum size of an indexed live set. Above it, nodes with complete logs reconcile only HEADS
+   * (X-7). At this size the index takes 5 MB, and about 10 s to build after each start.
    */
   public static final int ENTRIES_MAX = 100_000;
 
-  /** Tasks read from the store in one step of building. */
+  /** Number of tasks read from the store per build step. */
   static final int STEP_TASKS = 128;
 
   private final LedgerReader reader;
@@ -53,12 +56,12 @@ public final class LiveIndex {
     anySize = true;
   }
 
-  /** Returns whether the index may be ordered. */
+  /** Returns whether the size of the live set permits building the index. */
   public boolean allowed() {
     return anySize || entries.getAsLong() <= ENTRIES_MAX;
   }
 
-  /** Orders the index: {@link #build} builds it from now on. */
+  /** Requests the index, which subsequent calls of {@link #build} then build. */
   public void want() {
     wanted = true;
   }
@@ -72,7 +75,9 @@ public final class LiveIndex {
     return ready;
   }
 
-  /** Reads the next tasks into the index, if it is wanted; drops it if it is no longer allowed. */
+  /**
+   * Reads the next tasks into the index, if it is requested; drops it if it is no longer allowed.
+   */
   public void build() {
     if (wanted && !allowed()) {
       tree = new FingerprintTree(KEY_BYTES);
@@ -124,7 +129,7 @@ public final class LiveIndex {
     return tree;
   }
 
-  /** Returns the ID of the entry behind a record. */
+  /** Returns the entry ID in an index record. */
   public static EntryId id(Bytes record) {
     return new EntryId(record.slice(KEY_BYTES, KEY_BYTES + EntryId.BYTES));
   }

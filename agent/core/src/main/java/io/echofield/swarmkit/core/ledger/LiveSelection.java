@@ -17,18 +17,18 @@ import java.util.function.Predicate;
  * <p>The selection depends only on the entries' bytes. Rosters, keys and clocks have no influence,
  * or two nodes would keep different sets for ever. It therefore keeps whatever could matter under
  * any judgement of members and signatures, so that the selected entries give the same task state as
- * all entries. It keeps every S-kind, because a forged cancel with a higher number must not
- * displace the true one. Of each author it keeps the started attempts of every generation, the
- * highest claim or release above them, and the newest {@value #REMARKS_MAX} notes and results, each
- * for every form of the task reference.
+ * all entries. It keeps every entry of a signed kind, because a forged cancel with a higher number
+ * must not displace the true one. Of each author it keeps the started attempts of every generation,
+ * the highest claim or release above them, and the newest {@value #REMARKS_MAX} notes and results,
+ * each for every form of the task reference.
  *
  * <p>Adding an entry to a selection and selecting again gives the same as selecting from
  * everything: {@code select(select(A) + e) = select(A + e)}.
  */
 public final class LiveSelection {
   /**
-   * Live notes and results of one task and author, and those shown for one task; older ones remain
-   * only in the history.
+   * Maximum number of live notes and results per task and author, and of those shown per task.
+   * Older ones remain only in the history.
    */
   static final int REMARKS_MAX = 64;
 
@@ -83,8 +83,8 @@ public final class LiveSelection {
   }
 
   /**
-   * Steps of other authors, in other generations or with another form of the task reference do not
-   * matter.
+   * Adds a phase change to a selection. It competes only with those of the same author, generation
+   * and form of task reference.
    */
   private static Optional<List<StoredEntry>> plusLife(
       List<StoredEntry> selected, StoredEntry added, Body.Life life) {
@@ -138,8 +138,8 @@ public final class LiveSelection {
   }
 
   /**
-   * Returns the selection with the added entry in its place and without those that it displaces;
-   * empty if it was there.
+   * Returns the selection with an entry inserted in ID order and the displaced entries removed;
+   * empty if it already contains the entry.
    */
   private static Optional<List<StoredEntry>> inserted(
       List<StoredEntry> selected, StoredEntry added, Predicate<StoredEntry> goes) {
@@ -201,27 +201,30 @@ public final class LiveSelection {
     return order >= 0;
   }
 
-  /** The order within one register, before IDs: only steps of a task share one. */
+  /**
+   * Returns an entry's rank within its register; IDs break ties. Only phase changes share a
+   * register.
+   */
   private static int weight(Body body) {
     return body instanceof Body.Life life ? life.term() << 8 | life.phase().number() : 0;
   }
 
   private enum Kind {
-    /** One register for each entry. */
+    /** Entries of a signed kind, each with its own register. */
     GOVERNING,
-    /** One register for each generation, term and author. */
+    /** Started attempts: one register per generation, term and author. */
     STARTED,
-    /** One register for each generation and author. */
+    /** Claims and releases: one register per generation and author. */
     UNSTARTED,
-    /** Several entries for each author. */
+    /** Notes and results: several are kept per author. */
     REMARK
   }
 
   /**
-   * A place for one entry, or for the newest remarks.
+   * Identifies a slot in the live set, which holds one entry or the newest notes and results.
    *
-   * @param name the ID of an S-kind; else the task reference as written, because another task may
-   *     share its first bytes
+   * @param name the entry ID for a signed kind; otherwise the task reference as written, because
+   *     another task may share its first bytes
    */
   private record Register(Kind kind, Author author, Bytes name, int gen, int term)
       implements Comparable<Register> {

@@ -13,7 +13,7 @@ import java.util.SortedMap;
  *
  * @param held sequence numbers with at least one entry
  * @param count number of entries; in a forked log greater than that of {@code held}
- * @param sum over the IDs of all entries held
+ * @param sum the sum of the IDs of all entries held
  * @param proof newest head signature that was verified against the entries held
  * @param signature greatest valid head signature held, by seq and chain; the entries that it covers
  *     may be missing, or on a branch that cannot be found among too many
@@ -68,7 +68,7 @@ public record LogState(
     return branched() > 0;
   }
 
-  /** Returns the number of entries beside the first of each sequence number. */
+  /** Returns the number of extra entries due to forks: all but one for each sequence number. */
   public long branched() {
     return count - held.countTo(held.max());
   }

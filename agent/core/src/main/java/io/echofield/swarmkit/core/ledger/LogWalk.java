@@ -7,9 +7,14 @@ import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the stored entries of several logs from their beginnings, a page at a time. One thread. */
+/**
+ * Reads the stored entries of several logs from their beginnings, a page at a time. Not
+ * thread-safe.
+ */
 public final class LogWalk {
-  /** Logs that one step begins, so that many empty ones take no long step either. */
+  /**
+   * Maximum number of log lookups per step, which keeps a step short even if many logs are empty.
+   */
   private static final int LOOK_UPS_MAX = 32;
 
   private final LedgerReader reader;
@@ -48,7 +53,10 @@ public final class LogWalk {
     return page;
   }
 
-  /** Whether the walk has passed the place of an entry of its logs. */
+  /**
+   * Whether the walk is already past an entry's position. The entry must be in one of the walked
+   * logs.
+   */
   boolean hasPassed(Entry entry) {
     return !left.containsKey(entry.log())
         || (entry.log().equals(left.firstKey()) && entry.seq() < nextSeq);

@@ -16,8 +16,8 @@ public record Member(NodeId name, Author author, Bytes publicKey, List<Capabilit
   }
 
   /**
-   * Returns whether it is an operator that has the authority's key (K-19). The order of the
-   * capabilities says so, because earlier releases refuse a new one.
+   * Returns whether this member is an operator that holds the authority key (K-19). This is encoded
+   * in the order of the capabilities, because earlier releases reject unknown capabilities.
    */
   public boolean hasAuthority() {
     return may(Capability.OPERATOR)

@@ -21,16 +21,16 @@ import java.util.function.Predicate;
  * A reader that includes uncommitted writes.
  *
  * <p>Holds one batch: the driver commits and calls {@link #settled} before it exceeds the store's
- * batch limit. One thread.
+ * batch limit. Not thread-safe.
  */
 final class OverlayReader implements LedgerReader {
   private static final Comparator<StoredEntry> BY_ID = Comparator.comparing(e -> e.entry().id());
   private static final Comparator<StoredEntry> BY_SEQ =
       Comparator.<StoredEntry>comparingLong(e -> e.entry().seq()).thenComparing(BY_ID);
 
-  // fixed
+  // Set at construction.
   private final LedgerReader base;
-  // since the last commit
+  // Changes since the last commit.
   private final List<StoredEntry> byArrival = new ArrayList<>();
   private final Set<EntryId> ids = new LinkedHashSet<>();
   private final Map<TaskKey, List<StoredEntry>> live = new LinkedHashMap<>();
@@ -58,7 +58,7 @@ final class OverlayReader implements LedgerReader {
     live.put(key, entries);
   }
 
-  /** Forgets the batch: the store has committed it. */
+  /** Clears the batch after the store has committed it. */
   void settled() {
     byArrival.clear();
     ids.clear();

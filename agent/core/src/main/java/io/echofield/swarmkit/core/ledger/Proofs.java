@@ -14,34 +14,37 @@ import java.util.TreeMap;
  * Signs this node's log and verifies the head signatures of others.
  *
  * <p>A head signature proves the prefix of a log whose chain it names; the chain is recomputed from
- * the entries held. In a forked log it selects its branch, of up to {@value #BRANCHES_MAX}. One
- * thread.
+ * the entries held. In a forked log it selects its branch, of up to {@value #BRANCHES_MAX}. Not
+ * thread-safe.
  */
 public final class Proofs {
   /**
-   * Branches of a forked log that are followed together; a log with more stays unverified after the
+   * Maximum number of branches tracked in a forked log. A log with more stays unverified after the
    * fork.
    */
   public static final int BRANCHES_MAX = 16;
 
   /**
-   * Head signatures of logs without any entry yet, one for each log; when full, further ones are
-   * dropped and requested again.
+   * Maximum number of head signatures kept for logs that have no entries yet, one per log. Further
+   * ones are dropped and requested again.
    */
   public static final int WAITING_MAX = 1_024;
 
   private static final int PAGE_ENTRIES = 512;
 
-  /** At most one page is read for so many new entries, so that a frame causes few. */
+  /**
+   * Number of new entries per page read for a checkpoint, which limits the reads that one frame
+   * causes.
+   */
   private static final int ENTRIES_A_CHECKPOINT = 128;
 
-  // fixed
+  // Set at construction.
   private final SwarmHash hash;
   private final Ledger ledger;
   private final RosterState roster;
   private final Verifier verifier;
   private final Signer self;
-  // came before any entry of their log
+  // Head signatures that arrived before any entry of their log.
   private final SortedMap<LogId, HeadSig> waiting = new TreeMap<>();
 
   /**
@@ -72,7 +75,10 @@ public final class Proofs {
     return Optional.of(ledger.prove(new HeadSig(own, seq, chain, signature, publicKey)));
   }
 
-  /** Whether a log may have more branches than a node follows: each second entry doubles them. */
+  /**
+   * Whether a log may have more than {@link #BRANCHES_MAX} branches. Each forked entry can double
+   * their number.
+   */
   public static boolean hasTooManyBranches(LogState log) {
     return log.branched() > Integer.numberOfTrailingZeros(BRANCHES_MAX);
   }
@@ -100,9 +106,10 @@ public final class Proofs {
   }
 
   /**
-   * Takes a head signature of another node; returns the log's new state if the signature is greater
-   * than the one held or proves more, else empty. One for a log without entries may wait. The
-   * greatest is kept even if it proves nothing here, so that all nodes end with the same one.
+   * Applies a peer's head signature. Returns the log's new state if the signature is greater than
+   * the stored one or verifies more entries; otherwise empty. A signature for a log without entries
+   * may be deferred. The greatest is kept even if it verifies nothing here, so that all nodes
+   * converge on it.
    */
   public Optional<LogState> admit(HeadSig sig) {
     LogState state = ledger.log(sig.log());
@@ -143,12 +150,12 @@ public final class Proofs {
         && ledger.prefix(state) >= sig.seq();
   }
 
-  /** Returns up to where a head signature or the floor vouches for a log. */
+  /** Returns the highest sequence number of a log that a head signature or the floor verifies. */
   private long verifiedSeq(LogState state) {
     return Math.max(state.provenSeq(), ledger.floor().mark(state.log()).seq());
   }
 
-  /** Verifies the signature of a log from its new mark on. */
+  /** Verifies a log's head signature again after the floor was raised. */
   public void floorRose(LogId log) {
     checkpoints.remove(log);
     Optional.ofNullable(waiting.remove(log)).ifPresent(ledger::hold);
@@ -201,7 +208,7 @@ public final class Proofs {
   }
 
   private void addCheckpoint(LogState state, Entry added) {
-    // This node signs what it wrote, not what is stored.
+    // The own log needs no checkpoints: this node signs what it wrote, not what is stored.
     if (state.forked() || state.log().author().equals(self.author())) {
       return;
     }

@@ -9,12 +9,16 @@ import java.util.List;
 
 /** Chooses which entries of a member stay accepted after its removal (K-4, K-20). */
 public final class RemovalCut {
-  /** For a head that no signature covers. It selects no branch of a fork. */
+  /**
+   * Placeholder chain value for a head that no signature covers. It selects no branch of a fork.
+   */
   private static final Bytes NO_CHAIN = Bytes.copyOf(new byte[SwarmHash.CHAIN_BYTES]);
 
   private RemovalCut() {}
 
-  /** Returns the revokes that keep what this node has of the member, up to the first gap. */
+  /**
+   * Returns revocations that keep the member's entries stored on this node, up to the first gap.
+   */
   public static List<Revoke> now(Ledger ledger, Author member) {
     List<Head> unsigned = new ArrayList<>();
     for (LogState log : LogState.of(member, ledger.logs())) {
@@ -26,9 +30,11 @@ public final class RemovalCut {
     return with(new Revoke(member, ledger.headsOf(member)), unsigned);
   }
 
-  /** Returns the revokes that keep all entries of the member, also those that arrive later. */
+  /**
+   * Returns revocations that keep all of the member's entries, including those that arrive later.
+   */
   public static List<Revoke> open(Ledger ledger, Author member) {
-    // Released nodes need a head for each log.
+    // Earlier releases need a head for each log.
     List<Head> heads = new ArrayList<>(List.of(open(0)));
     LogState.of(member, ledger.logs()).forEach(log -> heads.add(open(log.log().epoch())));
     return with(new Revoke(member, ledger.headsOf(member)), heads);
@@ -43,7 +49,10 @@ public final class RemovalCut {
     return head.equals(open(0));
   }
 
-  /** Returns revokes that name the further logs of lost members, for released nodes. */
+  /**
+   * Returns revocations for the logs of lost members that the roster does not list yet. Earlier
+   * releases need them.
+   */
   public static List<Revoke> missing(Ledger ledger, RosterState roster) {
     List<Revoke> revokes = new ArrayList<>();
     for (Author member : roster.revoked().keySet()) {

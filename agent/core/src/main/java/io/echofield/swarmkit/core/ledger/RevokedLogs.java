@@ -17,34 +17,34 @@ import java.util.function.Supplier;
 
 /**
  * Decides which entries of a revoked author stay accepted: those in a prefix of a log that ends in
- * a head named by the revoke.
+ * a head named by the revocation.
  *
  * <p>Depends only on the entries held and the roster in force. A sole entry at its sequence number
  * is accepted up to the head, even while others are missing. In a forked log only the branch with
  * the head's chain is accepted; until it is found, no entry at a forked number is. Costs nothing
- * while no member is revoked, and reads only forked logs. One thread.
+ * while no member is revoked, and reads only forked logs. Not thread-safe.
  */
 final class RevokedLogs {
   /**
-   * Branches of a forked log that are followed together. Of more, the likeliest are kept: an
-   * author's timestamps rise from entry to entry, so a later entry at an old sequence number has a
-   * higher one.
+   * Maximum number of branches tracked in a forked log. The most likely are kept: an author's
+   * timestamps increase, so an entry written later at an old sequence number has a higher
+   * timestamp.
    */
   static final int BRANCHES_MAX = 16;
 
-  /** Most duplicate sequence numbers in a log in which a branch is searched for. */
+  /** Maximum number of duplicate sequence numbers in a log for which a branch is still searched. */
   static final int BRANCHED_MAX = 256;
 
   private static final int PAGE_ENTRIES = 512;
 
-  // fixed
+  // Set at construction.
   private final SwarmHash hash;
   private final RosterState roster;
   private final LedgerReader reader;
   private final Function<LogId, LogState> logs;
   private final Supplier<Floor> floor;
   private final Trust standing;
-  // caches
+  // Caches.
   private final SortedMap<LogId, List<Prefix>> prefixes = new TreeMap<>();
 
   RevokedLogs(
@@ -63,9 +63,9 @@ final class RevokedLogs {
   }
 
   /**
-   * An accepted prefix.
+   * The prefix of a revoked author's log that stays accepted.
    *
-   * @param seq its end
+   * @param seq the last sequence number of the prefix
    * @param found whether its branch is known; true for a log without forks
    * @param chosen its entries at the forked sequence numbers
    */
@@ -74,14 +74,14 @@ final class RevokedLogs {
   /**
    * One branch of a forked log.
    *
-   * @param doubts the more, the less likely the author wrote this branch first
-   * @param stamp of its last entry
+   * @param doubts higher if this branch is less likely to be the one that the author wrote first
+   * @param stamp the timestamp of the branch's last entry
    */
   private record Branch(Bytes chain, int doubts, HybridTime stamp, Optional<Fork> last) {
 
     /**
-     * Returns the doubts with the next entry; {@code earliest}: no other one at its sequence number
-     * has a lower timestamp.
+     * Returns the penalty after appending an entry; {@code earliest}: no other entry at its
+     * sequence number has a lower timestamp.
      */
     int penaltyWith(Entry next, boolean earliest) {
       int falls = next.hlc().compareTo(stamp) < 0 ? BRANCHES_MAX : 0;
@@ -134,7 +134,7 @@ final class RevokedLogs {
     return all;
   }
 
-  /** Forgets everything: another roster is in force. */
+  /** Clears the cached prefixes. Call when the roster or the floor changes. */
   void forgetAll() {
     prefixes.clear();
   }
@@ -173,7 +173,8 @@ final class RevokedLogs {
   }
 
   /**
-   * Returns a prefix for each head that the revoke names in this log, in the order of the heads.
+   * Returns a prefix for each head that the revocation names in this log, in the order of the
+   * heads.
    */
   private List<Prefix> prefixes(LogId log) {
     List<Prefix> known = prefixes.get(log);
@@ -236,7 +237,7 @@ final class RevokedLogs {
     List<Branch> grown = new ArrayList<>();
     List<Entry> candidates = new ArrayList<>();
     for (StoredEntry stored : ofSeq) {
-      // An author signs its S-kinds: one without its signature is not of its log.
+      // An entry that lacks its required signature cannot be part of the author's log.
       if (!stored.entry().body().isSkind() || standing.proven(stored)) {
         candidates.add(stored.entry());
       }

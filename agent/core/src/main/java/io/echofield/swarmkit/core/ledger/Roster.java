@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.util.List;
 import java.util.Optional;
 
-/** Port: the members of the swarm and their rights. Changes only between events. One thread. */
+/** The members of the swarm and their rights. Changes only between events. Not thread-safe. */
 public interface Roster {
   /**
    * Returns the version of the roster in force; 0 in an open swarm and before the first roster was

@@ -11,31 +11,35 @@ import java.util.stream.Stream;
  * The roster's entries in a ledger, accepted or not: their digest, and how they are read.
  *
  * <p>Each removal adds an entry for every member, and all of them stay live. So they are read page
- * by page from the history, and only a short roster also has a live list in the store. One thread.
+ * by page from the history, and only a short roster also has a live list in the store. Not
+ * thread-safe.
  */
 public final class RosterEntries {
   /**
-   * Most entries of a roster that has a live list. A list is written anew in each commit, and only
-   * programs that know no store format after 2 read it.
+   * Maximum number of roster entries for which a live list is stored. The list is rewritten in each
+   * commit, and only releases limited to store format 2 read it.
    */
   public static final int LISTED_MAX = 4_096;
 
   private LiveDigest digest = LiveDigest.EMPTY;
   private final ArrayList<EntryId> listed = new ArrayList<>();
 
-  /** Returns the roster's entries that arrived after this one, in the order of arrival. */
+  /**
+   * Returns the roster's entries that arrived after the given arrival number, in the order of
+   * arrival.
+   */
   public static Stream<StoredEntry> after(long arrival, HistoryReader reader) {
     return reader.wholeHistory(TaskKey.ROSTER, arrival);
   }
 
-  /** Counts all entries of the roster in a ledger. */
+  /** Reads all roster entries of a ledger into a new digest. */
   public static RosterEntries of(HistoryReader reader) {
     RosterEntries all = new RosterEntries();
     after(0, reader).forEach(stored -> all.add(stored.entry().id()));
     return all;
   }
 
-  /** Counts an entry that was not counted before. */
+  /** Adds an entry, which must not have been added before. */
   void add(EntryId id) {
     digest = digest.plus(id);
     if (isListed()) {

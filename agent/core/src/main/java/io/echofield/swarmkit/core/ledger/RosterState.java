@@ -22,32 +22,33 @@ import java.util.TreeMap;
  * receive them. An open swarm has no roster. There a node learns keys from any peer, which is safe
  * because a key ID is the hash of its key.
  *
- * <p>Each version is applied once, when it is complete. Only a late item of a version in force,
- * which takes two authorities, makes it apply all versions again, from the heap. One thread.
+ * <p>Each version is applied once, when it is complete. All versions are reapplied, from memory,
+ * only if an item of an applied version arrives late, which requires two authorities. Not
+ * thread-safe.
  */
 public final class RosterState implements Roster {
   /**
-   * Keys learned in an open swarm; when full, further ones are ignored, and entries of their
-   * authors stay unverified.
+   * Maximum number of public keys learned from peers in an open swarm. Further keys are ignored,
+   * and their authors' entries stay unverified.
    */
   static final int HEARSAY_KEYS_MAX = 4_096;
 
-  /** Length of a link in the chain of keys: a tag and a key. */
+  /** Length of one link in the swarm key chain: an authentication tag and an encrypted key. */
   private static final int KEY_LINK_BYTES = 48;
 
-  // fixed
+  // Set at construction.
   private final SwarmHash hash;
   private final Verifier verifier;
   private final Optional<Bytes> authorityKey;
   private final Optional<Author> authority;
   private final Author self;
-  // arrived
+  // Roster items received so far.
   private final SortedMap<Integer, RosterVersion> versions = new TreeMap<>();
   private int items;
   private boolean outdated;
   private boolean forked;
   private Optional<KeyHolders> keyHolders = Optional.empty();
-  // in force
+  // The roster currently in force.
   private int version;
   private int keyVersion;
   private int ownVersion;
@@ -57,12 +58,12 @@ public final class RosterState implements Roster {
   private final SortedMap<Author, List<Body.RosterItem.Head>> revoked = new TreeMap<>();
   private final SortedMap<Author, Member> former = new TreeMap<>();
   private final SortedMap<Author, NodeId> formerNames = new TreeMap<>();
-  private final List<Author> takeovers = new ArrayList<>(); // the latest first
+  private final List<Author> takeovers = new ArrayList<>(); // most recent takeover first
   private final List<KeyGrant> grants = new ArrayList<>();
   private final List<Bytes> keyLinks = new ArrayList<>();
   private int pauseVersion;
   private boolean paused;
-  // learned
+  // Public keys known from outside the roster.
   private final SortedMap<Author, Bytes> hearsay = new TreeMap<>();
   private final SortedMap<Author, Bytes> own = new TreeMap<>();
 
@@ -70,7 +71,7 @@ public final class RosterState implements Roster {
    * A swarm key for this node, from the roster in force. Two authorities may issue the same version
    * at the same time: all members then use the key of the greater epoch.
    *
-   * @param epoch of the authority's log, as an unsigned number
+   * @param epoch the epoch of the authority's log, as an unsigned number
    */
   public record KeyGrant(int keyVersion, long epoch, Bytes wrapped)
       implements Comparable<KeyGrant> {
@@ -138,7 +139,7 @@ public final class RosterState implements Roster {
     return takeovers.stream().flatMap(author -> member(author).stream()).findFirst();
   }
 
-  /** Returns when a member became one, by the authority's clock; 0 if it is none. */
+  /** Returns when a member joined, by the authority's clock; 0 if the author is not a member. */
   public long memberSinceMillis(Author author) {
     return since.getOrDefault(author, 0L);
   }
@@ -166,20 +167,25 @@ public final class RosterState implements Roster {
   }
 
   /**
-   * Whether an item is a link in the chain of keys: it is for the authority, which is no member.
+   * Whether a wrapped key is a link in the key chain. Links are addressed to the authority, which
+   * is not a member.
    */
   static boolean isKeyLink(Body.RosterItem.WrappedKey key, Author authority) {
     return key.member().equals(authority) && key.wrapped().size() == KEY_LINK_BYTES;
   }
 
   /**
-   * Returns the links of the chain of keys, each an earlier key under a later one; oldest first.
+   * Returns the links of the key chain, oldest first. Each is an earlier key encrypted with a later
+   * one.
    */
   public List<Bytes> keyLinks() {
     return List.copyOf(keyLinks);
   }
 
-  /** Returns whether the swarm encrypts, which it does from its first link on (K-16). */
+  /**
+   * Returns whether the swarm uses encryption, which begins with the first link in the key chain
+   * (K-16).
+   */
   public boolean encrypts() {
     return !keyLinks.isEmpty();
   }
@@ -189,7 +195,7 @@ public final class RosterState implements Roster {
     return keyVersion;
   }
 
-  /** Returns the first version of the roster that has the greatest version of a swarm key. */
+  /** Returns the roster version that introduced the newest swarm key. */
   public int versionOfNewestKey() {
     return versions.entrySet().stream()
         .filter(each -> each.getValue().keyVersion() == keyVersion)
@@ -212,7 +218,8 @@ public final class RosterState implements Roster {
   }
 
   /**
-   * Returns a revoked author as the member that it was; empty if it is a member or never was one.
+   * Returns the last member record of a revoked author; empty if it is a current member or never
+   * was one.
    */
   public Optional<Member> formerMember(Author author) {
     return Optional.ofNullable(former.get(author));
@@ -242,8 +249,8 @@ public final class RosterState implements Roster {
   /** Returns who has the newest key. Reads entries only if two authorities may have written. */
   public KeyHolders keyHolders(LedgerReader reader) {
     if (keyHolders.isEmpty()) {
-      // Only the later versions of another authority may have arrived, which show no fork.
-      // The first key needs no grant.
+      // A missing grant can reveal a second authority even if no forked version has arrived. The
+      // first key needs no grant.
       boolean lacksKey =
           keyVersion > 1 && grants.stream().noneMatch(grant -> grant.keyVersion() == keyVersion);
       keyHolders =
@@ -272,7 +279,7 @@ public final class RosterState implements Roster {
     return Bytes.copyOf(digest.digest()).longAt(0);
   }
 
-  /** Takes an entry that is new here; returns whether {@link #update} has something to do. */
+  /** Adds a new roster entry. Returns whether {@link #update} must be called. */
   public boolean add(StoredEntry stored) {
     if (isAuthoritative(stored)) {
       int number = versionOf(stored.entry());
@@ -400,7 +407,10 @@ public final class RosterState implements Roster {
     return authorityKey.filter(key -> verifier.verify(key, message, signature)).isPresent();
   }
 
-  /** Announces that {@link #valid} will be asked of these entries, in their order. */
+  /**
+   * Hints that {@link #valid} will be called for these entries in order, so that they can be
+   * verified in advance.
+   */
   void expect(List<Entry> entries) {
     List<Verifier.Expected> checks = new ArrayList<>();
     for (Entry entry : entries) {
@@ -450,7 +460,10 @@ public final class RosterState implements Roster {
     }
   }
 
-  /** Heads of several revokes add up: an author may have more logs than one revoke can name. */
+  /**
+   * Applies a revocation. The heads of several revocations accumulate, because an author may have
+   * more logs than one can list.
+   */
   private void revoke(Body.RosterItem.Revoke revoke) {
     Author author = revoke.author();
     Member member = members.remove(author);

@@ -10,14 +10,14 @@ import java.util.Optional;
 
 /**
  * The items of one version of the roster that have arrived. The swarm keys of other members, which
- * are nearly all items, are only counted. One thread.
+ * are nearly all items, are only counted. Not thread-safe.
  */
 final class RosterVersion {
   /**
    * An item that this node applies.
    *
    * @param wallMillis when it was written, by the authority's clock
-   * @param epoch of the authority's log, as an unsigned number
+   * @param epoch the epoch of the authority's log, as an unsigned number
    */
   record Change(EntryId id, Body.RosterItem.Item item, long wallMillis, long epoch) {}
 
@@ -32,7 +32,7 @@ final class RosterVersion {
   private Optional<LogId> log = Optional.empty();
   private boolean forked;
 
-  /** Takes a new item; returns whether it is one of the {@link #changes} for this node. */
+  /** Adds a new item; returns whether it is one of the {@link #changes} for this node. */
   boolean add(StoredEntry stored, Author self) {
     Entry entry = stored.entry();
     Body.RosterItem body = (Body.RosterItem) entry.body();
@@ -55,7 +55,7 @@ final class RosterVersion {
     return true;
   }
 
-  /** Whether two authorities wrote it. */
+  /** Whether two authorities wrote this version. */
   boolean isForked() {
     return forked;
   }

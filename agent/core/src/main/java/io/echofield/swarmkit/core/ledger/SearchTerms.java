@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * The words of a search. Each must be part of the action, a parameter, a label or the name of a
  * node that added, runs or should run the task; or the task's ID begins with it.
  *
- * <p>The row of a task has a mark: one bit for every three characters in a row of its text, and two
- * for each of its nodes. A search reads only tasks whose marks have the bits of its words. Source:
- * superimposed coding as in Harrison 1971. Immutable.
+ * <p>Each task row has a bit signature: one bit per trigram of its text, and two per node. A search
+ * reads only the tasks whose signatures contain the bits of its words. Source: superimposed coding
+ * as in Harrison 1971. Immutable.
  */
 public final class SearchTerms {
   static final int MARK_WORDS = 2;
@@ -24,7 +24,7 @@ public final class SearchTerms {
 
   private static final int MARK_BITS = MARK_WORDS * Long.SIZE;
 
-  /** A shorter beginning of an ID would match nearly every task. */
+  /** Minimum length of an ID prefix. A shorter one would match nearly every task. */
   private static final int ID_DIGITS_MIN = 4;
 
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
@@ -34,10 +34,10 @@ public final class SearchTerms {
     private final String text;
     private final Set<Author> nodes;
 
-    /** A task that has the word has all bits of one of these. */
+    /** The word's signatures. A matching task has all bits of at least one. */
     private final long[][] marks;
 
-    /** The bits of a key that it names; 0 if it is no beginning of an ID. */
+    /** Mask of the task key bits that the word specifies; 0 if the word is not an ID prefix. */
     private final long keyMask;
 
     private final long key;
@@ -93,7 +93,7 @@ public final class SearchTerms {
             .toList());
   }
 
-  /** Returns whether a task has all words. */
+  /** Returns whether a task matches all search words. */
   public boolean areIn(TaskView task) {
     String text = text(task);
     long key = task.id().key().bytes().longAt(0);
@@ -105,7 +105,7 @@ public final class SearchTerms {
                     || word.begins(key));
   }
 
-  /** Returns false if the task whose mark begins at this index certainly lacks a word. */
+  /** Returns false if the task whose signature begins at this index certainly lacks a word. */
   boolean mayBeIn(long key, long[] row, int at) {
     for (Word word : words) {
       if (!word.mayBeIn(row, at) && !word.begins(key)) {

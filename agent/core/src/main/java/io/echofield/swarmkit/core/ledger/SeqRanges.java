@@ -11,7 +11,7 @@ import java.util.List;
 public record SeqRanges(List<Range> ranges) {
   public static final SeqRanges NONE = new SeqRanges(List.of());
 
-  /** Both ends inclusive. */
+  /** A range of sequence numbers, inclusive at both ends. */
   public record Range(long from, long to) {
     public Range {
       if (from < 1 || to < from) {
@@ -53,7 +53,7 @@ public record SeqRanges(List<Range> ranges) {
     return last < 1 ? NONE : new SeqRanges(List.of(new Range(1, last)));
   }
 
-  /** Returns the set of these numbers, which ascend. */
+  /** Returns the set of the given numbers, which must be in ascending order. */
   public static SeqRanges ofAscending(Iterable<Long> seqs) {
     List<Range> ranges = new ArrayList<>();
     for (long seq : seqs) {
@@ -67,7 +67,10 @@ public record SeqRanges(List<Range> ranges) {
     return new SeqRanges(ranges);
   }
 
-  /** Returns the last number up to {@code to} that follows {@code seq} without a gap, else it. */
+  /**
+   * Returns the end of the contiguous run after {@code seq}, at most {@code to}; {@code seq} itself
+   * if the next number is missing.
+   */
   public long runAfter(long seq, long to) {
     return seq >= to
         ? seq
@@ -97,7 +100,8 @@ public record SeqRanges(List<Range> ranges) {
 
   public SeqRanges plus(long seq) {
     if (ranges.size() == 1 && seq == max() + 1) {
-      return new SeqRanges(List.of(new Range(ranges.get(0).from(), seq))); // the usual case
+      // Fast path: appending to a log without gaps.
+      return new SeqRanges(List.of(new Range(ranges.get(0).from(), seq)));
     }
     int at = -search(seq) - 1;
     if (at < 0) {
@@ -134,7 +138,7 @@ public record SeqRanges(List<Range> ranges) {
     return missing;
   }
 
-  /** Returns the index of the range that has the number; if none has, -1 - where it belongs. */
+  /** Returns the index of the range that contains the number, or {@code -1 - insertionPoint}. */
   private int search(long seq) {
     int low = 0;
     int high = ranges.size() - 1;

@@ -2,12 +2,12 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.ActionName;
 
-/** The actions of the finished tasks in which shared settings travel. No node runs them. */
+/** The actions of the finished tasks that replicate shared settings. No node runs them. */
 public final class SettingsTasks {
-  /** Announces a text and lists its parts. */
+  /** Action of the task that announces a settings document and lists its parts. */
   public static final ActionName HEAD = new ActionName("swarm-settings");
 
-  /** A part of a text, which means nothing to people. */
+  /** Action of a task that carries one part of a settings document. */
   public static final ActionName PART = new ActionName("swarm-settings-part");
 
   private SettingsTasks() {}

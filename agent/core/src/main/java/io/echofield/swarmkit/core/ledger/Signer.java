@@ -3,13 +3,13 @@ package io.echofield.swarmkit.core.ledger;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 
-/** Port: this node's Ed25519 key. Deterministic, any thread. */
+/** Signs messages with this node's Ed25519 key. Deterministic and thread-safe. */
 public interface Signer {
   Author author();
 
-  /** 32 bytes. */
+  /** Returns the 32-byte public key. */
   Bytes publicKey();
 
-  /** 64 bytes over exactly these bytes. */
+  /** Returns the 64-byte signature over exactly the given bytes. */
   Bytes sign(Bytes message);
 }

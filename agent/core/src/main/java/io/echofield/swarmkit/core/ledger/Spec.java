@@ -9,10 +9,10 @@ import java.util.TreeMap;
 /**
  * The part of a task that may be edited, replaced as a whole.
  *
- * @param version 1 for the create, observed + 1 for an edit; 1 to 65,535
+ * @param version 1 at creation; an edit uses the latest version seen plus one, up to 65,535
  * @param priority 0 lowest to 9 highest
  * @param notAfterSeconds latest start, in seconds since 2020-01-01T00:00:00Z; 0 = never expires
- * @param attemptsMax most attempts in one generation, 1 to 255
+ * @param attemptsMax maximum number of attempts in one generation, 1 to 255
  * @param parameters name to value, in the order of names
  */
 public record Spec(
@@ -34,7 +34,7 @@ public record Spec(
     return HybridTime.BASE_MILLIS + notAfterSeconds * 1_000;
   }
 
-  /** Whether there is a latest start, and it has passed. */
+  /** Whether the task has a start deadline that has passed. */
   public boolean isExpired(long wallMillis) {
     return notAfterSeconds != 0 && wallMillis > expiresMillis();
   }

@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.core.ledger;
 
 /**
- * The floor in force at a node.
+ * The {@link Floor} that a node currently applies, as stored on disk.
  *
- * @param arrivals the last arrival when it came into force; that entry may be removed, and its
- *     number is never used again
- * @param doubtedAfter no other node may have received the own entries that arrived after this
- *     number, up to {@code arrivals} (O-7)
+ * @param arrivals the last arrival number when the floor was applied; it is never reused, even if
+ *     that entry is removed
+ * @param doubtedAfter this node's own entries after this arrival number, up to {@code arrivals},
+ *     may never have reached a peer (O-7)
  */
 public record StoredFloor(Floor floor, long arrivals, long doubtedAfter) {
   public static final StoredFloor NONE = new StoredFloor(Floor.NONE, 0, 0);

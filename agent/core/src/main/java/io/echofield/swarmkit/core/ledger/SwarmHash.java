@@ -37,7 +37,7 @@ public final class SwarmHash {
 
   private final Bytes swarmId;
 
-  /** Digest of the bytes before every entry; each ID continues a copy of it. */
+  /** Digest primed with the common prefix of all entries. Each entry ID is computed from a copy. */
   private final MessageDigest entries = sha256();
 
   public SwarmHash(SwarmId swarmId) {
@@ -51,7 +51,7 @@ public final class SwarmHash {
     return new EntryId(Bytes.copyOf(digest.digest()));
   }
 
-  /** Returns the bytes that the author of an S-kind signs. */
+  /** Returns the bytes that an author signs for an entry that requires a signature. */
   public Bytes entrySignInput(Bytes unsignedPart) {
     return input(SIGN, unsignedPart);
   }
@@ -128,7 +128,7 @@ public final class SwarmHash {
     return Hashes.digest("SHA-256");
   }
 
-  /** Returns the digest of the input so far; more may follow. */
+  /** Returns the digest of the input so far, without resetting it. */
   public static byte[] soFar(MessageDigest digest) {
     return begun(digest).digest();
   }
@@ -150,7 +150,7 @@ public final class SwarmHash {
     return Bytes.copyOf(all);
   }
 
-  /** Returns the low 32 bits, big-endian, as numbers go into hashes. */
+  /** Encodes a number for hashing: its low 32 bits, big-endian. */
   public static Bytes number(long value) {
     return Bytes.copyOf(ByteBuffer.allocate(Integer.BYTES).putInt((int) value).array());
   }

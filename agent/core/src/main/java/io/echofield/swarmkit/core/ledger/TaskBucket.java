@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
-/** The part in heap of the computed tasks whose IDs begin with one byte. One thread. */
+/** The in-memory states of the tasks whose IDs share their first byte. Not thread-safe. */
 final class TaskBucket {
   static final int COUNT = 256;
 
@@ -19,7 +19,9 @@ final class TaskBucket {
   private TaskRows rows;
   private CanonicalTasks canonical;
 
-  /** Covers the bucket's tasks in files too. Empty after a task changed. */
+  /**
+   * Cached hash of the bucket's tasks, including those in files. Empty after a task has changed.
+   */
   private Optional<Bytes> hash = Optional.empty();
 
   TaskBucket() {
@@ -91,7 +93,7 @@ final class TaskBucket {
     return new TaskBucket(some, canonical.only(key -> some.find(key) >= 0));
   }
 
-  /** Drops all other tasks. The hash stays, because they may be in a file now. */
+  /** Drops the tasks that do not match. The hash is kept, because they may have moved to a file. */
   void keepOnly(IntPredicate row) {
     TaskBucket rest = only(row);
     rows = rest.rows;

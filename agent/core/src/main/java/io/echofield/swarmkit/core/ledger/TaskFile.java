@@ -11,29 +11,29 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * One file of finished tasks, and the summary in heap by which counts and most lists need not read
- * it. Its parts are the rows of each bucket, then the canonical bytes of each bucket.
+ * One file of finished tasks, with an in-memory summary that lets counts and most lists avoid
+ * reading it. Its parts are the rows of each bucket, then the canonical bytes of each bucket.
  *
- * <p>A task that changes returns to the heap, and is ignored here from then on. One thread.
+ * <p>A task that changes returns to the heap, and is ignored here from then on. Not thread-safe.
  */
 final class TaskFile {
   private static final int NUMBERS = 7;
   private static final int KIND_BYTES = 3 * Long.BYTES;
 
-  /** The tasks with the same flags and action. */
+  /** Summary of the tasks with the same flags and action. */
   private static final class Kind {
     private long count;
     private long newest;
   }
 
-  // fixed
+  // Set at construction.
   private final TaskFiles files;
   private final long number;
 
-  /** By {@link TaskRows#kind}. */
+  /** The summary for each {@link TaskRows#kind}. */
   private final SortedMap<Long, Kind> kinds = new TreeMap<>();
 
-  // over all tasks that were written
+  // Aggregates over all tasks written to the file.
   private long oldest = Long.MAX_VALUE;
   private long firstCreateArrival = Long.MAX_VALUE;
   private long lastCreateArrival;
@@ -107,7 +107,7 @@ final class TaskFile {
     return oldest;
   }
 
-  /** Returns the hybrid time of the newest task that may fit a filter; negative if none does. */
+  /** Returns the hybrid time of the newest task that may match a filter; negative if none does. */
   long newest(TaskFilter filter) {
     return kinds.entrySet().stream()
         .filter(kind -> TaskRows.kindMayFit(kind.getKey(), filter))
@@ -123,7 +123,7 @@ final class TaskFile {
         .sum();
   }
 
-  /** Returns false if the task whose create has this arrival number is certainly not here. */
+  /** Returns false if the task created at this arrival number is definitely not in this file. */
   boolean mayHave(long createArrival) {
     return createArrival >= firstCreateArrival && createArrival <= lastCreateArrival;
   }

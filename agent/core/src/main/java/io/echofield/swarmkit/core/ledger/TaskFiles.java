@@ -7,23 +7,21 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Port: keeps computed task states outside the heap. All of them can be computed again, so a lost
- * file only costs time.
+ * Stores computed task states outside the heap. All of them can be computed again, so a lost file
+ * only costs time.
  *
  * <p>A file has a number and parts, and never changes. No method throws. Called only from the
  * thread that owns the node.
  */
 public interface TaskFiles {
-  /**
-   * Returns what was last saved of {@code IndexMemory.remember}; empty if it is missing or damaged.
-   */
+  /** Returns the last saved snapshot of the task index; empty if it is missing or damaged. */
   Optional<ByteBuffer> memory();
 
   /**
    * Writes a file.
    *
-   * @param parts not called if the disk has no room
-   * @return a number that no file had before; empty if it was not written
+   * @param parts supplies the file's parts; not called if the disk is full
+   * @return a new, unique file number; empty if the file was not written
    */
   OptionalLong add(Supplier<List<ByteBuffer>> parts);
 

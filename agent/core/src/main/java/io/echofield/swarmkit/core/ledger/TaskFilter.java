@@ -36,18 +36,18 @@ public record TaskFilter(
     return new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
   }
 
-  /** Returns this filter for one status. */
+  /** Returns a copy restricted to one status. */
   public TaskFilter with(TaskStatus only) {
     return new TaskFilter(Optional.of(only), action, nodes, internal);
   }
 
-  /** Returns this filter for one target or holder. */
+  /** Returns a copy restricted to one target or holder. */
   public TaskFilter on(Author node) {
     return new TaskFilter(
         status, action, Optional.of(Collections.singleton(node.toString())), internal);
   }
 
-  /** Returns this filter for the tasks that people and rules added. */
+  /** Returns a copy that excludes internal tasks. */
   public TaskFilter withoutInternal() {
     return new TaskFilter(status, action, nodes, false);
   }
@@ -59,7 +59,7 @@ public record TaskFilter(
         && nodes.filter(n -> !n.contains(place(task)) && !n.contains(holder(task))).isEmpty();
   }
 
-  /** Returns the target's key ID, the only label that the task requires, or an empty text. */
+  /** Returns the target's key ID, the only label that the task requires, or an empty string. */
   static String place(TaskView task) {
     return task.target()
         .map(Author::toString)

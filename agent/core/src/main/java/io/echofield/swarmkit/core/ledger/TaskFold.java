@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Computes the state of a task from the set of its entries and a standing, and from nothing else.
+ * Computes a task's state from only the set of its entries and a {@link Trust}.
  *
  * <p>Order and repetition of the entries do not matter. Each part is a small lattice: the spec is a
  * register by (version, ID); the steps are a map from (term, author) to the highest phase, in the
@@ -18,7 +18,8 @@ import java.util.Optional;
 public record TaskFold(SwarmHash hash) {
 
   /**
-   * Returns the task state, or empty while the create is unknown. All entries must share one key.
+   * Returns the task state, or empty while its create entry is unknown. All entries must share one
+   * key.
    */
   public Optional<TaskView> fold(List<StoredEntry> entries, Trust standing) {
     List<StoredEntry> creates = new ArrayList<>();
@@ -62,7 +63,10 @@ public record TaskFold(SwarmHash hash) {
     return canonical;
   }
 
-  /** Never changes: the ledger hash of every node depends on it. */
+  /**
+   * Returns the encoding of a status. It must never change, because every node's ledger hash
+   * depends on it.
+   */
   private static byte statusByte(TaskStatus status) {
     return switch (status) {
       case OPEN -> 0;

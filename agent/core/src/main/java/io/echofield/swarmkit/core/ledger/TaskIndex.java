@@ -25,22 +25,24 @@ import java.util.function.Predicate;
  * <p>Unsettled and recent tasks are in 256 {@link TaskBucket}s in heap, the others in {@link
  * FiledTasks}. The ledger hash is SHA-256 over the hashes of the buckets. To compute all tasks, the
  * entries are read in the order of arrival, the newest first, so lists are of use long before they
- * are complete. One thread.
+ * are complete. Not thread-safe.
  */
 public final class TaskIndex {
-  /** Tasks computed in one step: some 10 ms. */
+  /** Number of tasks computed per step, which takes about 10 ms. */
   static final int STEP_TASKS = 128;
 
-  /** Entries that are read together; most tasks have all of theirs among these. */
+  /** Number of entries read per page. Most tasks have all their entries within one page. */
   private static final int PAGE_ENTRIES = 256;
 
-  /** The tasks of so many newest entries are computed before anything is answered: some 0.5 s. */
+  /**
+   * Number of newest entries whose tasks are computed before any query is answered (about 0.5 s).
+   */
   static final int RECENT_ENTRIES = 16_384;
 
-  /** Hashing so many bytes takes as long as reading and computing one task. */
+  /** Number of bytes that take as long to hash as one task takes to read and compute. */
   private static final int HASHED_BYTES_A_TASK = 4_096;
 
-  /** First pages that are kept while nothing changes: timers ask for the same few. */
+  /** Size of the cache of first pages, which timers request repeatedly. Any change clears it. */
   private static final int FIRST_PAGES_MAX = 4;
 
   private static final int FIRST_PAGE_TASKS_MAX = 100;
@@ -49,7 +51,7 @@ public final class TaskIndex {
   private record FirstPage(TaskFilter filter, int max) {}
 
   /**
-   * Where tasks come from.
+   * The parts of the ledger from which the index computes tasks.
    *
    * @param views returns the state of a task from its live entries
    * @param arrivals returns the number of the last arrival
@@ -63,31 +65,33 @@ public final class TaskIndex {
       LongSupplier arrivals,
       LongSupplier liveSum) {}
 
-  // fixed
+  // Set at construction.
   private final Source source;
   private final List<TaskBucket> buckets = new ArrayList<>();
   private final FiledTasks filed = new FiledTasks();
 
-  /** Until anything is asked, nothing is computed. */
+  /** Whether indexing has started. It starts lazily, with the first query. */
   private boolean begun;
 
-  /** Tasks whose create arrived up to this number are missing, unless they changed since. */
+  /**
+   * Tasks created up to this arrival number are not indexed yet, unless they have changed since.
+   */
   private long unreadTo;
 
-  /** The recent tasks are computed when {@link #unreadTo} has come down to this. */
+  /** The value of {@link #unreadTo} at which all recent tasks are indexed. */
   private long recentAfter;
 
-  // the arrivals that recalled states do not include yet
+  // The range of arrival numbers that the restored snapshot does not include yet.
   private long missedAfter;
   private long missedTo;
 
   /** Whether states of an earlier process are in use and not yet compared with the store. */
   private boolean recalled;
 
-  /** Tasks computed since finished ones were last offered to {@link #filed}. */
+  /** Number of tasks computed since the last attempt to move finished ones to {@link #filed}. */
   private int unfiled;
 
-  /** The hash when it was last computed. */
+  /** The most recently computed ledger hash. */
   private Optional<Bytes> value = Optional.empty();
 
   private boolean stale = true;
@@ -95,7 +99,7 @@ public final class TaskIndex {
   private final Map<FirstPage, List<TaskSortKey>> firstPages = new LinkedHashMap<>();
   private long firstPagesArrival;
 
-  /** Creates the collection without any computed task. */
+  /** Creates an empty index. */
   TaskIndex(Source source) {
     this.source = source;
     for (int i = 0; i < TaskBucket.COUNT; i++) {
@@ -119,7 +123,10 @@ public final class TaskIndex {
     }
   }
 
-  /** Takes a task back from its file while its create, by which the file is found, still exists. */
+  /**
+   * Moves a task from its file back to the heap. Call before removing its create entry, which is
+   * needed to find the file.
+   */
   void unfile(TaskKey key, List<StoredEntry> live) {
     if (bucket(key).rows().find(key) < 0) {
       filed.giveBack(key, TaskRows.createArrival(live), bucket(key).rows());
@@ -212,14 +219,18 @@ public final class TaskIndex {
   }
 
   /**
-   * As {@link #listNext}, but costs the same for a ledger of any size: lists and counts may still
-   * lack the finished or unknown tasks of the {@link #unreadEntries}.
+   * Like {@link #listNext}, but computes only recent tasks, so its cost does not depend on the
+   * ledger's size. Lists and counts may still lack finished or unknown tasks of the {@link
+   * #unreadEntries}.
    */
   public boolean recentNext() {
     return next(false);
   }
 
-  /** As {@link #hashNext}, for {@link #page}. */
+  /**
+   * Computes the next tasks, for about 10 ms. Returns whether the index is complete for {@link
+   * #page}.
+   */
   public boolean listNext() {
     if (filed.lacksRoom()) {
       boolean unused = filed.takeFrom(buckets, unreadTo);
@@ -310,8 +321,8 @@ public final class TaskIndex {
   }
 
   /**
-   * Compares the live entries behind the recalled and computed states with those of the store. If
-   * they differ, all tasks are computed again.
+   * Checks the restored and computed states against the store's live entries. If they differ,
+   * rebuilds the index and returns false.
    */
   private boolean holds() {
     long sum = buckets.stream().mapToLong(bucket -> bucket.rows().liveSum()).sum();
@@ -326,7 +337,7 @@ public final class TaskIndex {
   /**
    * Computes the next changed tasks, for about 10 ms, so that {@link #hash} does not take long.
    *
-   * @return whether none are left
+   * @return whether all tasks are computed and hashed
    */
   public boolean hashNext() {
     return listNext() && hashBuckets();
@@ -375,7 +386,7 @@ public final class TaskIndex {
         + filed.count(test);
   }
 
-  /** Returns the place of a task in lists; empty if it is unknown. */
+  /** Returns a task's sort key; empty if the task is unknown. */
   public Optional<TaskSortKey> place(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
@@ -397,9 +408,9 @@ public final class TaskIndex {
   }
 
   /**
-   * Returns the next tasks of a list in its order, at most {@code max}. Computes none: some may no
-   * longer be known or fit the filter. If it finds a task file damaged, the page is incomplete and
-   * there are {@link #unreadEntries} afterwards.
+   * Returns the next tasks of a list in its order, at most {@code max}. Does not recompute tasks,
+   * so some may be gone or no longer match the filter. If it finds a task file damaged, the page is
+   * incomplete and there are {@link #unreadEntries} afterwards.
    */
   public List<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int max) {
     if (after.isPresent() || max > FIRST_PAGE_TASKS_MAX) {
@@ -418,7 +429,9 @@ public final class TaskIndex {
     return page;
   }
 
-  /** As {@link #page}, without most of the tasks that lack one of the words. */
+  /**
+   * Like {@link #page}, but also filters by search words. The result may contain false positives.
+   */
   public List<TaskSortKey> search(
       TaskFilter filter, SearchTerms words, Optional<TaskSortKey> after, int max) {
     TaskPage page = new TaskPage(filter, words, after.orElseGet(this::start), max);
@@ -442,7 +455,7 @@ public final class TaskIndex {
     return TaskSortKey.start(source.arrivals().getAsLong());
   }
 
-  /** Leaves a task out of the {@link #records} until it is computed again: it no longer applies. */
+  /** Marks a record as outdated, which excludes it from {@link #records} until it is recomputed. */
   public void outdate(TaskKey key) {
     unfiled += bucket(key).rows().outdate(key) ? 1 : 0;
     fileIfDue();
@@ -486,12 +499,12 @@ public final class TaskIndex {
   }
 
   /**
-   * Takes what an earlier process saved, in place of all that is computed here.
+   * Replaces the index with a snapshot that an earlier process saved.
    *
-   * @param valid whether it is of this store and standing; if not, it only shows which tasks to
-   *     compute first
-   * @param missedMax with more new entries than this it is not valid either
-   * @return the last arrival that it includes; 0 if it is not valid
+   * @param valid whether the snapshot matches this store, roster and keys; if not, it only shows
+   *     which tasks to compute first
+   * @param missedMax maximum number of entries added since the snapshot
+   * @return the last arrival number in the snapshot; 0 if it is rejected
    */
   long recall(ByteBuffer from, boolean valid, long missedMax) {
     long included = from.getLong();
@@ -515,37 +528,40 @@ public final class TaskIndex {
     return included;
   }
 
-  /** Returns whether {@link #hash} fits into one step of the node. */
+  /** Returns whether {@link #hash} is cheap enough to compute within one event. */
   public boolean isHashAtHand() {
     return isSmall() || hashCost() <= STEP_TASKS;
   }
 
-  /** Returns the hash if it is at hand, else the one that was computed last; empty if none was. */
+  /**
+   * Returns the current hash if it is cheap to compute, otherwise the last computed one; empty if
+   * there is none.
+   */
   public Optional<Bytes> recentHash() {
     return isHashAtHand() ? Optional.of(hash()) : value;
   }
 
-  /** Whether {@link #listNext} cannot go on, because the disk takes no more task files. */
+  /** Whether {@link #listNext} is blocked because no more task files can be written. */
   public boolean lacksRoom() {
     return filed.lacksRoom() && unreadEntries() > 0;
   }
 
-  /** Returns how many tasks failed and have no attempt left. Counts after {@link #recentNext}. */
+  /** Returns how many tasks failed and have no attempt left. Computes the recent tasks first. */
   public long givenUpTasks() {
     return count(TaskRows.Flags::givenUp);
   }
 
-  /** Returns how many tasks are not settled. Counts after {@link #recentNext}. */
+  /** Returns the number of unfinished tasks. Computes the recent tasks first. */
   public long openTasks() {
     return count(TaskRows.Flags::open);
   }
 
-  /** Returns how many tasks have a known create. Counts after {@link #recentNext}. */
+  /** Returns the number of tasks whose create entry is known. Computes the recent tasks first. */
   public long taskCount() {
     return count(any -> true);
   }
 
-  /** Returns how many tasks have each status in lists. Counts after {@link #recentNext}. */
+  /** Returns the number of tasks with each status. Computes the recent tasks first. */
   public SortedMap<TaskStatus, Long> statuses() {
     return statuses(true);
   }
@@ -561,8 +577,8 @@ public final class TaskIndex {
   }
 
   /**
-   * Returns how many tasks have a double run in their current generation. Counts after {@link
-   * #recentNext}.
+   * Returns how many tasks have a double run in their current generation. Computes the recent tasks
+   * first.
    */
   public long doubleRuns() {
     return count(TaskRows.Flags::doubleRun);

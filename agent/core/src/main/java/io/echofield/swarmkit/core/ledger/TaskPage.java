@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.IntPredicate;
 
-/** Collects the first tasks of a list after a place, from rows in any order. One thread. */
+/**
+ * Collects one page of a task list, starting after a sort key, from rows in any order. Not
+ * thread-safe.
+ */
 final class TaskPage {
   private final TaskFilter filter;
   private final SearchTerms words;
@@ -24,7 +27,7 @@ final class TaskPage {
     return filter;
   }
 
-  /** Takes those of the rows that pass a test and belong on this page. */
+  /** Adds the rows that match a predicate and belong on this page. */
   void offer(TaskRows rows, IntPredicate test) {
     for (int row = 0; row < rows.size(); row++) {
       boolean late = first.size() == max && first.element().isBefore(rows, row);

@@ -15,10 +15,10 @@ import java.util.TreeSet;
 
 /**
  * The entries of one task, merged part by part into its state. Each part is a join-semilattice, so
- * their order and repetition do not matter. Made for one {@link TaskFold#fold}. One thread.
+ * their order and repetition do not matter. Made for one {@link TaskFold#fold}. Not thread-safe.
  */
 final class TaskParts {
-  /** The place of an author's step in a generation and term. */
+  /** Identifies one author's attempt in a generation and term. */
   private record Cell(int gen, int term, Author author) implements Comparable<Cell> {
     @Override
     public int compareTo(Cell other) {
@@ -28,11 +28,11 @@ final class TaskParts {
     }
   }
 
-  // fixed
+  // Set at construction.
   private final SwarmHash hash;
   private final Entry create;
   private final Trust standing;
-  // the parts
+  // The merged parts of the task state.
   private Entry spec;
   private int specVersion;
   private final SortedMap<Cell, Entry> cells = new TreeMap<>();
@@ -287,7 +287,7 @@ final class TaskParts {
     };
   }
 
-  /** DONE wins, then RUNNING, FAILED, CLAIMED, OPEN. */
+  /** Returns a phase's precedence: DONE is highest, then RUNNING, FAILED, CLAIMED and OPEN. */
   private static int weight(Phase phase) {
     return switch (phase) {
       case OPEN -> 0;

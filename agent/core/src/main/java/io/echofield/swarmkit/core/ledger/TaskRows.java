@@ -14,13 +14,13 @@ import java.util.function.Predicate;
  * One row for each task, so that lists and counts need not compute it: 64 bytes, in the order of
  * keys.
  *
- * <p>Texts are stored as hashes: a row that seems to fit a filter may not fit. A key also has a row
- * if the create of its task is unknown. One thread.
+ * <p>Strings are stored as hashes, so filters may give false positives. A task has a row even if
+ * its create entry is unknown. Not thread-safe.
  */
 final class TaskRows {
   /**
-   * Key; time of creation and flags; change and action; nodes; sum of live entries; arrival of the
-   * create; mark of words.
+   * Number of longs per row: key; creation time and flags; last change and action; nodes; sum of
+   * live entry IDs; arrival of the create entry; search signature.
    */
   private static final int WORDS = 6 + SearchTerms.MARK_WORDS;
 
@@ -34,10 +34,13 @@ final class TaskRows {
   private static final int RECORD = 256;
   private static final int FLAGS_MASK = (1 << TIME_SHIFT) - 1;
 
-  /** Statuses by their numbers in rows. */
+  /** All statuses, indexed by their encoding in a row. */
   private static final List<TaskStatus> STATUSES = List.of(TaskStatus.values());
 
-  /** What rows are counted by. Only tasks whose create is known have flags. */
+  /**
+   * The status and flag bits by which rows are counted. They are 0 until the task's create entry is
+   * known.
+   */
   record Flags(int bits) {
     TaskStatus status() {
       return STATUSES.get(bits & STATUS_MASK);
@@ -61,7 +64,7 @@ final class TaskRows {
       return (bits & RECORD) != 0;
     }
 
-    /** Whether the task is needed too often to be moved to a file, or has no create yet. */
+    /** Whether the task is needed too often to be moved to a file, or has no create entry yet. */
     boolean staysInHeap() {
       return (bits & (UNSETTLED | RECORD)) != 0 || (bits & KNOWN) == 0;
     }
@@ -104,7 +107,10 @@ final class TaskRows {
     return words[row * WORDS + 5];
   }
 
-  /** Returns the arrival number of a task's first create, which stays live; 0 if there is none. */
+  /**
+   * Returns the arrival number of a task's first create entry, which stays live; 0 if there is
+   * none.
+   */
   static long createArrival(List<StoredEntry> live) {
     long first = 0;
     for (StoredEntry stored : live) {
@@ -116,7 +122,7 @@ final class TaskRows {
     return first;
   }
 
-  /** Returns the hybrid time of the create. */
+  /** Returns the task's creation time, as hybrid time bits. */
   long created(int row) {
     return words[row * WORDS + 1] >>> TIME_SHIFT;
   }
@@ -125,7 +131,7 @@ final class TaskRows {
     return has(row, UNSETTLED);
   }
 
-  /** Returns whether the create is known. */
+  /** Returns whether the task's create entry is known. */
   boolean known(int row) {
     return has(row, KNOWN);
   }
@@ -160,7 +166,7 @@ final class TaskRows {
     counts[at + 1] += more;
   }
 
-  /** The lowest word of the sum of all live entries. */
+  /** Returns the low 64 bits of the sum of all live entry IDs. */
   long liveSum() {
     long sum = 0;
     for (int row = 0; row < size; row++) {
@@ -182,14 +188,14 @@ final class TaskRows {
     return find(key.bytes().longAt(0));
   }
 
-  /** Returns whether a task may fit the filter; false if it certainly does not. */
+  /** Returns whether a task may match the filter; false if it certainly does not. */
   boolean mayFit(int row, TaskFilter filter) {
     return known(row)
         && kindMayFit(kind(row), filter)
         && (filter.nodes().isEmpty() || mayBeAt(row, filter.nodes().get()));
   }
 
-  /** Returns whether tasks of a {@link #kind} may fit the filter. */
+  /** Returns whether tasks of a {@link #kind} may match the filter. */
   static boolean kindMayFit(long kind, TaskFilter filter) {
     int flags = (int) (kind >>> Integer.SIZE);
     return (filter.internal() || (flags & INTERNAL) == 0)
@@ -197,7 +203,7 @@ final class TaskRows {
         && (filter.action().isEmpty() || filter.action().get().text().hashCode() == (int) kind);
   }
 
-  /** Returns whether a task may have all words; false if it certainly does not. */
+  /** Returns whether a task may match all search words; false if it certainly does not. */
   boolean mayHave(int row, SearchTerms wanted) {
     return wanted.mayBeIn(key(row), words, row * WORDS + 6);
   }
@@ -240,7 +246,7 @@ final class TaskRows {
     put(row, 0);
   }
 
-  /** Adds or replaces a row with one of other rows. */
+  /** Copies a row from another table, replacing any row with the same key. */
   void copy(TaskRows from, int row) {
     put(from.words, row * WORDS);
   }

@@ -8,21 +8,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Place of a task in a list: tasks that are not settled come first, then the newest.
+ * The position of a task in a list: unfinished tasks first, then newest first.
  *
  * <p>Tasks change while a client reads the list page by page. One that is no longer settled may now
  * belong before the current page. It then appears a second time, in the place that it would have if
  * it were settled, so that none is missing.
  *
- * @param created hybrid time
- * @param key the task's, as a number
+ * @param created the task's creation time, as hybrid time bits
+ * @param key the task key as a number
  * @param since arrival number when the first page was read
  */
 public record TaskSortKey(boolean unsettled, long created, long key, long since)
     implements Comparable<TaskSortKey> {
   private static final Pattern TEXT = Pattern.compile("([os])([\\w-]{26})");
 
-  /** 48 bits of time, the key, and 40 bits of an arrival. */
+  /** Length of the encoded key: 48 bits of time, the task key, and 40 bits of arrival number. */
   private static final int TEXT_BYTES = 6 + TaskKey.BYTES + 5;
 
   @Override
@@ -32,22 +32,22 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
     return byTime != 0 ? byTime : Long.compareUnsigned(key, other.key);
   }
 
-  /** Before all tasks. */
+  /** Returns a key that sorts before all tasks. */
   static TaskSortKey start(long arrivals) {
     return new TaskSortKey(true, Long.MAX_VALUE, 0, arrivals);
   }
 
-  /** Returns the key of the task at this place. */
+  /** Returns the key of the task at this position. */
   public TaskKey task() {
     return TaskKey.of(key);
   }
 
-  /** Returns whether a row certainly comes after this place. Cheaper than {@link #next}. */
+  /** Returns whether a row certainly comes after this position. Cheaper than {@link #next}. */
   boolean isBefore(TaskRows rows, int row) {
     return unsettled == rows.unsettled(row) ? created > rows.created(row) : unsettled;
   }
 
-  /** Returns the place of a row after this one; empty if it came before. */
+  /** Returns a row's sort key if it comes after this one; otherwise empty. */
   Optional<TaskSortKey> next(TaskRows rows, int row) {
     TaskSortKey place = of(rows, row, since);
     if (place.unsettled && place.compareTo(this) <= 0 && rows.changed(row) > since) {
@@ -75,7 +75,7 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
     return (unsettled ? "o" : "s") + text;
   }
 
-  /** Parses a text of {@link #toString}; empty if it is none. */
+  /** Parses the output of {@link #toString}; empty if the string is invalid. */
   public static Optional<TaskSortKey> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {

@@ -4,12 +4,13 @@ import io.echofield.swarmkit.core.id.Author;
 import java.util.Optional;
 
 /**
- * The legal steps of a node for a task: each writes nothing lower than its author saw.
+ * Creates the legal state transitions of a task. None goes back behind the state that its author
+ * has seen.
  *
- * <p>An empty result means that the step is not legal now. Pure.
+ * <p>An empty result means that the step is not legal now. Has no side effects.
  */
 public final class TaskSteps {
-  /** Why a task failed that was running when its node started. */
+  /** Failure reason of a task that was still running when its node stopped. */
   public static final String INTERRUPTED =
       "interrupted: the node stopped while it ran, outcome unknown";
 

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * The state of a task, computed from its entries.
  *
  * @param create the entry that created it
- * @param counts whether the create is verified and its author may write; if not, no part of the
- *     task is ever run
+ * @param counts whether the create entry is verified and its author may write; if not, no part of
+ *     the task is ever run
  * @param collision whether another task has the same key; neither is run
  * @param spec the newest accepted spec
  * @param specEntry the entry with this spec: the create or an edit
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param reason why it failed or was cancelled, empty if neither
  * @param remarks accepted notes and results, oldest first
  * @param updated the latest timestamp of the entries that determine the state
- * @param phase of the latest attempt, which a cancel does not change
+ * @param phase the phase of the latest attempt, which cancelling does not change
  */
 public record TaskView(
     Entry create,
@@ -84,7 +84,7 @@ public record TaskView(
 
   /** Whether a remark is the result of an attempt before the latest one. */
   public boolean isOutdated(Entry remark) {
-    // A task is done by any attempt of its generation, also if another node began a later one.
+    // Any attempt of the generation can complete a task, even if another node began a later one.
     boolean decides =
         status == TaskStatus.DONE
             && target().isEmpty()

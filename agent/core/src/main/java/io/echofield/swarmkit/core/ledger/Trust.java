@@ -3,8 +3,8 @@ package io.echofield.swarmkit.core.ledger;
 import io.echofield.swarmkit.core.id.Author;
 
 /**
- * The judgements that the task state depends on beside the entries: who may write, and which
- * signatures are valid.
+ * Decides who may write and which signatures are valid. Besides the entries, this is the only input
+ * to a task's state.
  *
  * <p>Depends only on the roster and the known keys; two nodes with the same ones compute the same
  * task state from the same entries.
@@ -16,6 +16,6 @@ public interface Trust {
   /** Returns whether an author may cancel, reopen, approve and edit the tasks of others. */
   boolean operator(Author author);
 
-  /** Returns whether the S-kind's own signature is valid. */
+  /** Returns whether an entry's own signature is valid. */
   boolean proven(StoredEntry entry);
 }

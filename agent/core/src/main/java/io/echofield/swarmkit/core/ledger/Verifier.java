@@ -4,16 +4,21 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.util.List;
 
-/** Port: verifies Ed25519 signatures. Pure, any thread; malformed input is not valid. */
+/**
+ * Verifies Ed25519 signatures; malformed input fails verification. Thread-safe; has no side
+ * effects.
+ */
 public interface Verifier {
   boolean verify(Bytes publicKey, Bytes message, Bytes signature);
 
   /** Returns the key ID of a public key. */
   Author author(Bytes publicKey);
 
-  /** Announces checks that will be requested next, in their order. It changes no result. */
+  /**
+   * Hints at the verifications that will be requested next, in order. Does not affect any result.
+   */
   default void expect(List<Expected> checks) {}
 
-  /** The arguments of one check. */
+  /** The arguments of one upcoming signature verification. */
   record Expected(Bytes publicKey, Bytes message, Bytes signature) {}
 }

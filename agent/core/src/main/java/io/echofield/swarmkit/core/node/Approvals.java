@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Remembers which tasks of others this node's owner approved. In the ledger only the task's creator
- * and operators can approve it; on this node its owner can, too. The approvals end with the
- * process. One thread.
+ * Remembers which tasks of other nodes were approved locally. In the ledger, only a task's creator
+ * and operators can approve it; this node's owner can also approve it for this node. Local
+ * approvals are lost when the process exits. Not thread-safe.
  */
 final class Approvals {
   private record Approval(TaskId task, int gen) {
@@ -20,13 +20,13 @@ final class Approvals {
 
   private final List<Approval> given = new ArrayList<>();
 
-  /** Approves a task for this node; false if it was approved already. */
+  /** Approves a task for this node. Returns false if it was already approved. */
   boolean give(TaskView task) {
     Approval approval = Approval.of(task);
     return !given.contains(approval) && given.add(approval);
   }
 
-  /** Returns the question with this node's approval added, if there is one. */
+  /** Returns the request, marked as approved if its task was approved locally. */
   ExecutionGate.Asked with(ExecutionGate.Asked asked) {
     return given.contains(Approval.of(asked.task())) ? asked.asApproved() : asked;
   }

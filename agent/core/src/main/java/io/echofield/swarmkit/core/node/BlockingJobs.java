@@ -17,29 +17,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the scripts that run on the machines, and the work that waits behind them. It reads only
- * the ledger and health reports, so all nodes see the same, also of earlier releases. The task list
- * must be up to date. On the node's thread, for one answer.
+ * Finds running scripts and the work that they block. Reads only the ledger and health reports, so
+ * all nodes get the same result, even for machines with earlier releases. The task list must be up
+ * to date. Create one instance per query, on the driver thread.
  */
 public final class BlockingJobs {
-  /** Work that waits longer behind one job is a problem. */
+  /** How long a job may block other work before that is reported as a problem. */
   public static final long WAIT_MILLIS = 5 * 60_000;
 
-  /**
-   * A machine that is reachable has ended any cancelled action by then, unless something is wrong.
-   */
+  /** Time within which a reachable machine is expected to stop a cancelled action. */
   private static final long CANCEL_MILLIS = 60_000;
 
-  /** Tasks of each status that are searched, the newest. */
+  /** Maximum number of tasks searched per status, newest first. */
   private static final int TASKS_MAX = 100;
 
-  /** Waiting actions that a problem names. */
+  /** Maximum number of blocked actions listed in a problem report. */
   private static final int NAMES_MAX = 3;
 
   private final SwarmNode node;
   private final long nowMillis;
 
-  /** Null until it is needed. */
+  /** The running jobs, computed lazily; null until first use. */
   private List<TaskView> running;
 
   public BlockingJobs(SwarmNode node, long nowMillis) {
@@ -70,7 +68,7 @@ public final class BlockingJobs {
         .filter(task -> task.counts() && task.status() == status && isJob(task));
   }
 
-  /** Whether a task may be an order. */
+  /** Whether a task is neither a file transfer nor a repair. */
   public static boolean isJob(TaskView task) {
     return TransferKind.of(task).isEmpty() && RepairNote.of(task).isEmpty();
   }
@@ -82,7 +80,7 @@ public final class BlockingJobs {
         .findFirst();
   }
 
-  /** Returns the job for whose end the orders and schedules of a machine wait. */
+  /** Returns the running job that blocks a machine's orders and schedules. */
   public Optional<TaskView> ahead(Author machine) {
     return on(machine)
         .filter(job -> !ScheduleNote.isParallel(job) && !RemoteCommands.is(job))
@@ -102,8 +100,8 @@ public final class BlockingJobs {
   }
 
   /**
-   * Returns the jobs on reachable machines for which other work waits too long; the reason of each
-   * names that work.
+   * Returns the jobs on reachable machines that have blocked other work for too long. Each result's
+   * reason lists the blocked work.
    *
    * @param silentAfterMillis applies in place of {@link #WAIT_MILLIS} if it is shorter
    */
@@ -160,8 +158,8 @@ public final class BlockingJobs {
   }
 
   /**
-   * Whether a task has waited too long for nothing but a machine that starts it. See {@link
-   * #stalled} for the time.
+   * Whether a task is ready to run but has waited too long for a machine to start it. See {@link
+   * #stalled} for the threshold.
    */
   public boolean isOverdue(TaskView task, long silentAfterMillis) {
     return (task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED)
@@ -181,7 +179,10 @@ public final class BlockingJobs {
         && task.after().stream().allMatch(node.ledger()::isDone);
   }
 
-  /** Whether a task names the machine, or the machine has reported its labels and action. */
+  /**
+   * Whether a task targets the machine, or is an any-node task whose labels and action the machine
+   * has.
+   */
   public boolean isFor(TaskView task, Author machine) {
     return task.target()
         .map(machine::equals)

@@ -7,15 +7,22 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.order.TransferKind;
 
 /**
- * Recognises a task that was cancelled while it ran, and whose node has not reported the end. Pure.
+ * Recognises a task that was cancelled while it ran, and whose node has not reported the end. Has
+ * no side effects.
  */
 public final class Cancelling {
-  /** By then every script has reached its timeout, even if its node never reports that. */
+  /**
+   * Maximum time that a cancellation stays in progress. Every script has timed out by then, even if
+   * its node never reports it.
+   */
   private static final long MILLIS_MAX = 13 * 3_600_000L;
 
   private Cancelling() {}
 
-  /** Whether its node owes the report. Transfers and repairs end with the cancel, without one. */
+  /**
+   * Whether a task was cancelled while running and its node has yet to report the end. Transfers
+   * and repairs need no such report.
+   */
   static boolean lacksEnd(TaskView task) {
     return task.status() == TaskStatus.CANCELLED
         && task.phase() == Phase.RUNNING
@@ -23,14 +30,14 @@ public final class Cancelling {
         && RepairNote.of(task).isEmpty();
   }
 
-  /** Whether its action may still run on a member. */
+  /** Whether a cancelled task's action may still be running on a member. */
   public static boolean is(TaskView task, RosterState roster, long nowMillis) {
     return lacksEnd(task)
         && task.holder().filter(key -> roster.revoked().containsKey(key)).isEmpty()
         && nowMillis - task.updated().wallMillis() < MILLIS_MAX;
   }
 
-  /** Whether a task's node is known to have a release that lets a cancelled script run on. */
+  /** Whether a task's node is known to run a release that does not stop cancelled scripts. */
   public static boolean runsOn(SwarmNode node, TaskView task) {
     return task.holder()
         .filter(holder -> new PeerAbilities(node, holder).isFirstRelease())

@@ -8,21 +8,26 @@ import io.echofield.swarmkit.core.time.WallTime;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers the nodes that ask for the time because of a task of this node (H-5). One thread. */
+/**
+ * Answers the time requests that peers write on tasks created by this node (H-5). Not thread-safe.
+ */
 final class ClockAnswers {
-  /** Most questions that wait while this node's clock is not set; older ones are dropped. */
+  /**
+   * Maximum number of time requests queued while this node's clock is unset. The oldest are
+   * dropped.
+   */
   private static final int WAITING_MAX = 4_096;
 
   private final NodeContext node;
 
-  /** The task of each question, by its nonce. */
+  /** The task of each unanswered time request, by nonce. */
   private final Map<String, TaskKey> waiting = BoundedMap.fifo(WAITING_MAX);
 
   ClockAnswers(NodeContext node) {
     this.node = node;
   }
 
-  /** Takes a new entry of another node. */
+  /** Queues a peer's new entry if it is a time request. */
   void merged(TaskKey key, Entry entry) {
     Optional<String> nonce = ClockNotes.nonce(entry);
     if (nonce.isPresent() && !node.roster.open() && node.ledger.mayWrite(entry.author())) {
@@ -30,7 +35,7 @@ final class ClockAnswers {
     }
   }
 
-  /** Writes the answers, normally in the commit that stores their questions. */
+  /** Answers the queued time requests, normally in the commit that stores them. */
   void write(TaskRunner.Steps steps) {
     long wallMillis = node.now.wallMillis();
     if (waiting.isEmpty() || !WallTime.isPossible(wallMillis)) {

@@ -8,28 +8,28 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * What this process has learnt about the clock of one task's creator by asking (H-5).
+ * Estimates the clock of a task's creator from time requests and their answers (H-5).
  *
- * <p>The creator read its clock after the question was written and before the answer arrived. That
- * bounds its time from both sides, however long the notes were under way. One thread.
+ * <p>The creator read its clock after the request was written and before the answer arrived. This
+ * gives a lower and an upper bound for its time, whatever the network delay. Not thread-safe.
  */
 final class ClockExchange {
   /** How long a node waits for an answer if nothing contradicts its clock. */
   static final long TIMEOUT_MILLIS = 15_000;
 
-  // fixed
+  // Set at construction.
   private final Author creator;
 
-  // of the latest question
+  // State of the latest request.
   private String nonce = "";
   private Now asked;
   private Optional<Now> answered = Optional.empty();
   private long answerMillis;
 
-  // of all questions
+  // State accumulated over all requests.
   private boolean everAnswered;
 
-  /** The least that the creator's clock is ahead of this process's monotonic one. */
+  /** Lower bound of the offset from this process's monotonic clock to the creator's wall clock. */
   private long offsetMillisMin;
 
   ClockExchange(TaskView task, Now now) {
@@ -38,7 +38,9 @@ final class ClockExchange {
     offsetMillisMin = ExpiryEvidence.earliestMillis(task.create()) - now.monoMillis();
   }
 
-  /** Returns the note of a new question. Answers to earlier ones no longer apply. */
+  /**
+   * Starts a new time request and returns its note. Answers to earlier requests are then ignored.
+   */
   Body.Note ask(long random, Now now) {
     nonce = HexFormat.of().toHexDigits(random);
     asked = now;
@@ -46,7 +48,7 @@ final class ClockExchange {
     return ClockNotes.question(nonce, now.wallMillis());
   }
 
-  /** Takes a verified answer, if it is the first to the latest question. */
+  /** Records a verified answer if it is the first one to the latest request. */
   void take(ClockNotes.Answer answer, Now now) {
     if (answered.isEmpty() && answer.nonce().equals(nonce)) {
       answered = Optional.of(now);
@@ -60,7 +62,7 @@ final class ClockExchange {
     return answered.isEmpty() && creator.equals(author);
   }
 
-  /** Returns when the answer to the latest question arrived. */
+  /** Returns when the answer to the latest time request arrived. */
   Optional<Now> answered() {
     return answered;
   }
@@ -78,7 +80,7 @@ final class ClockExchange {
     return offsetMillisMin + now.monoMillis();
   }
 
-  /** Returns the latest time that it can show; call only after the answer. */
+  /** Returns the latest time that the creator's clock can show now. Requires an answer. */
   long latestMillis(Now now) {
     // The monotonic clock stops while a machine is suspended.
     return answerMillis

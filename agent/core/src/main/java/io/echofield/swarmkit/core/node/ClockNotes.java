@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The notes in which a node asks a task's creator for the time, and the creator answers (H-5).
- * Their form is wire format. Pure.
+ * Their form is wire format. Has no side effects.
  */
 public final class ClockNotes {
 
@@ -21,10 +21,10 @@ public final class ClockNotes {
   private static final Pattern ANSWER =
       Pattern.compile("answers \\(([0-9a-f]{16})\\): Unix time ([0-9]{1,15}) ms");
 
-  /** A node's own record that the creator put the task into a bundle after its expiry. */
+  /** Note by which a node records that a task had already expired when its creator exported it. */
   static final Body.Note EXPORTED_LATE = new Body.Note("expired before it was exported");
 
-  /** What the creator's wall clock showed when the question with this nonce arrived. */
+  /** The creator's wall-clock time when the request with this nonce arrived. */
   record Answer(Entry entry, String nonce, long wallMillis) {}
 
   private ClockNotes() {}
@@ -39,12 +39,12 @@ public final class ClockNotes {
     return new Body.Note("answers (" + nonce + "): Unix time " + wallMillis + " ms");
   }
 
-  /** Returns the nonce of a question; empty for any other entry. */
+  /** Returns the nonce of a time request; empty for any other entry. */
   static Optional<String> nonce(Entry entry) {
     return match(QUESTION, entry).map(found -> found.group(1));
   }
 
-  /** Returns the answers in the creator's name, verified or not. */
+  /** Returns the answers whose author is the task's creator, verified or not. */
   static Stream<Answer> answers(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> remark.author().equals(task.creator()))
@@ -61,7 +61,7 @@ public final class ClockNotes {
     return nonces(task, node).findAny().isPresent();
   }
 
-  /** Whether a question of a node has no answer yet. */
+  /** Whether a node has an unanswered time request on this task. */
   public static boolean awaitsAnswer(TaskView task, Author node) {
     return !answers(task).map(Answer::nonce).toList().containsAll(nonces(task, node).toList());
   }

@@ -28,7 +28,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Carries out the commands of operators and programs at this node, or returns why not. */
+/**
+ * Executes the commands that operators and programs send to this node, or refuses them with a
+ * reason.
+ */
 record CommandHandler(
     NodeContext node,
     LedgerWriter writer,
@@ -78,7 +81,7 @@ record CommandHandler(
     return node.mode.writable() && refusal.isPresent() ? refusal.get() : write(entries);
   }
 
-  /** Returns the refusal of new tasks while heap or disk are at their limit. */
+  /** Returns a refusal for new tasks if the heap or the disk is at its limit. */
   private Optional<Reply.Refused> atLimit() {
     return node.limits.full().map(this::refusal);
   }
@@ -253,7 +256,10 @@ record CommandHandler(
         });
   }
 
-  /** A file that was stored is done, even if a cancel has arrived since. */
+  /**
+   * Whether a result applies to the running attempt of a transfer to this node. A stored file
+   * completes the task even if it has been cancelled since.
+   */
   private boolean isEndedBy(TaskView task, Command.EndTransfers.End end) {
     return TransferKind.of(task).isPresent()
         && task.target().equals(Optional.of(node.self))
@@ -290,7 +296,7 @@ record CommandHandler(
    * Writes a step that only the task's creator or an operator may write.
    *
    * @param step returns the step; empty if it is not possible now
-   * @param why returns why it is not possible
+   * @param why explains why the step is not possible
    */
   private Reply.Result govern(
       TaskKey key,
@@ -345,13 +351,13 @@ record CommandHandler(
     return entries.stream().allMatch(entry -> node.limits.admits(entry, node.ledger));
   }
 
-  /** Whether the ledger lacks any of these. */
+  /** Whether any of these entries or signatures is new to the ledger. */
   private boolean brings(List<Entry> entries, List<HeadSig> proofs) {
     return !entries.stream().allMatch(node.ledger::knows)
         || proofs.stream().anyMatch(sig -> node.ledger.log(sig.log()).surpassedBy(sig));
   }
 
-  /** Refuses a command because the store takes no writes. */
+  /** Returns the refusal for a command that arrives while the store is read-only. */
   private Reply.Refused refused() {
     ReadOnly why = node.mode.readOnly().orElseThrow();
     return switch (why.cause()) {

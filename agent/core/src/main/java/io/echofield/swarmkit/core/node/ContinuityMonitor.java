@@ -14,12 +14,12 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Optional;
 
 /**
- * Checks at the start whether this node may continue its log, and opens a new epoch if not. Later
- * it renews the proof and reports what was noticed.
+ * Checks at startup whether this node may continue its log, and opens a new epoch if not.
+ * Afterwards renews the continuity proof periodically and reports detected breaks.
  *
  * <p>The proof is a nonce in the store and in a record beside it. The store is committed before the
  * record is written. It therefore also keeps the previous nonce, so that a crash in between does
- * not look like a restored folder. One thread.
+ * not look like a restored folder. Not thread-safe.
  */
 public final class ContinuityMonitor {
   /**
@@ -28,20 +28,20 @@ public final class ContinuityMonitor {
    */
   static final long RENEW_MILLIS = 3_600_000;
 
-  /** How long a notice is shown, by the wall clock. */
+  /** How long a continuity break is displayed, in wall-clock time. */
   public static final long NOTICE_MILLIS = 86_400_000;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final Restored restored;
   private final ContinuityFound found;
 
-  // durable: the record beside the store
+  // Persisted in the continuity record.
   private Optional<ContinuityBreak> lastBreak;
-  // durable: the counter NONCE_BEFORE; 0 if there may be no record
+  // Persisted as the counter NONCE_BEFORE; 0 if there may be no continuity record.
   private long nonceKept;
 
-  // while the process runs
+  // In-memory state.
   private Now now = new Now(0, 0);
   private Optional<Continuity> newest = Optional.empty();
   private long dueMono = Long.MAX_VALUE;
@@ -79,7 +79,10 @@ public final class ContinuityMonitor {
             b -> new ContinuityBreak(b.kind(), step.moved(b.sinceWallMillis()), b.detail()));
   }
 
-  /** Returns where the log ended according to the record; the store may have less of it. */
+  /**
+   * Returns the end of this node's log according to the continuity record. The store may hold fewer
+   * entries.
+   */
   private Optional<Body.EpochStart.Earlier> floor() {
     return found
         .kept()
@@ -87,7 +90,7 @@ public final class ContinuityMonitor {
         .map(kept -> new Body.EpochStart.Earlier((int) kept.epoch(), kept.ownSeq()));
   }
 
-  /** Takes note of what the current event showed, and renews the proof when it is due. */
+  /** Records newly detected continuity breaks, and renews the proof when it is due. */
   void pump(Now at) {
     now = at;
     node.incarnations.takeSightings().forEach(this::note);
@@ -103,7 +106,10 @@ public final class ContinuityMonitor {
         && record.lastBreak().equals(lastBreak);
   }
 
-  /** Remembers a break, unless one is shown already: later ones are mostly its consequences. */
+  /**
+   * Records a continuity break. Only a duplicate node replaces a displayed break, because later
+   * breaks are usually consequences of the first.
+   */
   private void note(ContinuityBreak seen) {
     if (seen.kind() == ContinuityBreak.Kind.ELSEWHERE || standing(now.wallMillis()).isEmpty()) {
       lastBreak = Optional.of(seen);
@@ -140,13 +146,15 @@ public final class ContinuityMonitor {
     dueMono = now.monoMillis() + RENEW_MILLIS;
   }
 
-  /** Call when the record is durable. */
+  /** Called when the continuity record has been written to disk. */
   void kept(Continuity record) {
     nonceKept = record.nonce();
     fault = "";
   }
 
-  /** Call when the record could not be written; the one before still matches the store. */
+  /**
+   * Called when writing the continuity record failed. The previous record still matches the store.
+   */
   void notKept(String reason) {
     fault = reason;
   }
@@ -162,7 +170,9 @@ public final class ContinuityMonitor {
     return lastBreak.filter(b -> nowWallMillis - b.sinceWallMillis() < NOTICE_MILLIS);
   }
 
-  /** Once a duplicate node is gone, only the fact remains that the folder was copied. */
+  /**
+   * Converts a "duplicate node" break into "folder was copied", for use once the duplicate is gone.
+   */
   private static ContinuityBreak past(ContinuityBreak b) {
     return b.kind() == ContinuityBreak.Kind.ELSEWHERE
         ? new ContinuityBreak(ContinuityBreak.Kind.COPIED, b.sinceWallMillis(), b.detail())

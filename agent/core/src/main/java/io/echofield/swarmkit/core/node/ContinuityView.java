@@ -4,10 +4,10 @@ import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import java.util.Optional;
 
 /**
- * What operators see of this node's continuity.
+ * The continuity status of this node's log, for display to operators.
  *
  * @param shown the break to show at present; empty if there is none
- * @param epoch the log epoch written in, as an unsigned 32-bit number
+ * @param epoch the current log epoch, as an unsigned 32-bit number
  * @param fault why the continuity record could not be written; empty if it could
  */
 public record ContinuityView(Optional<ContinuityBreak> shown, long epoch, String fault) {

@@ -13,19 +13,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lets the gate judge each task by its creator's clock, and asks the creator for the time if this
- * node's clock is in doubt (H-3 to H-6). While clocks agree it keeps no state. One thread.
+ * Evaluates each task's expiry by its creator's clock, and asks the creator for the time if this
+ * node's clock may be wrong (H-3 to H-6). Keeps no state while the clocks agree. Not thread-safe.
  */
 final class CreatorClocks {
-  /** No possible time, so the gate holds back each task that needs one. */
+  /**
+   * An invalid time. It makes the execution gate hold back every task that depends on the clock.
+   */
   private static final long UNKNOWN = 0;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final DueTasks due;
   private final ExpiryEvidence evidence;
 
-  // while the process runs; at most one for each due task
+  // In-memory state, with at most one element per due task.
   private final SortedMap<TaskKey, ClockExchange> exchanges = new TreeMap<>();
   private final SortedMap<TaskKey, TaskView> toAsk = new TreeMap<>();
 
@@ -35,7 +37,10 @@ final class CreatorClocks {
     this.evidence = new ExpiryEvidence(node);
   }
 
-  /** Returns the gate's verdict. If that lacks the time, {@link #ask} writes a question. */
+  /**
+   * Returns the execution gate's verdict. If the task is waiting for a reliable time, queues a time
+   * request for {@link #ask}.
+   */
   ExecutionGate.Verdict judge(ExecutionGate.Asked asked) {
     TaskView task = asked.task();
     TaskKey key = task.id().key();
@@ -53,7 +58,7 @@ final class CreatorClocks {
     return verdict;
   }
 
-  /** Whether any task has expired, as far as this node can tell. Asks nobody. */
+  /** Whether a task has expired, as far as this node can tell. Sends no time request. */
   boolean isExpired(TaskView task, long wallMillis) {
     if (!isOfPeer(task) || !expires(task)) {
       return task.spec().isExpired(wallMillis);
@@ -77,7 +82,7 @@ final class CreatorClocks {
     }
     ClockNotes.answers(task)
         .filter(answer -> node.ledger.isVerified(answer.entry()))
-        // A creator whose clock has fallen back since must not revive its tasks.
+        // A creator whose clock was set back must not revive its expired tasks.
         .filter(
             answer ->
                 !expires(task)
@@ -96,13 +101,16 @@ final class CreatorClocks {
         .orElse(UNKNOWN);
   }
 
-  /** Returns this node's time, unless it must wait for the creator's. */
+  /**
+   * Returns this node's wall-clock time, or {@link #UNKNOWN} if the task must wait for its
+   * creator's time.
+   */
   private long ownTime(TaskView task, boolean expectsAnswer) {
     long wallMillis = node.now.wallMillis();
     if (!WallTime.isPossible(wallMillis) || evidence.contradicts(task, wallMillis)) {
       return UNKNOWN;
     }
-    // Only the refusal of a targeted task is final, and so worth a question.
+    // An apparent expiry is worth a time request only for a targeted task, whose refusal is final.
     boolean doubts =
         task.spec().isExpired(wallMillis)
             ? task.target().isPresent()
@@ -130,7 +138,7 @@ final class CreatorClocks {
     return !toAsk.isEmpty();
   }
 
-  /** Writes the questions that verdicts have called for. */
+  /** Writes the queued time requests. */
   void ask(TaskRunner.Steps steps) {
     while (hasQuestions()) {
       TaskView task = toAsk.remove(toAsk.firstKey());
@@ -140,13 +148,18 @@ final class CreatorClocks {
     }
   }
 
-  /** Returns when a task's question times out; never if none is about to. */
+  /**
+   * Returns when a task's time request times out, or {@link Long#MAX_VALUE} if there is none or it
+   * already has.
+   */
   long timeoutMono(TaskKey key) {
     ClockExchange exchange = exchanges.get(key);
     return exchange == null || hasTimedOut(exchange) ? Long.MAX_VALUE : exchange.timeoutMono();
   }
 
-  /** Call when more entries of an author are verified: answers may be among them. */
+  /**
+   * Re-examines the tasks that await a time answer from an author whose entries were just verified.
+   */
   void verified(Author author) {
     exchanges.forEach(
         (key, exchange) -> {
@@ -156,7 +169,10 @@ final class CreatorClocks {
         });
   }
 
-  /** Records in the ledger what a bundle's time proves, because the bundle is not kept. */
+  /**
+   * Writes a note on each task that had expired before its creator exported the bundle, because the
+   * bundle itself is not kept.
+   */
   void carried(Command.TakeCarried bundle, TaskRunner.Steps steps) {
     bundle.entries().stream()
         .filter(
@@ -171,7 +187,7 @@ final class CreatorClocks {
         .forEach(task -> steps.write(task, ClockNotes.EXPORTED_LATE));
   }
 
-  /** Starts again after this node's clock was set, or the machine was suspended. */
+  /** Discards all clock estimates after this node's clock was set or the machine was suspended. */
   void clockSet() {
     exchanges.keySet().forEach(due::look);
     exchanges.clear();

@@ -23,33 +23,34 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides when this node may take an action that disturbs others: only while most of them are well,
- * and one node after the other.
+ * Decides when this node may run a disruptive action: only while most peers are healthy, and one
+ * node at a time.
  *
  * <p>A node announces that it wants to act and waits for one beacon interval. If no other node
- * comes first, it checks its health once more and acts. Unreachable nodes have no say. One thread.
+ * comes first, it checks its health once more and acts. Unreachable nodes are ignored. Not
+ * thread-safe.
  */
 final class DisruptionGuard {
-  /** The node gives up its turn if it has not wanted to act for this long. */
+  /** Time after which this node withdraws a turn request that it has not renewed. */
   private static final long WISH_MILLIS = 5_000;
 
-  /** After all links were down for this long, the node no longer considers the others. */
+  /** Time with all links down after which this node ignores its peers' last reports. */
   private static final long CUT_MILLIS = 600_000;
 
   /**
-   * No machine is restarted for this long after all others fell silent. A part that depends on the
-   * key is added, so that not all machines restart together.
+   * How long reboots are held back after all peers have gone silent. A jitter derived from the
+   * node's key is added, so that machines do not reboot together.
    */
   private static final long DARK_MILLIS = 3_600_000;
 
-  /** After a start, a peer on a metered link may go unheard for this long. */
+  /** Time after startup during which a peer on a metered link may not have reported yet. */
   private static final long UNHEARD_MILLIS = 300_000;
 
   private final NodeContext node;
   private final Turns turns = new Turns();
   private final FreshCycleGate look = new FreshCycleGate();
 
-  /** Since when no link is up; {@link Long#MAX_VALUE} while one is. */
+  /** When the last link went down; {@link Long#MAX_VALUE} while a link is up. */
   private long cutMono = Long.MAX_VALUE;
 
   private long startedMono = Long.MAX_VALUE;
@@ -63,18 +64,18 @@ final class DisruptionGuard {
     this.node = node;
   }
 
-  /** Takes a report that another node sent at this time. */
+  /** Records a peer's health report and the time at which it was sent. */
   void heard(Author author, HealthReport report, long sentMono) {
     turns.heard(author, report, sentMono);
   }
 
-  /** Call with each event. {@code up}: whether any link is up. */
+  /** Records whether any link is up. Call on every event. */
   void linked(boolean up, Now now) {
     startedMono = Math.min(startedMono, now.monoMillis());
     cutMono = up ? Long.MAX_VALUE : Math.min(cutMono, now.monoMillis());
   }
 
-  /** Returns what this node announces to the others. */
+  /** Returns the turn state that this node announces to its peers. */
   Turn turn() {
     return turn;
   }
@@ -91,13 +92,16 @@ final class DisruptionGuard {
     return reports(now).isEmpty();
   }
 
-  /** Returns the reports of the others; while no link is up, their last ones for some time. */
+  /**
+   * Returns the health reports of reachable peers. While all links are down, returns the last known
+   * reports for a limited time.
+   */
   private List<AgedReport> reports(Now now) {
     if (now.monoMillis() - cutMono >= CUT_MILLIS) {
       return List.of();
     }
     if (cutMono < Long.MAX_VALUE) {
-      // They all count as gone, but what they said last still holds.
+      // All peers are unreachable, but their last reports still apply.
       return remembered(now, CUT_MILLIS);
     }
     List<Peer> present =
@@ -107,7 +111,7 @@ final class DisruptionGuard {
     return AgedReport.of(present, now.wallMillis());
   }
 
-  /** Whether an episode's next action would disturb anything at present. */
+  /** Whether an episode's next action would be disruptive now. */
   boolean disturbs(Episode episode, Findings found) {
     Precautions needed = precautions(episode);
     Optional<Reading> running = needed.calmReading().flatMap(name -> reading(found, name));
@@ -124,7 +128,7 @@ final class DisruptionGuard {
         .findFirst();
   }
 
-  /** Takes note of a health cycle that began at this time. */
+  /** Records the end of a health cycle that started at the given time. */
   void looked(long begunMono, Now now) {
     if (look.looked(begunMono)) {
       renewedMono = now.monoMillis();
@@ -163,7 +167,7 @@ final class DisruptionGuard {
     }
     Optional<NextStep> silence = silence(episode, now).map(NextStep.Waits::new);
     if (unanswered && silence.isPresent()) {
-      // No other node can answer, or waits for this one.
+      // No peer is left to answer a turn request or to wait for this node.
       return silence;
     }
     unanswered = false;
@@ -194,8 +198,8 @@ final class DisruptionGuard {
   }
 
   /**
-   * Returns why the silence of all others holds an action back: a dead switch or a power cut is no
-   * reason to restart a service that needs the others.
+   * Returns a reason to wait if all peers have gone silent. A dead switch or a power cut does not
+   * justify restarting a service that depends on the peers.
    */
   private Optional<Reason> silence(Episode episode, Now now) {
     String trouble = episode.rule().trouble().reading();
@@ -222,7 +226,7 @@ final class DisruptionGuard {
     return node.board.peer(other).map(node.board::label).orElse(other.brief());
   }
 
-  /** Takes the turn, since a disruptive action starts. */
+  /** Takes the repair turn when a disruptive action starts. */
   void acts() {
     become(Turn.ACTS);
   }

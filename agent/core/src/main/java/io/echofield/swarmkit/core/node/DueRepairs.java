@@ -14,16 +14,16 @@ import java.util.List;
 
 /**
  * Reports that this node's rules are about to repair its worst readings. The ledger shows a repair
- * only once its rule has fired, and peers do not know the rules. One thread.
+ * only once its rule has fired, and peers do not know the rules. Not thread-safe.
  */
 public record DueRepairs(NodeContext node, RepairRecorder repairs) {
-  /** Name of the reading that carries this. Its value is 1 and its state OK. */
+  /** Name of the reading that announces an imminent repair. Its value is 1 and its state is OK. */
   public static final String READING = "repair_due";
 
   /**
    * Returns whether a report announces the repair of one of its readings.
    *
-   * @param ageMillis of the report
+   * @param ageMillis the age of the report
    */
   public static boolean covers(HealthReport report, Reading reading, long ageMillis) {
     return ageMillis < RepairInProgress.PATIENCE_MILLIS
@@ -31,7 +31,10 @@ public record DueRepairs(NodeContext node, RepairRecorder repairs) {
         && report.reading(READING).isPresent();
   }
 
-  /** Returns {@link #READING} if a rule soon repairs each of the worst readings; else nothing. */
+  /**
+   * Returns {@link #READING} if rules are about to repair all of the worst readings, otherwise an
+   * empty list.
+   */
   List<Reading> readings(List<Reading> measured, Now now) {
     HealthState worst = Scoring.of(measured).state();
     boolean isDue =
@@ -60,7 +63,7 @@ public record DueRepairs(NodeContext node, RepairRecorder repairs) {
                 step -> gate.precautions(step).changes() && gate.whyPassive(rule, step).isEmpty());
   }
 
-  /** Whether the rule acts within the time for which a machine may try without a person. */
+  /** Whether the rule will act within the grace period for self-healing. */
   private boolean isSoon(Episode episode, Now now) {
     long run = repairs.state(now).run();
     long unitMillis =

@@ -21,26 +21,27 @@ import java.util.stream.Stream;
 /**
  * Orders the tasks that may concern this node: by priority, and among equals by age.
  *
- * <p>Each task is to be examined, or waits until this node has room, or rests until something
- * changes. A change therefore costs only an examination of the tasks that it concerns. One thread.
+ * <p>A task is either queued for examination, waiting for a free slot, or idle until something
+ * changes. A change therefore re-examines only the tasks that it affects. Tasks that wait for the
+ * same change form a wait group, identified by a string called its kind. Not thread-safe.
  */
 final class DueTasks {
-  /** Tasks in a sample beside the first of each kind. */
+  /** Number of tasks sampled round-robin, in addition to the first task of each wait group. */
   private static final int SAMPLE_TASKS = 4;
 
   private static final int LARGE_KIND_TASKS = 64;
 
   /** What a due task waits for before it is examined again. */
   enum For {
-    /** No action runs here, apart from an order. */
+    /** Waits until no action other than an order is running. */
     HANDS,
-    /** The same, and a further claim is allowed. */
+    /** Waits until an action can start and this node is below its claim limit. */
     ROOM,
-    /** No order runs here. */
+    /** Waits until no order is running. */
     ORDER
   }
 
-  /** A task's place in the order, and the hash of its action's name. */
+  /** A task's sort key, and the hash of its action's name. */
   private record Place(int priority, long createdBits, TaskKey key, int action)
       implements Comparable<Place> {
     static Place of(TaskView task) {
@@ -67,7 +68,7 @@ final class DueTasks {
     }
   }
 
-  /** The tasks of one kind. */
+  /** A group of tasks that wait for the same change. */
   private static final class Alike {
     private final String kind;
     private final NavigableSet<Place> tasks = new TreeSet<>();
@@ -77,11 +78,11 @@ final class DueTasks {
     }
   }
 
-  // durable: the keys
+  // Only the task keys are persisted.
   private final NavigableMap<TaskKey, Place> places = new TreeMap<>();
   private final Deque<TaskKey> unplaced;
   private final SortedSet<TaskKey> restored;
-  // while the process runs
+  // In-memory state.
   private final NavigableSet<Place> toLook = new TreeSet<>();
   private final NavigableSet<Place> forHands = new TreeSet<>();
   private final NavigableSet<Place> forRoom = new TreeSet<>();
@@ -93,12 +94,18 @@ final class DueTasks {
   private final SortedMap<String, Alike> alike = new TreeMap<>();
   private final SortedMap<TaskKey, Alike> alikeOf = new TreeMap<>();
 
-  /** Large kinds whose tasks are all marked: moving them to the others would take long. */
+  /**
+   * Large wait groups that are queued for examination as a unit, because queueing each task would
+   * be slow.
+   */
   private final List<Alike> marked = new ArrayList<>();
 
   private TaskKey sampledTo = TaskKey.ROSTER;
 
-  /** Restored keys get their places by {@link #unplaced} and {@link #put}. */
+  /**
+   * Creates the queue from stored keys. Their tasks are loaded later, through {@link #unplaced} and
+   * {@link #put}.
+   */
   DueTasks(List<TaskKey> restored) {
     this.unplaced = new ArrayDeque<>(restored);
     this.restored = new TreeSet<>(restored);
@@ -126,7 +133,10 @@ final class DueTasks {
     return new ArrayList<>(keys);
   }
 
-  /** Returns a restored key that has no place yet; give it one with {@link #put} or drop it. */
+  /**
+   * Returns the next restored key whose task is not loaded yet. The caller must {@link #put} or
+   * drop it.
+   */
   Optional<TaskKey> unplaced() {
     TaskKey key = unplaced.poll();
     while (key != null && !restored.contains(key)) {
@@ -135,7 +145,7 @@ final class DueTasks {
     return Optional.ofNullable(key);
   }
 
-  /** Whether the task was due in an earlier process and has no place yet. */
+  /** Whether the task was due in an earlier process and is not loaded yet. */
   boolean restored(TaskKey key) {
     return restored.contains(key);
   }
@@ -144,7 +154,7 @@ final class DueTasks {
     return restored.isEmpty();
   }
 
-  /** Adds a task, or moves it to its new place, and marks it for examination. */
+  /** Adds a task or updates its position, and queues it for examination. */
   void put(TaskView task) {
     Place place = Place.of(task);
     TaskKey key = place.key();
@@ -172,7 +182,10 @@ final class DueTasks {
     toLook.addAll(places.values());
   }
 
-  /** Notes that a task waits for a change that no event announces, like all of its kind. */
+  /**
+   * Adds a task to a wait group. Such groups are polled, because no event signals the change that
+   * they wait for.
+   */
   void awaitChange(TaskKey key, String kind) {
     Place place = places.get(key);
     if (place != null) {
@@ -187,9 +200,10 @@ final class DueTasks {
   }
 
   /**
-   * Marks the first task of each kind, which would be the first to run, and a few others in turn.
+   * Queues a sample for examination: the first task of each wait group, and a few others
+   * round-robin.
    *
-   * @return the marked tasks with their kinds
+   * @return the first task of each wait group, mapped to the group's kind
    */
   SortedMap<TaskKey, String> lookAtSample() {
     SortedMap<TaskKey, String> sample = new TreeMap<>();
@@ -202,7 +216,7 @@ final class DueTasks {
     return sample;
   }
 
-  /** Marks all tasks of a kind. */
+  /** Queues all tasks of a wait group for examination. */
   void lookAtAll(String kind) {
     Alike all = alike.remove(kind);
     if (all != null && all.tasks.size() >= LARGE_KIND_TASKS) {
@@ -212,13 +226,16 @@ final class DueTasks {
     }
   }
 
-  /** Marks all tasks whose kinds begin so. */
+  /** Queues for examination all wait groups whose kind starts with the prefix. */
   void lookAtKinds(String beginning) {
     List.copyOf(alike.subMap(beginning, beginning + Character.MAX_VALUE).keySet())
         .forEach(this::lookAtAll);
   }
 
-  /** Returns tasks whose kinds begin so, the first of each kind first. */
+  /**
+   * Returns the tasks of the wait groups whose kind starts with the prefix, each group in priority
+   * order.
+   */
   Stream<TaskKey> ofKinds(String beginning) {
     return Stream.concat(alike.values().stream(), marked.stream())
         .filter(all -> all.kind.startsWith(beginning))
@@ -226,20 +243,20 @@ final class DueTasks {
         .map(Place::key);
   }
 
-  /** Whether a task only waits until an action has ended. */
+  /** Whether a task is waiting only for a running action to end. */
   boolean awaitsHands(TaskKey key) {
     Place place = places.get(key);
     return place != null && (forHands.contains(place) || forOrder.contains(place));
   }
 
-  /** Marks the tasks that wait for this one. */
+  /** Queues for examination the tasks that depend on the given task. */
   void lookBehind(TaskKey key) {
     for (TaskKey behind : after.getOrDefault(key, new TreeSet<>())) {
       look(behind);
     }
   }
 
-  /** Marks the tasks whose time has come. */
+  /** Queues for examination the tasks whose timers have expired. */
   void ring(long nowMono) {
     while (!timers.isEmpty() && timers.first().mono() <= nowMono) {
       Timer timer = timers.first();
@@ -248,7 +265,7 @@ final class DueTasks {
     }
   }
 
-  /** Returns when {@link #ring} has something to do. */
+  /** Returns when the next timer expires. */
   long ringsMono() {
     return timers.isEmpty() ? Long.MAX_VALUE : timers.first().mono();
   }
@@ -257,7 +274,7 @@ final class DueTasks {
     return !toLook.isEmpty() || !marked.isEmpty();
   }
 
-  /** Returns the first task to examine; it rests from then on. */
+  /** Dequeues the next task to examine, which becomes idle. */
   Optional<TaskKey> next() {
     Place first = toLook.isEmpty() ? null : toLook.first();
     for (Alike all : marked) {
@@ -266,7 +283,10 @@ final class DueTasks {
     return Optional.ofNullable(first).map(this::taken);
   }
 
-  /** Returns the first task that only waited for this node; call while no action runs. */
+  /**
+   * Dequeues the first task that was waiting only for an action or claim slot. Call while no action
+   * is running.
+   */
   Optional<TaskKey> nextReady(boolean room) {
     Place hands = forHands.isEmpty() ? null : forHands.first();
     Place claim = room && !forRoom.isEmpty() ? forRoom.first() : null;
@@ -280,7 +300,10 @@ final class DueTasks {
     return !forHands.isEmpty() || (room && !forRoom.isEmpty());
   }
 
-  /** Returns the first order that only waited for another one; call while none runs. */
+  /**
+   * Dequeues the first order that was waiting only for another order. Call while no order is
+   * running.
+   */
   Optional<TaskKey> nextOrder() {
     return forOrder.isEmpty() ? Optional.empty() : Optional.of(taken(forOrder.first()));
   }
@@ -294,7 +317,7 @@ final class DueTasks {
     return place.key();
   }
 
-  /** Ends all that a task waits for. */
+  /** Removes a task from all queues, wait groups, timers and dependency lists. */
   private void rest(TaskKey key) {
     Place place = places.get(key);
     if (place != null) {
@@ -336,7 +359,7 @@ final class DueTasks {
     Optional.ofNullable(places.get(key)).ifPresent(set::add);
   }
 
-  /** Examines a task again at this time, if not before. */
+  /** Schedules a task to be re-examined at the given time at the latest. */
   void wake(TaskKey key, long mono) {
     if (mono != Long.MAX_VALUE && places.containsKey(key)) {
       clear(key);
@@ -346,13 +369,13 @@ final class DueTasks {
     }
   }
 
-  /** Examines a task again when the earlier one changes. */
+  /** Schedules a task to be re-examined when its prerequisite changes. */
   void behind(TaskKey key, TaskId earlier) {
     awaits.put(key, earlier.key());
     after.computeIfAbsent(earlier.key(), k -> new TreeSet<>()).add(key);
   }
 
-  /** Whether a task must move, for example because its priority changed. */
+  /** Whether a task's sort key is missing or outdated, for example because its priority changed. */
   boolean misplaced(TaskView task) {
     return !Place.of(task).equals(places.get(task.id().key()));
   }

@@ -8,16 +8,16 @@ import io.echofield.swarmkit.core.time.HybridClock;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the peers whose entries show that their clock is far ahead (H-2). One thread. */
+/** Finds the peers whose entries show that their clock is far ahead (H-2). Not thread-safe. */
 public final class EntriesAhead {
-  /** Most authors that are remembered; the one noticed first is dropped. */
+  /** Maximum number of tracked authors. The oldest is evicted. */
   private static final int AUTHORS_MAX = 1_024;
 
   /**
-   * An author's entries from the future.
+   * Summary of an author's entries whose timestamps are in the future.
    *
-   * @param last the latest of them to arrive
-   * @param arrivedWallMillis when it did
+   * @param last the most recently received such entry
+   * @param arrivedWallMillis when that entry was received
    */
   public record Found(long count, Entry last, long arrivedWallMillis) {
     public long aheadMillis() {
@@ -32,7 +32,7 @@ public final class EntriesAhead {
     this.node = node;
   }
 
-  /** Takes a new entry of another process. */
+  /** Records whether a new entry from another process has a timestamp in the future. */
   void witnessed(Entry entry, HybridClock.Admission admission) {
     Found before = found.get(entry.author());
     if (admission == HybridClock.Admission.SUSPECT) {
@@ -45,12 +45,18 @@ public final class EntriesAhead {
     }
   }
 
-  /** Forgets all, because it was this node's clock that was wrong. */
+  /**
+   * Clears all records after this node's clock was set, since they were measured against a wrong
+   * clock.
+   */
   void clockSet() {
     found.clear();
   }
 
-  /** Leaves out the authors that were removed, or have reported the right time since. */
+  /**
+   * Returns the future entries of each peer, except peers that were removed or have since reported
+   * the correct time.
+   */
   List<Found> current() {
     return found.values().stream()
         .filter(one -> !one.last().author().equals(node.self))

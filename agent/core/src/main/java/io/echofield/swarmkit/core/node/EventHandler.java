@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.sync.FrameCodec;
 import java.util.List;
 import java.util.Optional;
 
-/** Passes each event to the parts of the node that it concerns. One thread. */
+/** Passes each event to the parts of the node that it concerns. Not thread-safe. */
 record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
 
   @Override
@@ -104,7 +104,10 @@ record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
     }
   }
 
-  /** Notes whose key is the reason, so that people learn who it is and when it is over. */
+  /**
+   * Counts a rejected frame. For key mismatches also records the sender, so that operators can see
+   * which node is affected and when it recovers.
+   */
   private void refuse(Bytes frame, String reason) {
     node.rejections.count(reason);
     if (reason.equals(FrameCodec.OPEN_SWARM)
@@ -199,7 +202,7 @@ record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
     node.out.reply(new Reply(received.id(), received.command().accept(core.commands)));
   }
 
-  /** Marks the peers as suspect that were reachable only by a link that is gone. */
+  /** Marks as suspect the peers that were reachable only over a lost link. */
   private void cutOff() {
     long mono = node.now.monoMillis();
     node.board.cutOff(author -> node.engine.reach().hears(author, mono), node.now.wallMillis());

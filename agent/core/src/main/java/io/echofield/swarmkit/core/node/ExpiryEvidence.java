@@ -16,17 +16,23 @@ import java.util.stream.Stream;
 /**
  * Finds what entries and health reports say about the expiry of another node's task. Only what its
  * creator signed after creating it is proof (H-3). Anything else may be old, replayed or forged,
- * and is only a reason to ask (H-4). One thread.
+ * and is only a reason to request the creator's time (H-4). Not thread-safe.
  */
 final class ExpiryEvidence {
-  /** A peer can push a node's timestamps this far ahead of its wall clock (H-2). */
+  /**
+   * Tolerance for timestamps. A peer can push a node's timestamps this far ahead of its wall clock
+   * (H-2).
+   */
   private static final long MARGIN_MILLIS = HybridClock.AHEAD_MAX_MILLIS;
 
   private static final int CACHED_LOGS_MAX = 16;
 
   private final NodeContext node;
 
-  /** Waiting tasks are judged every second, which must not read the disk. */
+  /**
+   * Cache of each log's last entry. Waiting tasks are checked every second, which must not cause
+   * disk reads.
+   */
   private final Map<LogId, StoredEntry> lastEntries = BoundedMap.lru(CACHED_LOGS_MAX);
 
   ExpiryEvidence(NodeContext node) {
@@ -56,7 +62,10 @@ final class ExpiryEvidence {
                         && note.body().equals(ClockNotes.EXPORTED_LATE));
   }
 
-  /** Whether a clock that is far from this node's gives the opposite verdict. */
+  /**
+   * Whether a peer's clock differs greatly from this node's and disagrees on whether the task has
+   * expired.
+   */
   boolean contradicts(TaskView task, long wallMillis) {
     Spec spec = task.spec();
     long createdMillis = earliestMillis(task.create());
@@ -69,7 +78,8 @@ final class ExpiryEvidence {
                       && !spec.isExpired(time)
                       && time < wallMillis - MARGIN_MILLIS);
     }
-    // A third node's clock holds a task back only if this one is known to be behind the creator's.
+    // A third node's clock holds a task back only if this node's clock is known to be behind the
+    // creator's.
     long latest = latestMillis(task, wallMillis < createdMillis, wallMillis);
     return spec.isExpired(latest) && latest > wallMillis + MARGIN_MILLIS;
   }
@@ -98,7 +108,7 @@ final class ExpiryEvidence {
         .reduce(lastEntry(task).map(last -> last.entry().hlc().wallMillis()).orElse(0L), Math::max);
   }
 
-  /** Returns the creator, or all peers, as far as they have reported a time. */
+  /** Returns all peers or only the task's creator, omitting those that have not reported a time. */
   private Stream<Peer> witnesses(TaskView task, boolean allPeers) {
     return (allPeers ? node.board.peers().stream() : node.board.peer(task.creator()).stream())
         .filter(peer -> peer.report().isPresent());
@@ -113,7 +123,10 @@ final class ExpiryEvidence {
     return peer.report().orElseThrow().time().wallMillis();
   }
 
-  /** Only the log of the create shows that an entry came after it, whatever the clock did. */
+  /**
+   * Returns the last entry of the log in which the task was created. Only that log proves,
+   * regardless of clocks, that an entry was written later.
+   */
   private Optional<StoredEntry> lastEntry(TaskView task) {
     LogId log = task.create().log();
     long seq = node.ledger.log(log).maxSeq();

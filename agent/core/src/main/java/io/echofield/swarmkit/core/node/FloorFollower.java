@@ -20,20 +20,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Puts each complete floor in force, and then removes what it forgets, both in small steps (O-4).
+ * Applies each fully received floor (the ledger's pruning boundary) and removes the entries that it
+ * covers, both incrementally (O-4).
  *
- * <p>Only the floor is durable: each process looks once for entries that are still to be removed.
- * One thread.
+ * <p>Only the floor is persisted, so each process scans once for entries that remain to be removed.
+ * Not thread-safe.
  */
 final class FloorFollower {
-  /** Entries whose tasks one step removes: some 10 ms. */
+  /** Number of entries scanned per removal step, which takes about 10 ms. */
   private static final int STEP_SEQS = 128;
 
   private final NodeContext node;
   private final LedgerWriter writer;
   private final UndeliveredEntries undelivered;
 
-  // durable
+  // Persisted state.
   private StoredFloor inForce;
 
   private Optional<LogWalk> removal = Optional.empty();
@@ -73,7 +74,8 @@ final class FloorFollower {
     }
     long ownSeq = change.floor().mark(node.own.id()).seq();
     if (diverged.contains(node.own.id()) || node.own.lastSeq() < ownSeq) {
-      // The floor would swallow whatever this node writes next in that log.
+      // Open a new epoch, because the floor would cover this node's next entries in the current
+      // log.
       node.incarnations.contradicted(ownSeq, node.now);
       writer.openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
@@ -121,7 +123,10 @@ final class FloorFollower {
     }
   }
 
-  /** A task goes in one commit: its create alone would look open. */
+  /**
+   * Removes a task's pruned entries in one commit, because a leftover create entry would make the
+   * task look open.
+   */
   private void remove(TaskKey key, List<Long> removed) {
     List<StoredEntry> history = node.ledger.reader().history(key, 0, Integer.MAX_VALUE);
     history.stream()

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.core.node;
 
 /**
- * Requires a new health cycle before a node acts that was held back: the problem may have ended
- * together with what held the node back. Times are monotonic. One thread.
+ * Requires a new health cycle before a blocked repair may start, because the fault may have ended
+ * together with whatever blocked the repair. Times are monotonic. Not thread-safe.
  */
 final class FreshCycleGate {
   private boolean held;
@@ -10,15 +10,15 @@ final class FreshCycleGate {
   private long lookedMono = Long.MIN_VALUE;
   private boolean wanted;
 
-  /** Call while something holds the node back. */
+  /** Records that the repair is currently blocked. */
   void held() {
     held = true;
   }
 
   /**
-   * Call when nothing holds the node back any more.
+   * Records that the repair is no longer blocked, and checks whether it may start.
    *
-   * @return whether a health cycle has begun since
+   * @return whether a health cycle that started after the repair was unblocked has finished
    */
   boolean taken(long mono) {
     if (held) {
@@ -29,15 +29,15 @@ final class FreshCycleGate {
     return !wanted;
   }
 
-  /** Whether the node waits only for this cycle. */
+  /** Whether the repair is waiting only for a new health cycle. */
   boolean wanted() {
     return wanted;
   }
 
   /**
-   * Call when a health cycle ended that began at this time.
+   * Records the end of a health cycle that started at the given time.
    *
-   * @return whether it is the one that the node waited for
+   * @return whether the repair was waiting for this cycle
    */
   boolean looked(long begunMono) {
     lookedMono = begunMono;

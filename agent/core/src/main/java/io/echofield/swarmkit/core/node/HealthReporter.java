@@ -27,35 +27,38 @@ import java.util.TreeMap;
 /**
  * Starts this node's health checks, publishes the report, and applies the rules to it.
  *
- * <p>A store that takes no writes adds a critical reading immediately. No action starts then, since
- * none could be recorded; rules whose conditions still hold start theirs afterwards.
+ * <p>A read-only store adds a critical reading immediately. No action starts then, since none could
+ * be recorded; rules whose conditions still hold start theirs afterwards.
  */
 final class HealthReporter {
-  /** An older report says too little about its sender's clock. */
+  /** Maximum age of a health report that is used to compare clocks. */
   private static final long FRESH_SECONDS = 5;
 
   /** Longest time until the next cycle while an action's effect is checked. */
   private static final long VERIFY_LOOK_MILLIS = 2_000;
 
-  /** A pause is counted in whole minutes. */
+  /** Tolerance when comparing the end times of two pauses, which are reported in whole minutes. */
   private static final long PAUSE_MILLIS = 90_000;
 
-  /** Wait after a change of the ledger until the documents show it; changes come in bursts. */
+  /**
+   * Delay between a ledger change and the update of the health documents, because changes come in
+   * bursts.
+   */
   private static final long LEDGER_MILLIS = 25_000;
 
-  /** Further wait while the ledger's numbers are not up to date. */
+  /** Delay before the health documents are updated again if the ledger statistics were outdated. */
   private static final long LEDGER_AGAIN_MILLIS = 5_000;
 
   /** Name of the reading for the number of links that are up. */
   static final String LINKS_UP = "links_up";
 
-  // fixed
+  // Set at construction.
   private final LedgerNumbers numbers;
   private final LedgerWriter writer;
   private final NodeContext node;
   private final RepairRecorder repairs;
 
-  // while the process runs
+  // In-memory state.
   private Optional<HealthReport> report = Optional.empty();
   private Findings found = Findings.of(List.of());
   private List<String> faults = List.of();
@@ -91,7 +94,10 @@ final class HealthReporter {
     return found;
   }
 
-  /** Tells the peers soon that this node's clock was set, which may end a problem there. */
+  /**
+   * Schedules a health report after this node's clock was set, so that peers can clear their clock
+   * warnings.
+   */
   void clockSet() {
     clocks.clockSet();
     clockWasSet = true;
@@ -104,7 +110,7 @@ final class HealthReporter {
   }
 
   /**
-   * Returns the newest report with the ledger's current numbers, so that peers notice equal ledgers
+   * Returns the newest report with current ledger statistics, so that peers notice equal ledgers
    * soon.
    */
   Optional<HealthReport> current(Now now) {
@@ -119,7 +125,10 @@ final class HealthReporter {
     current(node.now).ifPresent(own -> node.board.agreed(author, own));
   }
 
-  /** Takes a peer's health report. One that a feed has held back still tells whose turn it is. */
+  /**
+   * Handles a peer's health report. A report delayed by a feed is still used for the repair turn,
+   * but not to compare clocks.
+   */
   void heard(Author author, HealthReport theirs, long ageSeconds) {
     repairs.guard().heard(author, theirs, node.now.monoMillis() - 1_000 * ageSeconds);
     if (ageSeconds < FRESH_SECONDS) {
@@ -127,7 +136,10 @@ final class HealthReporter {
     }
   }
 
-  /** Takes any beacon of a peer. After a restart, calm peers send no new report for minutes. */
+  /**
+   * Uses retained beacons and beacons without a report to compare clocks. After this node restarts,
+   * idle peers send no new report for minutes.
+   */
   void beacon(Author author, Optional<HealthReport> theirs, boolean live) {
     if (!live) {
       theirs.ifPresent(old -> clocks.retained(author, old, node.now));
@@ -156,17 +168,17 @@ final class HealthReporter {
         old.confidential());
   }
 
-  /** Whether a cycle has ended. */
+  /** Whether at least one health cycle has finished. */
   boolean hasChecked() {
     return hasChecked;
   }
 
-  /** Whether a check is running, in a cycle or after it. */
+  /** Whether a health check is running, including one that has outlasted its cycle. */
   boolean checking() {
     return checking || !complete;
   }
 
-  /** Returns when the next cycle is due; never while one runs. */
+  /** Returns when the next health cycle is due; {@link Long#MAX_VALUE} while one is running. */
   long dueMono() {
     if (checking) {
       return Long.MAX_VALUE;
@@ -187,7 +199,7 @@ final class HealthReporter {
     dueMono = Math.min(dueMono, now.monoMillis());
   }
 
-  /** Starts a cycle if one is due. */
+  /** Starts a health cycle and republishes health documents when they are due. */
   void pump(Now now, boolean tick) {
     if (tick) {
       numbers.foldNext();
@@ -207,7 +219,7 @@ final class HealthReporter {
     }
   }
 
-  /** Renews the documents that show another ledger hash, on the links where that is cheap. */
+  /** Republishes health documents whose ledger hash is outdated, on links where that is cheap. */
   private void followLedger(Now now) {
     long mono = now.monoMillis();
     long changedMono = mono - node.engine.quietMillis(mono);
@@ -263,7 +275,9 @@ final class HealthReporter {
     writer.runner().waiting().lookAgain();
   }
 
-  /** Keeps the report of an earlier core of this process until the next cycle ends. */
+  /**
+   * Takes over the report of the instance that this one replaces, until the next health cycle ends.
+   */
   void resume(HealthReporter earlier) {
     report = earlier.report;
     found = earlier.found;
@@ -315,7 +329,7 @@ final class HealthReporter {
     return readings;
   }
 
-  /** Returns the readings that no check measures. */
+  /** Returns the node's internal readings, which do not come from a health check. */
   private List<Reading> ownReadings() {
     List<Reading> readings = new ArrayList<>(links());
     readings.addAll(node.limits.readings());
@@ -330,8 +344,8 @@ final class HealthReporter {
   }
 
   /**
-   * Publishes a report for people on every link where it is due; an empty one, which means that the
-   * node is offline, on all.
+   * Publishes the health document on every link where it is due. An empty report means that the
+   * node is offline, and is published on every link that is up.
    */
   void publish(Optional<HealthReport> shown, long nowMono) {
     for (LinkView link : node.engine.views()) {
@@ -356,7 +370,7 @@ final class HealthReporter {
     Optional.ofNullable(replaced.get(link)).ifPresent(OwnDocumentRepair::published);
   }
 
-  /** Takes a message on this node's own health topic. {@link #linkUp} replaces a retained one. */
+  /** Handles a message on this node's own health topic. {@link #linkUp} replaces a retained one. */
   void seen(Event.NodeShown shown) {
     Published last = published.get(shown.link());
     if (last != null && !shown.retained() && shown.document().isPresent()) {

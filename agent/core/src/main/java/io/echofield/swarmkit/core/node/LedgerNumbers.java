@@ -5,36 +5,44 @@ import io.echofield.swarmkit.core.ledger.Ledger;
 import java.util.Optional;
 
 /**
- * Provides the ledger's numbers for health reports. Computing them folds every task that may have
- * changed.
+ * Provides the ledger statistics for health reports: the number of open tasks and the ledger hash.
+ * Computing them recomputes (folds) the state of every task that may have changed.
  *
- * <p>They are renewed when no entry came for a while, and otherwise so rarely that folding takes a
- * few hundredths of the time. One thread; times are monotonic milliseconds.
+ * <p>The statistics are refreshed when the ledger has been idle for a while, and otherwise rarely
+ * enough to take only a few percent of the time. Not thread-safe. Times are monotonic milliseconds.
  */
 final class LedgerNumbers {
-  /** Shortest pause between two renewals. */
+  /** Minimum interval between two refreshes. */
   private static final long PAUSE_MILLIS = 1_000;
 
-  /** Extra pause for each task to fold while entries come. Folding one takes 0.05 to 0.2 ms. */
+  /**
+   * Extra refresh delay per changed task while entries are arriving. Recomputing a task takes 0.05
+   * to 0.2 ms.
+   */
   private static final long BUSY_MILLIS_A_TASK = 4;
 
-  /** Tasks to fold for each millisecond of extra pause after the last entry. */
+  /** Number of changed tasks that add one millisecond to the refresh delay after the last entry. */
   private static final long QUIET_TASKS_A_MILLI = 2;
 
-  /** After so many new entries, the hash would not catch up: only the count is renewed. */
+  /**
+   * Number of ledger changes during a refresh beyond which the hash cannot keep up, so only the
+   * task count is refreshed.
+   */
   private static final long OVERTAKEN_ENTRIES = 256;
 
   private final Ledger ledger;
-  // as reported last
+  // The statistics as last reported.
   private long openTasks;
   private Optional<Bytes> hash = Optional.empty();
   private long renewedMono;
   private boolean news;
-  // as seen last
+  // The ledger's change count as last observed.
   private long changes;
   private long changedMono;
 
-  /** Whether more tasks changed than one step may fold; the numbers stay as they were meanwhile. */
+  /**
+   * Whether a refresh is being spread over several steps. The old statistics apply until it ends.
+   */
   private boolean folding;
 
   private long foldingFromChange;
@@ -43,14 +51,14 @@ final class LedgerNumbers {
     this.ledger = ledger;
   }
 
-  /** Renews the numbers if that is cheap; returns whether they changed. */
+  /** Refreshes the statistics if that is cheap or due. Returns whether they changed. */
   boolean look(long nowMono) {
     if (changes() != changes) {
       changes = changes();
       changedMono = nowMono;
     }
     long cost = ledger.index().hashCost();
-    // Even with nothing to fold the numbers may be new, because a query may have asked for the
+    // The statistics may have changed even at zero cost, because a query may have recomputed the
     // hash.
     if (hash.isEmpty() || cost == 0 || nowMono >= dueMono(cost)) {
       renewedMono = cost > 0 ? nowMono : renewedMono;
@@ -77,7 +85,7 @@ final class LedgerNumbers {
     openTasks = open;
   }
 
-  /** Whether the last {@link #look} left no change out. */
+  /** Whether the statistics include all ledger changes. */
   boolean isCurrent() {
     return !folding && ledger.index().hashCost() == 0;
   }
@@ -86,7 +94,7 @@ final class LedgerNumbers {
     return folding;
   }
 
-  /** Folds some of the tasks for which {@link #look} had no time. */
+  /** Performs the next step of a refresh that was too large for {@link #look}. */
   void foldNext() {
     if (!folding) {
       return;

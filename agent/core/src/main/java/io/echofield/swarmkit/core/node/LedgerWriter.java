@@ -30,25 +30,30 @@ import java.util.TreeMap;
  * Adds entries and head signatures to the ledger, both this node's own and those of others.
  *
  * <p>Collects the writes that must become durable, and notifies the sync engine and the task runner
- * of each change. One thread.
+ * of each change. Not thread-safe.
  */
 final class LedgerWriter {
-  /** Most makers of carried files whose names are remembered. */
+  /** Maximum number of bundle exporters whose names are remembered. */
   private static final int MAKERS_MAX = 1_024;
 
-  /** Pause before new own entries are signed, so that a burst needs only one head signature. */
+  /**
+   * Delay before this node signs its new entries, so that a burst needs only one head signature.
+   */
   static final long SIGN_PAUSE_MILLIS = 100;
 
-  /** The same after a run began in a busy group: most end by then, and need one signature. */
+  /**
+   * Signing delay after a task starts in a busy swarm. Most tasks end within it, so one signature
+   * covers both start and end.
+   */
   private static final long START_SIGN_PAUSE_MILLIS = 5_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final TaskRunner runner;
 
-  // while the process runs
+  // In-memory state.
 
   private long signDueMono;
   private final Map<Author, String> makers = new TreeMap<>();
@@ -98,15 +103,17 @@ final class LedgerWriter {
     if (node.own.chain().isEmpty()) {
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     } else if (!leftBranches && Proofs.hasTooManyBranches(node.ledger.log(node.own.id()))) {
-      // Peers could verify nothing more in it. Only once, so that a forger cannot spend epochs.
+      // Peers can verify nothing more in a log with this many forks. Leave it only once per
+      // process, so that a forger cannot use up epochs.
       leftBranches = true;
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
   }
 
   /**
-   * Adds an entry from wherever it came; {@code from} is empty for this node's own. At the limit of
-   * heap or disk, that of a new task is only counted as deferred; peers resend it.
+   * Merges an entry and returns whether it was added; {@code from} is empty for this node's own. If
+   * the heap or disk is at its limit, an entry of a new task is only counted as deferred; peers
+   * resend it.
    */
   boolean merge(Entry entry, Optional<LinkName> from) {
     // An entry in this node's own log must be noticed: it shows a restored or duplicate node.
@@ -125,12 +132,16 @@ final class LedgerWriter {
     return merge(entry, Optional.of(from), Optional.empty(), true);
   }
 
-  /** Returns the name in a carried file of this node, if one arrived since the process started. */
+  /**
+   * Returns the name that a node gave in a bundle, if one was imported since the process started.
+   */
   Optional<String> makerName(Author author) {
     return Optional.ofNullable(makers.get(author));
   }
 
-  /** Takes a part of a carried file. Its entries are pending on every link, like own ones. */
+  /**
+   * Merges one part of a bundle. Its entries become pending on every link, like this node's own.
+   */
   void takeCarried(Command.TakeCarried carried) {
     node.ledger.expect(carried.entries());
     carried.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
@@ -140,7 +151,7 @@ final class LedgerWriter {
         || !carried.heads().isEmpty()) {
       runner.claims().backlog().carried(carried.heads());
     }
-    if (!carried.maker().equals(node.self)) { // a node's own file confirms nothing
+    if (!carried.maker().equals(node.self)) { // This node's own bundle confirms no delivery.
       if (!carried.makerName().isEmpty() && makers.size() < MAKERS_MAX) {
         makers.put(carried.maker(), carried.makerName());
       }
@@ -153,7 +164,7 @@ final class LedgerWriter {
     }
   }
 
-  /** Takes entries of a snapshot, or new ones of the roster. */
+  /** Merges entries from a snapshot, or new roster entries. */
   void takeImported(Command.ImportEntries imported) {
     node.ledger.expect(imported.entries());
     for (Entry entry : imported.entries()) {
@@ -170,7 +181,8 @@ final class LedgerWriter {
   /**
    * Adds an entry.
    *
-   * @param heldThere the link whose members hold it already; empty: it is pending everywhere
+   * @param heldThere the link whose members already hold the entry; if empty, the entry is pending
+   *     on all links
    * @param foreign whether another process wrote it, perhaps with this node's key
    */
   private boolean merge(
@@ -242,7 +254,8 @@ final class LedgerWriter {
   /**
    * Signs the current epoch and continues in a new one.
    *
-   * @param known an earlier epoch and a number that it reached, even if the ledger has less of it
+   * @param known an earlier epoch and the sequence number that it reached, even if the ledger holds
+   *     fewer of its entries
    */
   void openEpoch(Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known) {
     sign();
@@ -293,7 +306,7 @@ final class LedgerWriter {
     }
   }
 
-  /** Takes a head signature that another process made. */
+  /** Verifies and stores a head signature made by another process. */
   void admit(HeadSig sig, Optional<LinkName> from) {
     keysMayHaveChanged(sig.publicKey());
     boolean atHand =
@@ -322,7 +335,10 @@ final class LedgerWriter {
     return node.parts.verifier().verify(node.parts.signer().publicKey(), input, sig.signature());
   }
 
-  /** Accepts a received public key where that is safe, and looks again at what it may verify. */
+  /**
+   * Accepts a received public key if that is safe, and re-examines the tasks that the key may
+   * verify.
+   */
   void keysMayHaveChanged(Bytes publicKey) {
     if (!publicKey.isEmpty() && node.roster.learn(publicKey)) {
       node.ledger.keyLearned(node.parts.verifier().author(publicKey));
@@ -340,7 +356,7 @@ final class LedgerWriter {
     return addTask(new Command.AddTask(action, node.self, Spec.of(parameters), false));
   }
 
-  /** Writes a task of this node that is done from the start. */
+  /** Writes a task of this node that is already done. */
   TaskId recordTask(Command.RecordTask fact) {
     TaskId task = addOwn(fact.action(), fact.parameters());
     writeOwn(task.key().bytes(), TaskSteps.done(0, 1));
@@ -394,7 +410,7 @@ final class LedgerWriter {
     return Bytes.copyOf(salt);
   }
 
-  /** Returns the epoch that a node writes in now, as far as the ledger shows; 0 if it does not. */
+  /** Returns a node's current log epoch according to the ledger; 0 if unknown. */
   private int epochOf(Author target) {
     return target.equals(node.self)
         ? (int) node.own.epoch()

@@ -32,10 +32,13 @@ import java.util.Optional;
  */
 final class MessageHandler {
 
-  /** Entries that one event takes: some milliseconds. A frame may have thousands. */
+  /**
+   * Maximum number of entries merged per event, which takes a few milliseconds. A frame may contain
+   * thousands.
+   */
   static final int SLICE_ENTRIES = 64;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final LedgerWriter writer;
   private final PeerTracker peers;
@@ -44,7 +47,7 @@ final class MessageHandler {
   private final RelayedNodeMonitor far;
   private final FeedSummary feeds;
 
-  /** The rest of the newest frame, in slices. If the process ends, peers resend it. */
+  /** The unprocessed slices of the latest frame. If the process exits, peers resend them. */
   private final Deque<Runnable> left = new ArrayDeque<>();
 
   MessageHandler(
@@ -68,7 +71,7 @@ final class MessageHandler {
     return !left.isEmpty();
   }
 
-  /** Takes the next entries of the newest frame; returns whether there were any. */
+  /** Processes the next slice of the latest frame. Returns whether there was one. */
   boolean takeMore() {
     boolean any = hasMore();
     if (any) {
@@ -79,7 +82,7 @@ final class MessageHandler {
 
   void take(Event.FrameReceived received, Frame frame) {
     while (takeMore()) {
-      // frames are taken in their order
+      // Finish the previous frame first, to keep frames in order.
     }
     if (received.channel() == Channel.FEED) {
       long pauseMillis =
@@ -95,7 +98,7 @@ final class MessageHandler {
     frame.message().accept(new Incoming(received, frame));
   }
 
-  /** One frame. */
+  /** Handles the message of one received frame. */
   private final class Incoming implements Message.Visitor<Void> {
     private final Event.FrameReceived received;
     private final Frame frame;
@@ -129,7 +132,8 @@ final class MessageHandler {
         if (fed
             ? beacon.manner().feeding() == Feeding.NONE
             : node.engine.reach().isFed(received.link())) {
-          peers.followed(sender); // the last message of its feed, or one from before the feed came
+          // This beacon either ends the sender's feed or was sent before the feed started.
+          peers.followed(sender);
         }
         if (fed && goodbye) {
           link.unfed(node.now.monoMillis());
@@ -137,13 +141,13 @@ final class MessageHandler {
         if (newer && live) {
           liveBeacon(sender, beacon);
         } else if (newer && node.engine.reach().isMetered(received.link())) {
-          // This node did not listen when it was sent.
+          // This node was not subscribed when the beacon was sent.
           beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
         }
         if (!live) {
           writer.runner().claims().distances().retained(claimLink(), sender, beacon);
         }
-        // A reader that was cut off has missed reports, even if its own link stayed up.
+        // A feed reader that was cut off has missed reports, even if its own link stayed up.
         if ((beacon.manner().feeding() == Feeding.BEGINS || (returns && newer)) && live) {
           feeds.introduced(received.link());
         }
@@ -167,20 +171,22 @@ final class MessageHandler {
     }
 
     /**
-     * Accepts only signed profiles, because operators rely on them and open the address in them.
+     * Returns the beacon's profile if it is signed or already known. Operators rely on profiles and
+     * open the address in them.
      */
     private Optional<NodeProfile> profile(Author sender, Message.Beacon beacon) {
       return beacon.profile().filter(profile -> peers.knows(sender, profile) || signed(sender));
     }
 
-    /** Takes a member's report on a node that may not be reachable here. */
+    /** Handles a member's report on a node that may not be reachable here. */
     private void far(Author member, Message.Beacon beacon, Message.Beacon.Far other) {
       boolean echo =
           received.channel() == Channel.FEED
               && writer.runner().claims().distances().mayBeEcho(received.link(), other);
       if (!other.author().equals(node.self) && !echo) {
         boolean goodbye = other.goodbye() && signed(member);
-        // The feed only repeats what this node reported, and would keep the report young for ever.
+        // A feed only echoes the reports that this node relays itself, and would keep them fresh
+        // for ever.
         boolean fed = received.channel() == Channel.FEED && !far.carries(other.author());
         peers.reportedBy(member, beacon, other, goodbye, received.retained(), fed);
         gateway.reported(other.author());
@@ -201,7 +207,7 @@ final class MessageHandler {
           .isPresent();
     }
 
-    /** Takes a live beacon: the leases in it are renewed from now on. */
+    /** Handles a live beacon and renews the leases that it lists. */
     private void liveBeacon(Author sender, Message.Beacon beacon) {
       writer.runner().claims().heard(claimLink(), sender, beacon);
       beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
@@ -326,7 +332,8 @@ final class MessageHandler {
       }
       link.entries(entries, anyNew, live, node.now.monoMillis());
       if (anyNew) {
-        writer.runner().receiptMayHaveCome(); // a HEAD may come before the entries that it lists
+        // A HEAD message may arrive before the entries that it lists.
+        writer.runner().receiptMayHaveCome();
       }
     }
 

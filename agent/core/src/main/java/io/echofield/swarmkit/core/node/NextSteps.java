@@ -24,8 +24,8 @@ import java.util.SortedMap;
 
 /**
  * Decides what a due task needs next. It applies the rules that hold for all tasks; then {@link
- * TargetedTasks} decides for a targeted task, and {@link ClaimPlanner} for an any-node task. One
- * thread.
+ * TargetedTasks} decides for a targeted task, and {@link ClaimPlanner} for an any-node task. Not
+ * thread-safe.
  */
 final class NextSteps {
   private final NodeContext node;
@@ -63,7 +63,10 @@ final class NextSteps {
     return transfers;
   }
 
-  /** {@code order}: whether the task runs in the place of orders. */
+  /**
+   * Returns a task's next step. {@code order} says whether the task uses the execution slot for
+   * orders.
+   */
   NextStep of(TaskView task, boolean order, Now now) {
     if (!task.counts() || task.collision()) {
       transfers.remove(task.id().key());
@@ -107,7 +110,8 @@ final class NextSteps {
       return new NextStep.Behind(behind(earlier.get()), earlier.get());
     }
     if (isTransfer) {
-      // It is no job: the shell finds it among the open transfers, and ends it by a command.
+      // A transfer is not run as a job. The agent finds it among the open transfers and ends it
+      // with a command.
       NextStep step = bound.look(task, true, true, now);
       return step instanceof NextStep.Starts starts ? new NextStep.Writes(starts.life()) : step;
     }
@@ -125,8 +129,8 @@ final class NextSteps {
   }
 
   /**
-   * Reports the end of a cancelled attempt that an earlier process started. Only an agent knows
-   * that it has ended.
+   * Returns the step that reports the end of a cancelled attempt started by an earlier process.
+   * Only a running agent can tell that the attempt has ended.
    */
   private NextStep cancelled(TaskView task, Now now) {
     boolean mayRun =
@@ -136,7 +140,7 @@ final class NextSteps {
     return mayRun ? new NextStep.Rests() : new NextStep.Writes(TaskSteps.interrupted(task));
   }
 
-  /** Whether a floor has closed a task, or may have (O-6). */
+  /** Whether a floor has pruned a task, or a floor that is still arriving may do so (O-6). */
   private boolean awaitsFloor(TaskView task) {
     Entry create = task.create();
     ArrivingFloors floors = node.ledger.floors();

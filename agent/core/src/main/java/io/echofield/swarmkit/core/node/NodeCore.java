@@ -15,11 +15,11 @@ import io.echofield.swarmkit.core.node.peer.ProfileMonitor;
 import io.echofield.swarmkit.core.node.peer.RelayedNodeMonitor;
 import java.util.Optional;
 
-/** Builds the parts of a node, connects them, and shuts them down. One thread. */
+/** Builds the parts of a node, connects them, and shuts them down. Not thread-safe. */
 final class NodeCore {
   private static final long NEVER = Long.MAX_VALUE;
 
-  // fixed
+  // Set at construction.
   final NodeContext node;
   final ProfileMonitor profile;
   final LedgerWriter writer;
@@ -34,7 +34,7 @@ final class NodeCore {
   final MessageHandler messages;
   final CommandHandler commands;
 
-  // while the process runs
+  // In-memory state.
   long startedMono = NEVER;
   boolean leaving;
   boolean leavesAsPlanned;
@@ -64,7 +64,7 @@ final class NodeCore {
     commands = new CommandHandler(node, writer, peers, reporter, this::nameOf, this::leave);
   }
 
-  /** Decides whether this node may continue its log. Before anything is written. */
+  /** Decides whether this node may continue its log. Call before anything is written. */
   void checkContinuity() {
     if (node.mode.writable() && !continued) {
       continued = true;

@@ -7,12 +7,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The unsettled transfers and commands with input that a node has created or may run. One thread.
+ * The unsettled transfers and commands with input that a node has created or may run. Not
+ * thread-safe.
  */
 final class OpenTransfers {
   private final SortedMap<TaskKey, TaskView> tasks = new TreeMap<>();
 
-  /** Null after a change. */
+  /** Cached copy of the tasks; null after a change. */
   private List<TaskView> list = List.of();
 
   void put(TaskView task) {
@@ -27,7 +28,7 @@ final class OpenTransfers {
     }
   }
 
-  /** Returns the same object until one of them changes. */
+  /** Returns the open transfers. The same list instance is returned until a transfer changes. */
   List<TaskView> list() {
     if (list == null) {
       list = List.copyOf(tasks.values());

@@ -19,20 +19,23 @@ import java.util.stream.Stream;
 
 /**
  * Cancels the tasks that no node can finish because a member was removed (C-20). Only operators do
- * so, since every release accepts their cancels. One thread.
+ * so, since every release accepts their cancels. Not thread-safe.
  */
 public final class OrphanedTasks {
-  /** One operator's turn. The first also lets {@code swarm replace} move the tasks. */
+  /**
+   * Delay per operator before it cancels, so that operators take turns. The first delay also gives
+   * {@code swarm replace} time to move the tasks.
+   */
   private static final long TURN_MILLIS = 10_000;
 
   private static final int TURNS_MAX = 6;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final BacklogGate backlog;
   private final TaskRunner.Steps steps;
 
-  // while the process runs
+  // In-memory state.
   private final SortedMap<TaskKey, Long> cancelMono = new TreeMap<>();
 
   OrphanedTasks(NodeContext node, BacklogGate backlog, TaskRunner.Steps steps) {
@@ -41,12 +44,15 @@ public final class OrphanedTasks {
     this.steps = steps;
   }
 
-  /** Whether this node may have to cancel a task that is targeted at another. */
+  /** Whether this node may have to cancel a task that is targeted at another node. */
   boolean watches(TaskView task) {
     return mayCancel(task) && (isRemoved(task.target()) || !task.body().after().isEmpty());
   }
 
-  /** Cancels an unsettled task, or waits to do so; returns {@code usual} if it is no orphan. */
+  /**
+   * Cancels an orphaned task, or waits for this node's turn to do so. Returns {@code usual} for any
+   * other task.
+   */
   NextStep look(TaskView task, NextStep usual) {
     TaskKey key = task.id().key();
     Long planned = cancelMono.remove(key);
@@ -56,7 +62,7 @@ public final class OrphanedTasks {
       return usual;
     }
     long now = node.now.monoMillis();
-    // A backlog may bring a failure, which a cancel would hide.
+    // Wait for any backlog, which may contain a failure that cancelling would hide.
     long mono = planned == null || backlog.mayArrive() ? now + turnMillis() : planned;
     if (now < mono) {
       cancelMono.put(key, mono);
@@ -81,7 +87,10 @@ public final class OrphanedTasks {
         && !InternalTasks.has(task);
   }
 
-  /** A member keeps a task that it runs until this node would consider a takeover. */
+  /**
+   * Whether a task can still make progress. A member keeps a running task until this node would
+   * consider a takeover.
+   */
   private boolean mayGoOn(TaskView task, NextStep usual) {
     boolean leaseEnded = waits(usual, WaitCode.WAIT_REFUSED) || waits(usual, WaitCode.WAIT_LABEL);
     return usual instanceof NextStep.Writes
@@ -103,7 +112,8 @@ public final class OrphanedTasks {
         && ClaimPlanner.whyNoTakeover(task).isPresent()) {
       return Optional.of(CancelReason.HOLDER_REMOVED.text());
     } else if (task.target().isEmpty() && isOfRemoved(task)) {
-      return Optional.of(CancelReason.AUTHOR_REMOVED.text()); // a target refuses such a task itself
+      // A targeted task is refused by its target instead.
+      return Optional.of(CancelReason.AUTHOR_REMOVED.text());
     }
     if (task.isTaken()) {
       return Optional.empty();

@@ -5,18 +5,21 @@ import io.echofield.swarmkit.core.node.event.HealthDocument;
 import java.util.Optional;
 
 /**
- * Decides when a node publishes its health again on one link, after a late will, a gateway or a
- * bridge has replaced the document (T-10). One thread.
+ * Decides when a node publishes its health again on one link, after a late MQTT last will, a
+ * gateway or a bridge has replaced the document (T-10). Not thread-safe.
  */
 final class OwnDocumentRepair {
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** The first delay. Each repair doubles it, because a duplicate node may answer every one. */
+  /**
+   * Initial delay before republishing. It doubles each time, because a duplicate node may overwrite
+   * the document again.
+   */
   private static final long DELAY_MILLIS_MIN = 500;
 
   private static final long DELAY_MILLIS_MAX = 600_000;
 
-  /** The backoff ends if a repair lasts this much longer than the next delay. */
+  /** The backoff is reset if the document stays intact for this long beyond the next delay. */
   private static final long CALM_MILLIS = 30_000;
 
   private long delayMillis = DELAY_MILLIS_MIN;

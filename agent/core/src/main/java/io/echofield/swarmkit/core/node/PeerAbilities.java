@@ -6,12 +6,12 @@ import io.echofield.swarmkit.core.id.Author;
 import java.util.Optional;
 
 /**
- * What the version of a machine can do, as far as its beacons have told this node. They may be old
- * or missing: before a step that would shut an earlier version out, ask with a {@code MemberPoll}.
- * On the node's thread.
+ * The features that a machine's release supports, according to its beacons. Beacons may be outdated
+ * or missing, so use a {@code MemberPoll} before any step that would lock out an earlier release.
+ * Confined to the driver thread.
  */
 public record PeerAbilities(SwarmNode node, Author machine) {
-  /** Returns the version of its program; empty while that is unknown. */
+  /** Returns the machine's software version; empty if unknown. */
   public String version() {
     return machine.equals(node.self())
         ? node.version()
@@ -19,15 +19,18 @@ public record PeerAbilities(SwarmNode node, Author machine) {
   }
 
   /**
-   * Whether it is known to have release 3775dedd or an earlier one. Those let a cancelled script
-   * run on, ignore {@code parallel}, may store two puts to a path in any order, and refuse the
-   * orders of a lost operator.
+   * Whether the machine is known to run release 3775dedd or earlier. Those releases do not stop a
+   * cancelled script, ignore {@code parallel}, may store two puts to one path in either order, and
+   * refuse the orders of a lost operator.
    */
   public boolean isFirstRelease() {
     return node.board().peer(machine).filter(Peer::hasFirstVersion).isPresent();
   }
 
-  /** Whether its action has a parameter; empty if it is not known to have the action. */
+  /**
+   * Whether an action on the machine accepts a parameter; empty if the machine is not known to have
+   * the action.
+   */
   public Optional<Boolean> takes(ActionName action, String parameter) {
     return node.profile(machine).stream()
         .flatMap(profile -> profile.actions().stream())

@@ -10,10 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a rule of a machine does at the moment, as far as the ledger shows it.
+ * A repair that a machine's rule is currently carrying out, according to the ledger.
  *
- * @param reading that its rule wants to change
- * @param stuck whether it goes on only with a person, or very slowly
+ * @param reading the name of the reading that the rule is trying to fix
+ * @param stuck whether the repair needs an approval or is now retried only rarely
  * @param failure why the last attempt failed; may be empty
  */
 public record RepairInProgress(
@@ -27,7 +27,7 @@ public record RepairInProgress(
 
   static final long PATIENCE_MILLIS = 600_000;
 
-  /** Whether the machine may still repair itself without a person. */
+  /** Whether the machine may still repair itself without manual intervention. */
   public boolean isFresh(long nowMillis) {
     return !stuck && (runs || nowMillis - sinceMillis < PATIENCE_MILLIS);
   }

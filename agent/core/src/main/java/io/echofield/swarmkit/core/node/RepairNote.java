@@ -21,18 +21,18 @@ import java.util.stream.Stream;
  *
  * <p>The first note gives the rule and its reason ({@code rule web down for 3 cycles ->
  * restart-web, reboot: web_up 0, no process}). Results and failure reasons begin with the name of
- * their action. The last note gives the reading that ended the repair. Pure.
+ * their action. The last note gives the reading that ended the repair. Has no side effects.
  *
- * @param condition of the rule, as in the configuration
- * @param steps names of actions
- * @param reading its name
+ * @param condition the rule's condition, as configured
+ * @param steps the names of the rule's actions
+ * @param reading the name of the reading that triggered the rule
  * @param seen the reading with its value and reason
  */
 public record RepairNote(String condition, List<String> steps, String reading, String seen) {
-  /** Begins the result of an action that only reported what it would do. */
+  /** Prefix of the result of a dry run. */
   public static final String DRY_RUN = "dry run: ";
 
-  /** Begins the note that a task waits until somebody approves its next action. */
+  /** Prefix of the note that says that a task's next action needs approval. */
   private static final String ASKS = "waits for approval";
 
   private static final String OF = " of ";
@@ -46,12 +46,12 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   private static final Pattern TEXT =
       Pattern.compile("rule (.{1,400}) -> ([a-z0-9, -]{1,300}): (([a-z][a-z0-9_]{0,31}) .*)");
 
-  /** A reading as it is stored: its name, and its value or that it has none. */
+  /** Matches a stored reading: its name, followed by its value or "was not read". */
   private static final Pattern SEEN =
       Pattern.compile(
           "([a-z][a-z0-9_]{0,31}) (?:(-?[0-9]{1,15}(?:\\.[0-9]{1,3})?)|was not read)(?=$|[,;])");
 
-  /** What precedes a reading in a note, or in the reason of a failure. */
+  /** Matches the text before a reading in a note or a failure reason. */
   private static final Pattern BEFORE_SEEN =
       Pattern.compile(
           "rule .{1,400}? -> [a-z0-9, -]{1,300}: |"
@@ -62,8 +62,8 @@ public record RepairNote(String condition, List<String> steps, String reading, S
               + USELESS);
 
   /**
-   * Words the reading in a note, or in the reason of a failure, for people. Released nodes read
-   * these texts, so they are stored with name and value. Returns any other text unchanged.
+   * Rewrites the reading in a note or failure reason for display. The stored form keeps the raw
+   * name and value, because released nodes parse it. Returns any other text unchanged.
    */
   public static String plain(String stored) {
     Matcher before = BEFORE_SEEN.matcher(stored);
@@ -104,12 +104,12 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return TEXT.matcher(note).matches();
   }
 
-  /** Returns the reading in a note, if that says that the trouble ended. */
+  /** Returns the reading from a note that reports a successful repair; empty for other notes. */
   public static Optional<String> curedIn(String note) {
     return after(CURED, note);
   }
 
-  /** Returns the reading in a note, if that says that the trouble returned. */
+  /** Returns the reading from a note that reports a recurring fault; empty for other notes. */
   public static Optional<String> backIn(String note) {
     return after(BACK, note);
   }
@@ -133,27 +133,27 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return "rule " + rule.text() + ": " + seen;
   }
 
-  /** Returns the result of an action, or the reason why it failed. */
+  /** Formats an action's result or failure reason, prefixed with the action's name. */
   static String of(ActionName action, String text) {
     return action.text() + ": " + text;
   }
 
-  /** Returns the note on the reading that ended the trouble. */
+  /** Returns the note that reports a successful repair, with the reading that shows it. */
   static String cured(String seen) {
     return CURED + seen;
   }
 
-  /** Returns the note on a trouble that returned soon after the repair. */
+  /** Returns the note that reports that a fault recurred soon after its repair. */
   static String back(String seen) {
     return BACK + seen;
   }
 
-  /** Returns the note that an action ran for an earlier task, whose repair did not hold. */
+  /** Returns the note that an action already ran in an earlier task for the same fault. */
   static String ranBefore(ActionName action) {
     return RAN + action.text();
   }
 
-  /** Whether an action ran to its end for the fault of a task, also for an earlier task of it. */
+  /** Whether an action has completed for a task's fault, in this task or an earlier one. */
   static boolean hasRun(TaskView task, ActionName action) {
     return notes(task).anyMatch(ranBefore(action)::equals)
         || task.results()
@@ -193,7 +193,9 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return ASKS + OF + action.text();
   }
 
-  /** Returns the action for which the task's node asked last; empty if it never did. */
+  /**
+   * Returns the action for which the task's node last requested approval; empty if it never did.
+   */
   static Optional<String> asked(TaskView task) {
     return task.target().stream()
         .flatMap(target -> notes(task, target))
@@ -210,7 +212,10 @@ public record RepairNote(String condition, List<String> steps, String reading, S
         && asked(task).isPresent();
   }
 
-  /** Returns the reading that ended the trouble; empty if it lasts or returned. */
+  /**
+   * Returns the reading that showed the repair's success; empty if the fault persists or has
+   * recurred.
+   */
   public static Optional<String> cured(TaskView task) {
     return last(task, CURED);
   }
@@ -220,7 +225,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return note.text().startsWith(CURED);
   }
 
-  /** Returns when a repair helped; empty if none did, or if the trouble returned. */
+  /** Returns when a repair succeeded; empty if it did not, or if the fault recurred. */
   public static Optional<HybridTime> curedAt(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> remark.author().equals(task.creator()))
@@ -245,12 +250,16 @@ public record RepairNote(String condition, List<String> steps, String reading, S
             .findFirst();
   }
 
-  /** Returns the reading when the trouble returned soon after the repair; empty if it did not. */
+  /**
+   * Returns the reading with which the fault recurred soon after the repair; empty if it did not.
+   */
   public static Optional<String> back(TaskView task) {
     return last(task, BACK);
   }
 
-  /** Returns the last note on the end of the trouble, if it begins like this. */
+  /**
+   * Returns the rest of the last "cured" or "came back" note, if that note has the given prefix.
+   */
   private static Optional<String> last(TaskView task, String begin) {
     return notes(task)
         .filter(text -> text.startsWith(CURED) || text.startsWith(BACK))
@@ -273,7 +282,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
    */
   public record Outcome(Optional<String> action, String text) {}
 
-  /** Reads a result, or the reason of a failure. */
+  /** Splits a result or failure reason into the action's name and the remaining text. */
   public Outcome outcome(String text) {
     return steps.stream()
         .filter(step -> text.startsWith(step + ": "))

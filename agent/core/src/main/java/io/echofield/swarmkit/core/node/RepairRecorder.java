@@ -36,30 +36,33 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Writes into the ledger what the rules of this node do: one task for each episode of trouble, and
- * one attempt for each action. One thread.
+ * Records the repairs of this node's rules in the ledger: one task per fault episode, and one
+ * attempt per action. Not thread-safe.
  */
 final class RepairRecorder {
-  /** The running time is stored this often while there is something to remember. */
+  /** Interval at which the node's running time is saved while the healer has state to keep. */
   private static final long SAVE_MILLIS = 3_600_000;
 
-  /** A node with this many successful repairs by one rule in a week is degraded itself. */
+  /**
+   * Number of successful repairs by one rule within a week at which the node is reported as
+   * degraded.
+   */
   static final int CURES_DEGRADED = 5;
 
   static final String CURES_READING = "repairs_week";
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final ExecutionGate gate;
   private final long boot;
   private final DisruptionGuard guard;
   private final RepairTasks tasks;
   private final HealingState restored;
-  // durable
+  // Persisted state.
   private final Healer healer;
   private final RunningTime time;
   private long savedRun;
-  // while the process runs
+  // In-memory state.
   private Findings found = Findings.of(List.of());
   private boolean dryRun;
 
@@ -122,15 +125,16 @@ final class RepairRecorder {
     return readings;
   }
 
-  // ------------------------------------------------------------- after a health cycle
+  // Handling of health cycles.
 
   /**
    * Applies the rules to the findings of a health cycle.
    *
    * @param all the last findings of each check
-   * @param fresh the new part of them
-   * @param late whether they are from a single late check; rules on other readings are skipped
-   * @param begunMono when the new part was begun
+   * @param fresh the findings that are new in this cycle
+   * @param late whether the new findings are from a single late check; rules on other readings are
+   *     skipped
+   * @param begunMono when the checks that produced the new findings started
    */
   void observe(
       Findings all, Findings fresh, boolean late, long begunMono, LedgerWriter writer, Now now) {
@@ -206,7 +210,10 @@ final class RepairRecorder {
     }
   }
 
-  /** A trouble that returns soon after its repair is the same fault, of which people know. */
+  /**
+   * Notes on the new task which alert actions have already run. A fault that recurs soon after its
+   * repair is not alerted again.
+   */
   private void carryAlerts(TaskView earlier, TaskKey task, Episode episode, LedgerWriter writer) {
     episode.rule().steps().stream()
         .filter(step -> node.settings.healing().alerts().containsKey(step))
@@ -214,7 +221,7 @@ final class RepairRecorder {
         .forEach(step -> note(task, RepairNote.ranBefore(step), writer));
   }
 
-  /** Raises the alert of an action, unless the rule has come by it before for the same fault. */
+  /** Raises an action's alert, unless the action has already run for the same fault. */
   private void alert(TaskView task, ActionName action, LedgerWriter writer) {
     String text = node.settings.healing().alerts().get(action);
     if (text != null && !RepairNote.hasRun(task, action)) {
@@ -222,7 +229,7 @@ final class RepairRecorder {
     }
   }
 
-  /** Returns the reading that shows the trouble, with its reason. */
+  /** Formats the reading that triggered an episode, with its value and reason. */
   private String seen(Episode episode) {
     String name = episode.rule().trouble().reading();
     String value =
@@ -240,7 +247,7 @@ final class RepairRecorder {
 
   private void done(TaskView task, Episode episode, LedgerWriter writer) {
     note(task.id().key(), RepairNote.cured(seen(episode)), writer);
-    int term = Math.max(1, task.term()); // it has none if it was reopened meanwhile
+    int term = Math.max(1, task.term()); // The term is 0 if the task was reopened in the meantime.
     writer.writeOwn(task.id().key().bytes(), TaskSteps.done(task.gen(), term));
   }
 
@@ -253,17 +260,18 @@ final class RepairRecorder {
     writer.writeOwn(task.bytes(), new Body.Note(Utf8.clip(text, Body.TEXT_BYTES_MAX)));
   }
 
-  // ------------------------------------------------------------- around an action
+  // Handling of the start and end of actions.
 
   /** Returns the episode that a task of this node belongs to. */
   Optional<Episode> episode(TaskView task) {
     return healer.of(task.id().key());
   }
 
-  /** Returns what an episode's next action waits for before an operator needs to approve it. */
+  /** Returns a waiting step if an episode's next action is not due yet; otherwise empty. */
   Optional<NextStep> early(Episode episode, Now now) {
     if (episode.phase() == Phase.VERIFIES) {
-      // Its task was reopened, or a duplicate node failed it. The last action may still help.
+      // The episode's task was reopened, or a duplicate node failed it. The last action may still
+      // help.
       return Optional.of(new NextStep.Rests());
     }
     return healer.early(episode, run(now)).map(this::waits);
@@ -369,15 +377,15 @@ final class RepairRecorder {
                     && gate.whyPassive(episode.rule().name(), step).isEmpty());
   }
 
-  /** Call when this node refuses the action for good. */
+  /** Called when this node permanently refuses an episode's action. */
   void refused(Episode episode, Now now) {
     healer.refused(episode, run(now));
     save(now);
   }
 
   /**
-   * Whether a task is rightly running although none of its actions runs in this process, because
-   * the effect of the last one is still being checked.
+   * Whether the effect of an episode's last action is still being verified, in which case its task
+   * stays RUNNING although no action runs in this process.
    */
   boolean verifies(Episode episode, Now now) {
     if (episode.phase() == Phase.ACTS) {

@@ -17,8 +17,8 @@ import java.util.Optional;
  * Keeps each episode consistent with its task, which operators, duplicate nodes, restores and
  * floors can end or remove at any time.
  *
- * <p>Only a person's cancel stops the repair of a fault, and only of that one. After any other end
- * the rule starts again. One thread.
+ * <p>Only a manual cancellation stops a repair, and only for the current fault. If the task ends in
+ * any other way, the rule starts again. Not thread-safe.
  */
 final class RepairTasks {
   private final NodeContext node;
@@ -29,7 +29,7 @@ final class RepairTasks {
     this.healer = healer;
   }
 
-  /** Call before the rules see the findings of a health cycle. */
+  /** Updates an episode to match its task. Call before the rules evaluate a health cycle. */
   void follow(Episode episode, LedgerWriter writer, long run) {
     Optional<TaskKey> key = episode.task();
     if (key.isEmpty()
@@ -40,21 +40,25 @@ final class RepairTasks {
     Optional<TaskView> task = node.ledger.task(key.get()).filter(one -> !isVoid(one));
     boolean continues =
         switch (episode.phase()) {
-          case CALM, VERIFIES -> true; // the readings end these
+          case CALM, VERIFIES -> true; // Only new readings end these phases.
           case OPEN -> task.isPresent() && followOpen(episode, task.get(), writer);
           // No action runs. The runner notices that only if the task is still running.
           case ACTS -> task.filter(one -> one.status() == TaskStatus.RUNNING).isPresent();
           case FINISHED -> followFinished(episode, task);
         };
     if (!continues) {
-      // Without an episode, it would run outside of the rule's condition and limits.
+      // Cancel the task, because without an episode it would ignore the rule's condition and
+      // limits.
       task.filter(one -> !one.settled())
           .ifPresent(one -> cancel(key.get(), CancelReason.REPLACED.text(), writer));
       healer.again(episode, run);
     }
   }
 
-  /** Call after the rules have seen the findings: a cancel ends with its fault. */
+  /**
+   * Re-arms a manually cancelled rule once its fault has ended. Call after the rules have evaluated
+   * a health cycle.
+   */
   void endCancel(Episode episode, long run) {
     if (episode.phase() == Phase.FINISHED
         && episode.hasRecovered()
@@ -103,7 +107,10 @@ final class RepairTasks {
         || gate.whyPassive(episode.rule().name(), episode.action()).isPresent();
   }
 
-  /** Ignores a task from before a restore: its fault may have ended long ago. */
+  /**
+   * Whether a task was cancelled manually. Ignores tasks from before a restore, whose fault may
+   * have ended long ago.
+   */
   private boolean isCancelledByPerson(TaskView task) {
     return task.status() == TaskStatus.CANCELLED
         && !CancelReason.read(task.reason()).isOfOwnRepair()
@@ -124,7 +131,10 @@ final class RepairTasks {
         .anyMatch(task -> !task.settled() && !isVoid(task) && !isBehindAnother(task));
   }
 
-  /** Such a task may wait for ever, as in a roll that has stopped. */
+  /**
+   * Whether a task's prerequisite is not done. Such a task may wait for ever, for example in a
+   * stopped rollout.
+   */
   private boolean isBehindAnother(TaskView task) {
     return task.after().isPresent()
         && task.after()

@@ -10,19 +10,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The text of a rule's {@code notify} without an address, as the ledger has it for the nodes that
- * send alerts. Pure.
+ * The message of a rule's {@code notify} action that has no address. It is stored in the ledger,
+ * where the nodes that send alerts read it.
  *
  * @param via the name of the rule's action
  */
 public record RuleNotification(String text, String via) {
-  /** The action of the finished task that carries a text. */
+  /** The action name of the completed tasks that carry notifications. */
   public static final ActionName ACTION = new ActionName("swarm-notify");
 
-  /** No alert is longer. */
+  /** Maximum length of a notification in bytes. */
   private static final int TEXT_BYTES_MAX = 400;
 
-  /** Returns the command that writes it. */
+  /** Returns the command that writes this notification to the ledger. */
   public Command.RecordTask record() {
     SortedMap<String, String> facts = new TreeMap<>();
     facts.put("text", Utf8.clip(text, TEXT_BYTES_MAX));
@@ -30,7 +30,7 @@ public record RuleNotification(String text, String via) {
     return new Command.RecordTask(ACTION, facts);
   }
 
-  /** Reads the text of a task as its creator wrote it; empty if it carries none. */
+  /** Reads the notification from a task's original parameters; empty if the task carries none. */
   public static Optional<RuleNotification> of(TaskView task) {
     Map<String, String> facts = task.body().spec().parameters();
     boolean isRecord =

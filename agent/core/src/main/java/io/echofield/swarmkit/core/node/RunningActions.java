@@ -17,18 +17,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the actions that run on this node, each with its task, and stops cancelled ones. One
- * thread.
+ * Keeps the actions that run on this node, each with its task, and stops cancelled ones. Not
+ * thread-safe.
  */
 final class RunningActions {
   /** A job that has not ended. */
   static final class Run {
     private final Job.RunRemedy job;
 
-    /** A scheduled run gets a task only if it lasts long. */
+    /** The task of this run. A scheduled run gets a task only if it lasts long. */
     private Optional<TaskKey> task;
 
-    /** Shows it while its any-node task names another machine. */
+    /** An extra task that represents this run while another machine holds its any-node task. */
     private Optional<TaskKey> second = Optional.empty();
 
     private boolean stopped;
@@ -42,7 +42,7 @@ final class RunningActions {
       return task;
     }
 
-    /** Returns its term in that task. */
+    /** Returns the term of this run in its task. */
     int term() {
       return Math.max(1, job.term());
     }
@@ -62,7 +62,7 @@ final class RunningActions {
     node.out.job(job);
   }
 
-  /** Takes over a job of an earlier core of this process. */
+  /** Takes over a job that was started before the node's core was rebuilt. */
   void keep(Job.RunRemedy job) {
     runs.add(new Run(job, findTask(job)));
   }
@@ -75,7 +75,8 @@ final class RunningActions {
   }
 
   /**
-   * A script never has two scheduled runs at a time, so its name finds what {@link #show} wrote.
+   * Finds a job's task. For a scheduled run, the action name identifies the task that {@link #show}
+   * wrote, because a script has only one scheduled run at a time.
    */
   private Optional<TaskKey> findTask(Job.RunRemedy job) {
     return ownTask(job)
@@ -96,10 +97,7 @@ final class RunningActions {
                     .findFirst());
   }
 
-  /**
-   * Returns the task of a scheduled run, which it writes first if need be; empty if the run has
-   * ended.
-   */
+  /** Returns the task of a scheduled run, creating it if necessary; empty if the run has ended. */
   Optional<TaskId> show(Command.ShowRun show, LedgerWriter writer) {
     Optional<Run> run = of(show.id().key()).filter(one -> one.job.isScript());
     if (run.isPresent() && run.get().task.isEmpty()) {
@@ -109,8 +107,9 @@ final class RunningActions {
   }
 
   /**
-   * Gives a task of its own to each script whose any-node task another machine has taken or done.
-   * Otherwise nobody could see it, or stop it once that task is done.
+   * Creates an extra task for each running script whose any-node task another machine has claimed
+   * or completed. Otherwise the script would be invisible, and could not be stopped once that task
+   * is done.
    */
   void showSecondRuns(LedgerWriter writer) {
     for (Run run : runs) {
@@ -125,7 +124,7 @@ final class RunningActions {
     }
   }
 
-  /** Ends the task of a second run. A failure is reported once, by the any-node task. */
+  /** Ends the extra task of a duplicate run. A failure is reported only by the any-node task. */
   void endSecond(Run run, boolean done, String text, LedgerWriter writer) {
     for (TaskView task : run.second.flatMap(node.ledger::task).stream().toList()) {
       if (!done && !task.settled()) {
@@ -160,8 +159,8 @@ final class RunningActions {
   }
 
   /**
-   * Stops the scripts whose tasks are cancelled. A node that was away may find them reopened or
-   * forgotten since. Other actions end within a minute.
+   * Stops the scripts whose tasks were cancelled, including tasks that were then reopened or pruned
+   * while this node was offline. Other actions end within a minute anyway.
    */
   void stopCancelled() {
     for (Run run : runs) {
@@ -196,12 +195,12 @@ final class RunningActions {
     return runs.stream().anyMatch(run -> run.task.equals(key) || run.second.equals(key));
   }
 
-  /** Whether an order may start now, or else any other action. */
+  /** Whether the slot for orders (if {@code order}) or the slot for other actions is free. */
   boolean isFree(boolean order) {
     return runs.stream().noneMatch(run -> run.job.order() == order && !run.job.parallel());
   }
 
-  /** Returns the action for whose end a scheduled run must wait. */
+  /** Returns the running action that blocks a scheduled run. */
   Optional<ActionName> ahead(ActionName action, boolean order, boolean parallel) {
     String lane = Job.RunRemedy.lane(action, order, parallel);
     return runs.stream()

@@ -21,7 +21,7 @@ public record ScheduleNote(String name, boolean parallel) {
 
   private static final Pattern TEXT = Pattern.compile("schedule ([a-z0-9-]{1,32}): .*");
 
-  /** Returns {@code schedule update-maps: at 03:00}. */
+  /** Formats the note, for example {@code schedule update-maps: at 03:00}. */
   public static String text(String schedule, String when, boolean parallel) {
     return "schedule " + schedule + ": " + when + (parallel ? PARALLEL : "");
   }
@@ -60,7 +60,10 @@ public record ScheduleNote(String name, boolean parallel) {
             .anyMatch(name::equals);
   }
 
-  /** Whether a task is a run beside the orders. One that needed approval is an order. */
+  /**
+   * Whether a task is a scheduled run that does not block orders. A run that needed approval is
+   * treated as an order.
+   */
   static boolean isParallel(TaskView task) {
     return !task.approved()
         && task.term() == 1

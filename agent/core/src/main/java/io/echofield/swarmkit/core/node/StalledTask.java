@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A task that goes on only with a person, as far as the ledger shows it.
+ * A task that needs manual intervention, according to the ledger.
  *
- * @param machine that runs the task
- * @param action its next one, if that needs an approval; else the task's own
- * @param repair why a rule added it; empty if a person did
- * @param reason why the last attempt failed, or what waits for it; may be empty
- * @param sinceMillis since when it waits
- * @param mine whether this node may approve it
+ * @param machine the machine that runs the task
+ * @param action the action that awaits approval, if any; otherwise the task's action
+ * @param repair why a rule created the task; empty if no rule did
+ * @param reason why the last attempt failed, or the work that the task blocks; may be empty
+ * @param sinceMillis when the task stalled
+ * @param mine whether this node may approve the task
  * @param group the head of a failed or blocking task's group
  */
 public record StalledTask(
@@ -36,32 +36,35 @@ public record StalledTask(
     long sinceMillis,
     boolean mine,
     Optional<TaskKey> group) {
-  /** How long {@code status} shows a failure; no floor forgets it meanwhile. */
+  /** How long {@code status} shows a failed task. The task is not pruned during this time. */
   public static final long FAILED_SHOWN_MILLIS = 7 * 86_400_000L;
 
-  /** Unsettled and failed tasks that are searched, of each the newest. */
+  /** Maximum number of unsettled tasks, and of failed tasks, to search, newest first. */
   private static final int TASKS_MAX = 50;
 
-  /** The recent failures of one group count as one, up to so many tasks in all. */
+  /**
+   * Maximum total number of failed tasks to search. The recent failures of a group count only once
+   * towards {@link #TASKS_MAX}.
+   */
   private static final int GROUPED_TASKS_MAX = 1_000;
 
-  /** Failures after the last action of a rule, from which on it is repeated only every hour. */
+  /** Number of failures of a rule's last action after which it is retried only hourly. */
   private static final int QUICK_FAILURES = 3;
 
   private static final long WATCHED_MILLIS = 60_000;
 
-  /** What a task waits for. */
+  /** The reason why a task is stalled. */
   public enum For {
-    /** Somebody must approve it. */
+    /** The task needs approval. */
     APPROVAL,
     /** All actions of the rule were tried several times and did not help. */
     REPAIR,
-    /** It failed, and is not tried again. */
+    /** The task failed and will not be retried. */
     FAILED,
-    /** It runs, and other work waits too long for its end. */
+    /** The task is running and has blocked other work for too long. */
     BLOCKING;
 
-    /** The word for JSON. */
+    /** Returns the name used in JSON. */
     public String word() {
       return switch (this) {
         case APPROVAL -> "approval";
@@ -71,7 +74,10 @@ public record StalledTask(
     }
   }
 
-  /** Returns what distinguishes this task from others of the same machine. A group has one. */
+  /**
+   * Returns a key that identifies this task among those of its machine. The tasks of a group share
+   * the key.
+   */
   public String subject() {
     return group.orElse(task) + " " + action + (kind == For.BLOCKING ? " (running)" : "");
   }
@@ -79,8 +85,8 @@ public record StalledTask(
   /**
    * Returns all stalled tasks. The task list must be up to date.
    *
-   * @param failedAfterMillis tasks that failed earlier are left out: everybody knows them. That of
-   *     a schedule stays while the schedule fails.
+   * @param failedAfterMillis tasks that failed before this time are omitted, unless they belong to
+   *     a schedule that is still failing
    */
   public static List<StalledTask> all(SwarmNode node, long failedAfterMillis) {
     List<StalledTask> stalled = new ArrayList<>();
@@ -108,7 +114,10 @@ public record StalledTask(
     return stalled;
   }
 
-  /** A failed fetch has changed nothing, and who asked for it reads why. */
+  /**
+   * Whether a task is a transfer other than a put. Its failure changes nothing, and the requester
+   * sees the error.
+   */
   private static boolean isFetch(TaskView task) {
     return TransferKind.of(task).filter(kind -> kind != TransferKind.PUT).isPresent();
   }
@@ -119,7 +128,7 @@ public record StalledTask(
         && task.updated().wallMillis() - task.create().hlc().wallMillis() < WATCHED_MILLIS;
   }
 
-  /** Returns a task as one that waits at this node for an approval. */
+  /** Describes a task as awaiting approval on this node. */
   public static StalledTask approvalHere(SwarmNode node, TaskView task) {
     return of(node, For.APPROVAL, task, node.self());
   }
@@ -141,7 +150,8 @@ public record StalledTask(
   }
 
   /**
-   * Whether a rule has tried all its actions, and the last one so often that it pauses for long.
+   * Whether a rule has tried all its actions, and the last one so often that it has reached the
+   * long backoff.
    */
   static boolean isTriedOften(TaskView task) {
     int begun = task.gen() * task.spec().attemptsMax() + task.attempts();

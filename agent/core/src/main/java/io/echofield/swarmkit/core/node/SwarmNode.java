@@ -57,30 +57,30 @@ import java.util.function.Predicate;
  * I/O.
  *
  * <p>Equal constructor arguments and equal events give equal outcomes. {@link #apply} never throws
- * because of bad data from a peer or a file. One thread. The owner makes the writes of one or more
- * outcomes durable, calls {@link #committed}, and only then sends, replies and starts jobs.
+ * because of bad data from a peer or a file. Not thread-safe. The owner makes the writes of one or
+ * more outcomes durable, calls {@link #committed}, and only then sends, replies and starts jobs.
  */
 public final class SwarmNode {
   /** Peers report their ledgers at least once in this many intervals. */
   private static final int REPORT_INTERVALS = 2;
 
-  /** Time for a change to reach a peer, and for its numbers to be counted there. */
+  /** Time allowed for a ledger change to reach a peer and appear in that peer's statistics. */
   private static final long SETTLE_MILLIS = 3_000;
 
   private final NodeCore core;
   private final NodeContext node;
   private final EventHandler handler;
 
-  // while the process runs
+  // In-memory state.
   private boolean begun;
 
-  /** By the clock as it is set now. */
+  /** The wall-clock start time, adjusted whenever the clock is set. */
   private long startedWall;
 
   /**
    * Creates a node from what its store restored.
    *
-   * @param found the continuity record that lay beside the store
+   * @param found the continuity record read at startup
    */
   public SwarmNode(
       NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
@@ -89,7 +89,7 @@ public final class SwarmNode {
     this.handler = new EventHandler(core, node);
   }
 
-  /** Applies an event and returns what follows from it. */
+  /** Applies an event and returns the resulting writes, messages, replies and jobs. */
   public Outcome apply(Event event) {
     Now before = node.now;
     Now now = event.now();
@@ -164,7 +164,7 @@ public final class SwarmNode {
     return Math.min(wake, Math.min(core.reporter.wakeMono(now), core.gateway.dueMono()));
   }
 
-  /** Moves remembered times when the wall clock was set, so that ages stay right. */
+  /** Shifts recorded timestamps if the wall clock was set, so that ages stay correct. */
   private void followClock(Now before, Now now) {
     long step = now.wallMillis() - before.wallMillis() - (now.monoMillis() - before.monoMillis());
     if (Math.abs(step) >= ClockStep.STEP_MILLIS_MIN) {
@@ -187,8 +187,8 @@ public final class SwarmNode {
   }
 
   /**
-   * Continues where an earlier core of this process ended, whose uncommitted changes are void.
-   * Takes over its session and stamps, which peers know, its health, and what it knows of peers.
+   * Takes over from an earlier instance in this process, whose uncommitted changes are discarded.
+   * Keeps its session and message stamps, which peers know, its health report and its peer state.
    * Call before any event.
    *
    * @param running the jobs that still run
@@ -212,12 +212,12 @@ public final class SwarmNode {
     core.writer.runner().resume(earlier.writer.runner(), running);
   }
 
-  /** Call before an event, with the number of frames that wait behind it. */
+  /** Sets the number of received frames still queued. Call before each event. */
   public void unreadFrames(int frames) {
     node.engine.unreadFrames(frames);
   }
 
-  /** {@link SyncEngine#isBusy}. */
+  /** See {@link SyncEngine#isBusy}. */
   public boolean isBusy() {
     return node.engine.isBusy(node.now.monoMillis());
   }
@@ -233,7 +233,7 @@ public final class SwarmNode {
     core.continuity.kept(record);
   }
 
-  /** Call when the record could not be written; the one before is still there. */
+  /** Called when writing the continuity record failed. The previous record remains. */
   public void continuityNotKept(String reason) {
     core.continuity.notKept(reason);
   }
@@ -253,16 +253,16 @@ public final class SwarmNode {
   }
 
   /**
-   * Returns the rank of a node for something that all nodes know by the same bytes (M-6); compare
-   * unsigned.
+   * Returns a node's rank for a subject, such as a task ID (M-6). All nodes compute the same rank;
+   * compare ranks as unsigned.
    */
   public long rank(Bytes of, Author author) {
     return node.parts.hash().rank(of, author);
   }
 
   /**
-   * Returns how long a machine on a link may be silent until people should know: by radio about an
-   * hour, elsewhere as long as the caller says.
+   * Returns how long a machine on a link may be silent before that is reported: the given default,
+   * or at least about an hour on a radio link.
    */
   public long patienceMillis(LinkName link, long usualMillis) {
     return isRadio(link)
@@ -270,17 +270,17 @@ public final class SwarmNode {
         : usualMillis;
   }
 
-  /** Whether this node sends members with metered links all that they need on a link. */
+  /** Whether this node publishes a feed for metered members on a link. */
   public boolean feeds(LinkName link) {
     return node.engine.reach().feeds(link);
   }
 
-  /** {@link Reachability#hopTo(LinkName, Author, long)}. */
+  /** See {@link Reachability#hopTo(LinkName, Author, long)}. */
   public Optional<Hop> hopTo(LinkName link, Author member) {
     return node.engine.reach().hopTo(link, member, node.now.monoMillis());
   }
 
-  /** {@link Reachability#hopTo(Author, Predicate, long)}. */
+  /** See {@link Reachability#hopTo(Author, Predicate, long)}. */
   public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable) {
     return node.engine.reach().hopTo(member, usable, node.now.monoMillis());
   }
@@ -296,9 +296,9 @@ public final class SwarmNode {
   }
 
   /**
-   * Whether nobody needs to look for a member although it never reported its health: its entries
-   * arrive, for example in files that somebody carries; or this node has only radio links, by which
-   * members do not report on others.
+   * Whether it is normal that a member has never reported its health. That is so if its entries
+   * arrive anyway, for example in bundles, or if this node has only radio links, which do not relay
+   * reports.
    */
   public boolean needsNoReport(PeerView view) {
     return view.peer().isEmpty()
@@ -311,7 +311,9 @@ public final class SwarmNode {
     return !links.isEmpty() && links.stream().allMatch(link -> isRadio(link.name()));
   }
 
-  /** Returns the time of the newest event, by which all other times here are right. */
+  /**
+   * Returns the time of the latest event, which is the reference for all other times of this node.
+   */
   public Now now() {
     return node.now;
   }
@@ -341,12 +343,12 @@ public final class SwarmNode {
     return node.ledger;
   }
 
-  /** Whether a floor is about to come into force, or forgotten entries may still be stored. */
+  /** Whether a floor is about to be applied, or pruned entries may still be stored. */
   public boolean isForgetting() {
     return core.floors.isBusy();
   }
 
-  /** {@link Proofs#verifiedChain}. */
+  /** See {@link Proofs#verifiedChain}. */
   public Optional<Bytes> verifiedChain(LogId log, long seq) {
     return node.proofs.verifiedChain(log, seq);
   }
@@ -385,7 +387,9 @@ public final class SwarmNode {
     return core.repairs.whyPassive(episode);
   }
 
-  /** Returns how far the rules were at the latest event, and their actions of the last week. */
+  /**
+   * Returns the state of the rules at the latest event, including their actions of the last week.
+   */
   public HealingState healingState() {
     return begun ? core.repairs.state(node.now) : core.repairs.restored();
   }
@@ -414,7 +418,7 @@ public final class SwarmNode {
     return node.engine.views();
   }
 
-  /** {@link SyncEngine#pending}. */
+  /** See {@link SyncEngine#pending}. */
   public PendingEntries pending(LinkName link, int oldestMax) {
     return node.engine.pending(link, oldestMax);
   }
@@ -428,12 +432,12 @@ public final class SwarmNode {
     return node.engine.reach();
   }
 
-  /** {@link SyncEngine#headsHash}. */
+  /** See {@link SyncEngine#headsHash}. */
   public Bytes headsHash() {
     return node.engine.headsHash();
   }
 
-  /** {@link SyncEngine#holds}. */
+  /** See {@link SyncEngine#holds}. */
   public boolean holds(Author member, StoredEntry entry) {
     return node.engine.holds(member, entry);
   }
@@ -462,7 +466,7 @@ public final class SwarmNode {
     return core.writer.ahead().current();
   }
 
-  /** Returns why the store takes no writes at present; empty if it does. */
+  /** Returns why the store is read-only; empty if it is writable. */
   public Optional<ReadOnly> readOnly() {
     return node.mode.readOnly();
   }
@@ -473,7 +477,7 @@ public final class SwarmNode {
   }
 
   /**
-   * Returns how many entries and head signatures were not taken, because the store was read-only,
+   * Returns how many entries and head signatures were deferred, because the store was read-only,
    * heap or disk were at their limit, or a single frame brought too many. Peers resend them.
    */
   public long deferred() {
@@ -522,8 +526,8 @@ public final class SwarmNode {
   }
 
   /**
-   * Returns the unsettled transfers that this node has created or is the target of: the same object
-   * until one changes. After a start it takes some steps to find all.
+   * Returns the unsettled transfers that this node created or is the target of. The same list
+   * instance is returned until one changes. The list may be incomplete shortly after startup.
    */
   public List<TaskView> transfers() {
     return core.writer.runner().nextSteps().transfers().list();
@@ -539,7 +543,7 @@ public final class SwarmNode {
     return core.writer.runner().clocks().isExpired(task, nowWallMillis);
   }
 
-  /** Returns the tasks that do not run here for this reason. */
+  /** Returns the tasks that are waiting on this node for the given reason. */
   public List<TaskKey> waiting(WaitCode code) {
     return core.writer.runner().waiting().because(code);
   }
@@ -570,8 +574,8 @@ public final class SwarmNode {
   }
 
   /**
-   * Whether entries of a large frame are left. Each tick takes a few; another frame would first
-   * take all of them.
+   * Whether a large frame still has unprocessed entries. Each tick processes a slice; a new frame
+   * would force all of them to be processed first.
    */
   public boolean takesFrame() {
     return core.messages.hasMore();

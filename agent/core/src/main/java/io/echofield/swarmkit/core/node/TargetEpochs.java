@@ -14,12 +14,15 @@ import java.util.TreeSet;
 
 /**
  * Finds the log epoch that a node writes in now, as far as the ledger shows: the one that none of
- * its other epochs lists as earlier. Pure.
+ * its other epochs lists as earlier. Has no side effects.
  */
 final class TargetEpochs {
   private TargetEpochs() {}
 
-  /** Returns the newest such epoch if there are several; 0 if none is known. */
+  /**
+   * Returns an author's current epoch, choosing the newest if there are several candidates; 0 if
+   * none is known.
+   */
   static int newest(Ledger ledger, Author author) {
     List<LogId> logs = LogState.of(author, ledger.logs()).stream().map(LogState::log).toList();
     SortedSet<Integer> earlier = new TreeSet<>();

@@ -18,15 +18,18 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.Optional;
 
 /**
- * Decides the next step of a task that is targeted at this node. Only this node's steps count for
- * it, so it needs no claim and goes from OPEN to RUNNING directly.
+ * Decides the next step of a task that is targeted at this node. Only this node's steps apply to
+ * such a task, so it needs no claim and goes from OPEN to RUNNING directly.
  *
- * <p>If a task is RUNNING, but not in this process, its attempt failed with an unknown outcome. One
- * thread, no state.
+ * <p>If a task is RUNNING, but not in this process, its attempt failed with an unknown outcome.
+ * Stateless, and confined to the driver thread.
  */
 record TargetedTasks(
     NodeContext node, ExecutionGate gate, RepairRecorder repairs, BacklogGate backlog) {
-  /** A new task may overtake the roster by this time, before any beacon shows that. */
+  /**
+   * How long a new task may arrive ahead of a roster update before any beacon announces that
+   * update.
+   */
   private static final long OVERTAKE_MILLIS = 3_000;
 
   /**
@@ -37,7 +40,7 @@ record TargetedTasks(
    */
   NextStep look(TaskView task, boolean handsFree, boolean runs, Now now) {
     if (repairs.healer().isOrphan(task.id().key())) {
-      // The next health cycle cancels it. Without its rule it would run outside of all limits.
+      // The next health cycle cancels this task. Without its rule, no limits would apply to it.
       return new NextStep.Rests();
     }
     Optional<Episode> episode = repairs.episode(task);
@@ -58,7 +61,7 @@ record TargetedTasks(
             .map(rule -> ExecutionGate.Asked.step(task, rule.rule().name(), rule.action()))
             .orElseGet(() -> ExecutionGate.Asked.of(task));
     ExecutionGate.Verdict verdict = gate.judge(asked, node.self, node.roster, now.wallMillis());
-    // A reason that an operator can change comes first.
+    // Report first the wait reasons that an operator can resolve.
     if (verdict instanceof ExecutionGate.Wait wait) {
       return wait.reason().is(WaitCode.WAIT_APPROVAL)
           ? new NextStep.Asks(wait.reason(), asked.action())
@@ -82,7 +85,10 @@ record TargetedTasks(
     return refuse(task, ((ExecutionGate.Refuse) verdict).reason());
   }
 
-  /** Whether a roster that makes a member an operator may be on its way. A refusal is final. */
+  /**
+   * Whether a roster that makes a member an operator may be on its way. The task then waits,
+   * because a refusal is final.
+   */
   private boolean mayGainRights(Author author, TaskView task, Now now) {
     return !author.equals(node.self)
         && node.roster.member(author).filter(one -> !one.may(Capability.OPERATOR)).isPresent()

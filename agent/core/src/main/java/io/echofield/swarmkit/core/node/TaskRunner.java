@@ -25,26 +25,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs the due tasks of this node one after the other, and its orders in the same way beside them.
- * Each start is durable before its action.
+ * Runs this node's due tasks in two sequential lanes, one for orders and one for other actions. The
+ * start of a task is committed before its action runs.
  *
  * <p>{@link NextSteps} decides what each task needs. This class keeps the order and carries the
- * steps out. One thread.
+ * steps out. Not thread-safe.
  */
 final class TaskRunner {
   /**
-   * Most due tasks examined in one event, and most tasks of the ledger searched for due ones; the
-   * next event continues.
+   * Maximum number of due tasks examined, and of ledger tasks scanned, per event. The next event
+   * continues the work.
    */
   static final int LOOKED_AT_MAX = 256;
 
-  /** The same for events other than ticks, as long as more tasks than that are left. */
+  /**
+   * Maximum number of due tasks examined in an event other than a tick while there is a backlog.
+   */
   private static final int LOOKED_AT_BESIDE_MAX = 4;
 
   /**
-   * Waiting tasks are examined again after this pause, because the gate's answer may depend on the
-   * time. Of more than {@value #LOOKED_AT_MAX} due tasks only a sample is, and the others of a kind
-   * once the answer for its first one has changed.
+   * Interval at which waiting tasks are re-examined, because the gate's verdict may depend on the
+   * time. With more than {@value #LOOKED_AT_MAX} due tasks only a sample is examined; the rest of a
+   * wait group follows when the verdict for its first task changes.
    */
   static final long LOOK_AGAIN_MILLIS = 1_000;
 
@@ -63,7 +65,7 @@ final class TaskRunner {
     void write(TaskView task, Body body);
   }
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final ClaimPlanner claims;
   private final OrphanedTasks orphans;
@@ -72,9 +74,9 @@ final class TaskRunner {
   private final Steps steps;
   private final CreatorClocks clocks;
   private final ClockAnswers answers;
-  // durable: the keys
+  // Only the task keys are persisted.
   private final DueTasks due;
-  // while the process runs
+  // In-memory state.
   private final WaitingTasks waiting;
   private final NextSteps nextSteps;
   private final Approvals approvals = new Approvals();
@@ -118,8 +120,8 @@ final class TaskRunner {
   /**
    * Call after {@link #changed} with the entry that changed the task.
    *
-   * @param from the link over which it came
-   * @param foreign whether another process wrote it
+   * @param from the link on which the entry arrived
+   * @param foreign whether another process wrote the entry
    */
   void merged(TaskKey key, Entry entry, Optional<LinkName> from, boolean foreign) {
     if (from.isPresent()) {
@@ -135,7 +137,7 @@ final class TaskRunner {
     }
   }
 
-  /** Returns what decides about any-node tasks. */
+  /** Returns the planner for any-node tasks. */
   ClaimPlanner claims() {
     return claims;
   }
@@ -156,14 +158,17 @@ final class TaskRunner {
     return leases;
   }
 
-  /** Follows the clock: waiting tasks are examined again, and cancelled scripts are stopped. */
+  /** Periodically re-examines waiting tasks and stops cancelled scripts. */
   void timePassed(Now now) {
     if (waiting.timePassed(now)) {
       running.stopCancelled();
     }
   }
 
-  /** Examines the claims that wait to settle: a peer has shown what it holds. */
+  /**
+   * Re-examines the claims that are waiting to settle, after a peer has reported which entries it
+   * holds.
+   */
   void receiptMayHaveCome() {
     leases.notStarted().stream()
         .filter(
@@ -176,9 +181,9 @@ final class TaskRunner {
   }
 
   /**
-   * Lets a task of another node run here, as this node's owner wishes.
+   * Approves another node's task for execution on this node only.
    *
-   * @return whether it was not approved before
+   * @return whether the task was not already approved
    */
   boolean approveHere(TaskView task) {
     boolean given = approvals.give(task);
@@ -201,7 +206,8 @@ final class TaskRunner {
 
   private void becomesDue(TaskView task) {
     if (!waiting.hasMany() && node.parts.gate().isOrder(task)) {
-      // An earlier order may have got its script since it was last examined.
+      // The script that an earlier order is waiting for may have been installed since it was last
+      // examined.
       waiting.because(WaitCode.WAIT_MACHINE).forEach(due::look);
     }
     due.put(task);
@@ -252,14 +258,18 @@ final class TaskRunner {
   }
 
   /**
-   * Other nodes may have claimed a task that was due for long, so it is not claimed immediately.
+   * Makes due a task that the ledger scan found. It is not claimed immediately, because peers may
+   * have claimed it long ago.
    */
   private void found(TaskView task, Now now) {
     claims.found(task, now);
     becomesDue(task);
   }
 
-  /** Returns how many tasks a tick reads: those of a large ledger come from the disk. */
+  /**
+   * Returns how many tasks to read per tick. The limit is lower for a large ledger, which is read
+   * from disk.
+   */
   private int tickTasks() {
     return node.ledger.isSmall() ? LOOKED_AT_MAX : LOOKED_AT_MAX / 2;
   }
@@ -268,7 +278,8 @@ final class TaskRunner {
   void at(Now now) {
     for (TaskKey key : leases.notStarted()) {
       if (!due.contains(key)) {
-        claims.drop(key); // a failed commit took the task back, and it may never be due again
+        // A failed commit rolled the task back, and it may never become due again.
+        claims.drop(key);
       } else if (leases.held(key).filter(claim -> leases.lost(claim, now)).isPresent()) {
         leases.expire(key);
         due.look(key);
@@ -292,7 +303,7 @@ final class TaskRunner {
 
   /** Takes over from an earlier core of this process, with the jobs that still run. */
   void resume(TaskRunner earlier, List<Job.RunRemedy> jobs) {
-    // A failed commit may have taken the resumed jobs back.
+    // A failed commit may have rolled back the adoption of resumed jobs.
     adopted = earlier.adopted && earlier.running.any() == !jobs.isEmpty();
     jobs.forEach(running::keep);
     leases.resume(earlier.leases, jobs.stream().map(job -> job.task().key()).toList());
@@ -357,7 +368,8 @@ final class TaskRunner {
     if (nextSteps.restore().update()) {
       due.lookAtKinds(WaitCode.WAIT_RESTORED.name() + " ");
     }
-    // Else each of the hundreds of events that wait for the node would work on the backlog.
+    // Work through a large backlog only on ticks, so that it does not slow down each of hundreds of
+    // queued events.
     boolean whole = tick || !backlog || node.ledger.isSmall();
     if (seeking && whole) {
       seek(now);
@@ -374,8 +386,8 @@ final class TaskRunner {
   }
 
   /**
-   * Awaits an action that outlived an earlier session, before any other can start. That of a rule
-   * is judged by the rule's condition instead.
+   * Adopts an action that outlived an earlier session, before any other action can start. A rule's
+   * action is not adopted; the rule's condition decides its outcome.
    */
   private void adopt(Job.RunRemedy job, Now now) {
     TaskKey key = job.task().key();
@@ -407,13 +419,17 @@ final class TaskRunner {
   }
 
   /**
-   * A restored task needs a quarter of its heap until it has a place, so a full heap gives none.
+   * Whether restored tasks remain to be loaded and the heap allows it. A loaded task needs four
+   * times as much heap.
    */
   private boolean mayPlace() {
     return !due.allPlaced() && !isHeapFull();
   }
 
-  /** Returns a task of this node's rules that has no place yet; it does not wait for the heap. */
+  /**
+   * Returns a restored repair task that is not loaded yet. Repairs are loaded even if the heap is
+   * full.
+   */
   private Optional<TaskKey> unplacedRepair() {
     return repairs.healer().episodes().stream()
         .flatMap(episode -> episode.task().stream())
@@ -422,8 +438,8 @@ final class TaskRunner {
   }
 
   private Optional<TaskKey> next() {
-    // All tasks get their places first, so that they start in order. On a heap that may be too
-    // small for all, each is examined at once, because that takes further heap.
+    // Load all tasks first, so that they start in order. If the heap may be too small for all,
+    // examine each task as it is loaded, because examining needs further heap.
     boolean scarce = node.limits.high(Resource.HEAP).isPresent();
     if (mayPlace() && !(scarce && due.anyToLook())) {
       return due.unplaced();
@@ -461,7 +477,7 @@ final class TaskRunner {
     if (due.drop(key)) {
       node.out.due(key, false);
     }
-    // While its action still runs, the lease is kept.
+    // Keep the lease while the task's action is still running.
     if (!runs(key)) {
       claims.drop(key);
     }
@@ -475,7 +491,7 @@ final class TaskRunner {
     } else if (look instanceof NextStep.Asks asks) {
       waiting.put(key, asks.reason());
       if (!RepairNote.asked(task).equals(Optional.of(asks.action().text()))) {
-        // All nodes show it, so that people find it wherever they look.
+        // Write the approval request to the ledger, so that every node can display it.
         steps.write(task, new Body.Note(RepairNote.asks(asks.action())));
       }
     } else if (look instanceof NextStep.WaitsUntil waits) {
@@ -499,8 +515,8 @@ final class TaskRunner {
   }
 
   /**
-   * Returns what a task has in common with all that would go on at the same time; empty if an event
-   * or a timer tells when to look at it again. The task of a rule is of a kind of its own.
+   * Returns the key of a task's wait group, shared by tasks that would be unblocked together; empty
+   * if an event or a timer will wake the task. Each repair task has its own group.
    */
   private Optional<String> kind(TaskKey key, TaskView task, NextStep look) {
     String code = waiting.waitingFor(key).map(reason -> reason.code().name()).orElse("");
@@ -517,7 +533,7 @@ final class TaskRunner {
     boolean order = starts.run().order();
     boolean parallel = order && (RemoteCommands.is(task) || node.parts.gate().isEndless(task));
     if (!parallel && !running.isFree(order)) {
-      // Its script came or went between two questions to the gate.
+      // The task's script was added or removed between two calls to the gate.
       due.await(task.id().key(), order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
       return;
     }

@@ -21,22 +21,26 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Saves what a floor takes from this node although its author cannot have known it: entries that a
- * restored image wrote at old sequence numbers, and a task that was reopened too late (O-7).
- * Nothing that it writes starts an action. One thread.
+ * Preserves entries of this node that a floor prunes although the floor's author cannot have seen
+ * them: entries that a restored image wrote at old sequence numbers, and tasks that were reopened
+ * too late (O-7). Nothing that this class writes starts an action. Not thread-safe.
  */
 record UndeliveredEntries(NodeContext node, LedgerWriter writer) {
-  /** The record of a task that may never have reached the other nodes. */
+  /** Action name of the record of a task that may never have reached any peer. */
   static final ActionName ACTION = new ActionName("swarm-undelivered");
 
-  /** Looks at all entries of a task; returns what to write once the forgotten ones are removed. */
+  /**
+   * Examines a task's history, and returns the writes to run after its pruned entries have been
+   * removed.
+   */
   Runnable rescue(List<StoredEntry> history, StoredFloor stored) {
     Floor floor = stored.floor();
     List<StoredEntry> own =
         history.stream().filter(each -> each.entry().author().equals(node.self)).toList();
     Optional<StoredEntry> create =
         history.stream().filter(each -> each.entry().body() instanceof Body.Create).findFirst();
-    // A floor takes a task whole, so its author did not know what it takes from one that stays.
+    // A floor prunes entire tasks. If it covers entries of a task that stays, its author had not
+    // seen them.
     boolean stays = create.filter(each -> !floor.forgets(each.entry())).isPresent();
     List<StoredEntry> lost =
         own.stream()
@@ -65,7 +69,9 @@ record UndeliveredEntries(NodeContext node, LedgerWriter writer) {
   }
 
   /**
-   * A clock may be wrong, and a peer that confirmed an entry may be as far behind: either counts.
+   * Whether an entry of this node may not have reached the floor's author, judging by its timestamp
+   * or by missing confirmations. Either suffices, because a clock may be wrong and a confirming
+   * peer may be equally out of date.
    */
   private boolean isDoubted(StoredEntry own, StoredFloor stored) {
     Entry entry = own.entry();
@@ -75,7 +81,10 @@ record UndeliveredEntries(NodeContext node, LedgerWriter writer) {
             && own.arrival() < endArrival(entry.log()));
   }
 
-  /** Returns when this node left one of its logs: later entries of that log came from peers. */
+  /**
+   * Returns the arrival number at which this node stopped writing to one of its logs. Later entries
+   * of that log came from peers.
+   */
   private long endArrival(LogId log) {
     return LogState.of(node.self, node.ledger.logs()).stream()
         .flatMap(own -> node.ledger.reader().log(own.log(), 1, 1, 1).stream())
@@ -88,7 +97,10 @@ record UndeliveredEntries(NodeContext node, LedgerWriter writer) {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** The record of something that was still to take effect is failed, so that people are told. */
+  /**
+   * Writes the record of an undelivered task. If the task had yet to take effect, the record is
+   * marked as failed so that operators notice it.
+   */
   private void record(TaskView task) {
     ActionName action = task.body().action();
 

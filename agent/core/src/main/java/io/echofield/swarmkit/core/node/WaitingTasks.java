@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Remembers why due tasks wait, and decides which of them are examined again. One thread. */
+/** Remembers why due tasks wait, and decides which of them are examined again. Not thread-safe. */
 final class WaitingTasks {
-  /** A task that stands for its kind, and why it waited. */
+  /** The wait group and previous wait reason of a sampled task. */
   private record Sampled(String kind, Optional<Reason> reason) {}
 
   private final NodeContext node;
@@ -28,11 +28,15 @@ final class WaitingTasks {
     this.due = due;
   }
 
-  /** Examines a task. If it stands for its kind and its reason changes, the others follow. */
+  /**
+   * Examines a task. If it was sampled and its wait reason has changed, queues its entire wait
+   * group.
+   */
   void examine(TaskKey key, Runnable examination) {
     waiting.remove(key);
     examination.run();
-    // While another action runs, the gate was not asked.
+    // The gate is not consulted while another action is running, so there is no new reason to
+    // compare.
     if (sample.containsKey(key) && !due.awaitsHands(key)) {
       Sampled before = sample.remove(key);
       if (!before.reason().equals(waitingFor(key))) {
@@ -89,7 +93,10 @@ final class WaitingTasks {
         .toList();
   }
 
-  /** Thousands of tasks may wait for the same reason, so they share one object. */
+  /**
+   * Records why a task is waiting. Consecutive equal reasons share one object, since thousands of
+   * tasks may have the same one.
+   */
   void put(TaskKey key, Reason reason) {
     if (!reason.equals(lastReason)) {
       lastReason = reason;

@@ -8,15 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The standard input of a command, as its task names it (Y-8). The bytes are not in the ledger.
+ * A task's reference to the standard input of its command (Y-8). The content is not stored in the
+ * ledger.
  *
- * @param file the ID of the bytes, as for a file that is put
+ * @param file the ID of the content, as in a file transfer
  * @param paid whether the operator has accepted the cost of metered links
  */
 public record CommandInput(Bytes file, int size, boolean paid) {
   public static final String PARAMETER = "stdin";
 
-  /** The parameter's default. */
+  /** The parameter's default value, which means no input. */
   public static final String NONE = "none";
 
   public static final int BYTES_MAX = 1_000_000;
@@ -33,7 +34,7 @@ public record CommandInput(Bytes file, int size, boolean paid) {
     return RemoteCommands.is(task) ? of(task.spec().parameters()) : Optional.empty();
   }
 
-  /** The same for the parameters of a command. */
+  /** Parses the input reference in a command's parameters; empty if it is absent or invalid. */
   public static Optional<CommandInput> of(Map<String, String> parameters) {
     return Optional.of(FORM.matcher(parameters.getOrDefault(PARAMETER, NONE)))
         .filter(Matcher::matches)

@@ -7,10 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** How the task of one machine names the head of its group (G-1). Pure. */
+/**
+ * Encodes in a task's salt the reference to the head task of its group (G-1). Has no side effects.
+ */
 public final class GroupTasks {
 
-  /** In a salt after the head's key, so that other tasks need no look-up. */
+  /** Marker that follows the head's key in a salt, so that tasks outside groups need no lookup. */
   private static final int SALT_MARK = 0x67727570;
 
   private GroupTasks() {}
@@ -22,7 +24,8 @@ public final class GroupTasks {
   }
 
   /**
-   * Returns the head that a task's salt names. Only the head's notes show that it belongs to it.
+   * Returns the key of the group head in a task's salt. Only the head's notes prove that the task
+   * belongs to the group.
    */
   public static Optional<TaskKey> headOf(TaskView task) {
     Bytes salt = task.body().salt();
@@ -31,7 +34,7 @@ public final class GroupTasks {
         : Optional.empty();
   }
 
-  /** Returns that head, if it is known and has the same creator. */
+  /** Returns the head task of a task's group, if it is known and has the same creator. */
   public static Optional<TaskView> head(
       TaskView task, Function<TaskKey, Optional<TaskView>> tasks) {
     return headOf(task).flatMap(tasks).filter(head -> head.creator().equals(task.creator()));

@@ -7,13 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes and reads the note that stops a roll (G-3), and the causes by which nodes decide. Pure.
+ * Formats and parses the note that stops a rollout (G-3), and the causes that nodes act on.
  *
- * @param number counts the stops of the roll, because clocks may be wrong
- * @param cause for people
+ * @param number the sequence number of this stop within the rollout; used because clocks may be
+ *     wrong
+ * @param cause the human-readable reason
  */
 public record RollStop(int number, String cause) {
-  /** Begins the notes that end a stop. */
+  /** Prefix of the notes that resume a stopped rollout. */
   public static final String CONTINUED = "continued ";
 
   private static final Pattern NOTE = Pattern.compile("stopped ([0-9]{1,9}): (.*)", Pattern.DOTALL);
@@ -46,14 +47,14 @@ public record RollStop(int number, String cause) {
     return "stopped " + number + ": " + cause;
   }
 
-  /** Reads a note; empty if it is no stop. */
+  /** Parses a stop note; empty for any other note. */
   public static Optional<RollStop> of(String note) {
     return Optional.of(NOTE.matcher(note))
         .filter(Matcher::matches)
         .map(found -> new RollStop(Integer.parseInt(found.group(1)), found.group(2)));
   }
 
-  /** Whether a failed task has stopped the roll of this head, and nobody has continued it. */
+  /** Whether a group's rollout was stopped by a failed task and has not been resumed. */
   public static boolean isByFailure(TaskView head) {
     return head.remarks().stream()
         .map(Entry::noteText)

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The tasks whose bytes travel beside the ledger (Y-1). They take no action's place, and stay
- * RUNNING over a restart.
+ * The kinds of task that transfer data outside the ledger (Y-1). They use no action slot, and stay
+ * RUNNING across a restart.
  */
 public enum TransferKind {
   LOGS("fetch-logs"),
@@ -41,7 +41,10 @@ public enum TransferKind {
         .map(id -> new TaskId(Bytes.ofHex(id)).key());
   }
 
-  /** Returns the kind of a task. Scripts take no parameters, so one may have the same name. */
+  /**
+   * Returns a task's transfer kind; empty for other tasks. A script may have the same action name,
+   * but takes no parameters.
+   */
   public static Optional<TransferKind> of(TaskView task) {
     if (task.target().isPresent() && !task.spec().parameters().isEmpty()) {
       for (TransferKind kind : ALL) {

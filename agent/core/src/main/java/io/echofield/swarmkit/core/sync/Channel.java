@@ -1,22 +1,28 @@
 package io.echofield.swarmkit.core.sync;
 
-/** The place of a frame on a link, which maps it to a topic, a file name or a path. */
+/** The logical channel of a frame. Each link maps it to a topic, a file name or a path. */
 public enum Channel {
-  /** Retained, single writer. */
+  /** A node's latest beacon. Retained, single writer. */
   BEACON(true),
-  /** Retained, single writer. */
+  /** A node's log heads and head signatures. Retained, single writer. */
   HEAD(true),
-  /** Retained ring of slots, single writer. */
+  /** A node's recent entries, in a retained ring of slots with a single writer. */
   TAIL(true),
   /** New and requested entries. */
   DELTA(false),
-  /** Beacons that need not be retained; they take the way of new entries. */
+  /** Beacons that need not be retained. They are routed like new entries. */
   PULSE(false),
-  /** RANGES and WANT. */
+  /** Reconciliation messages: RANGES and WANT. */
   SYNC(false),
-  /** All that one node sends for members whose links are metered, instead of what others send. */
+  /**
+   * A single stream that one node sends for metered members, replacing the messages of all other
+   * nodes.
+   */
   FEED(false),
-  /** JSON for people; retained, single writer; no node decides anything by it. */
+  /**
+   * The health document in human-readable JSON; retained, single writer; no node decides anything
+   * by it.
+   */
   HEALTH(true);
 
   private static final int TAIL_SLOTS = 16;

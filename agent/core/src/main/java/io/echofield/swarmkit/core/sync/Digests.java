@@ -3,8 +3,8 @@ package io.echofield.swarmkit.core.sync;
 /**
  * Digests of the entries that a node holds: nodes with equal digests hold the same entries.
  *
- * @param live of the entries that determine task states
- * @param heads of all logs
+ * @param live the digest of the entries that determine task states
+ * @param heads the digest of all logs
  */
 public record Digests(Digests.Digest live, Digests.Digest heads) {
   /** The digests of an empty ledger, with fingerprints that no salt gives. */

@@ -6,20 +6,20 @@ package io.echofield.swarmkit.core.sync;
  * @param delayMillis longest time that an entry is expected to need, in one direction
  */
 public record Distance(Reach reach, long delayMillis) implements Comparable<Distance> {
-  /** Of a node about which an earlier release reports. */
+  /** The distance of a node whose report was relayed by an earlier release. */
   public static final Distance UNKNOWN = new Distance(Reach.REMOTE, 0);
 
-  /** Longer delays count as this one, so that a wrong report cannot hold a task for ever. */
+  /** Upper limit for delays, so that a wrong report cannot block a task for ever. */
   public static final long DELAY_MILLIS_MAX = 3_600_000;
 
-  /** Every radio has a longer delay. */
+  /** Lower bound for the delay of any radio link. */
   private static final long RADIO_DELAY_MILLIS_MIN = 60_000;
 
-  /** The kind of way, nearest first. Radio and metered links are slow, all others fast. */
+  /** The kind of route, nearest first. Radio and metered links are slow, all others fast. */
   public enum Reach {
-    /** Fast links alone lead to the peer. */
+    /** The route uses only fast links. */
     LOCAL,
-    /** A slow link lies between, but the peer has a fast link too. */
+    /** The route includes a slow link, but the peer also has a fast one. */
     OTHER_SITE,
     /** The peer has only slow links. */
     REMOTE
@@ -29,14 +29,17 @@ public record Distance(Reach reach, long delayMillis) implements Comparable<Dist
     delayMillis = Math.min(delayMillis, DELAY_MILLIS_MAX);
   }
 
-  /** Returns the distance of a node that the peer at this distance reports. */
+  /** Returns the total distance to a node that lies {@code further} beyond this peer. */
   public Distance then(Distance further) {
     Reach whole =
         further.reach == Reach.LOCAL && reach != Reach.LOCAL ? Reach.OTHER_SITE : further.reach;
     return new Distance(whole, delayMillis + further.delayMillis);
   }
 
-  /** Whether the way is as slow as one with a radio; reports do not name its links. */
+  /**
+   * Whether the route is slow enough to include a radio link. Reports do not list the links of a
+   * route.
+   */
   public boolean crossesRadio() {
     return reach != Reach.LOCAL && delayMillis > RADIO_DELAY_MILLIS_MIN;
   }

@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * A decoded frame with a valid MAC.
  *
- * @param sender as the frame names it: only a hint unless the signature is verified, because any
- *     member can forge it
- * @param signature over {@link #signedPart}, or empty
+ * @param sender the sender named in the frame: only a hint unless the signature is verified,
+ *     because any member can forge it
+ * @param signature the signature over {@link #signedPart}; empty if unsigned
  * @param signedPart the bytes that the signature covers, with domain and swarm ID; empty if
  *     unsigned
  */

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Port: encodes and decodes frames. Implemented by {@code wire}; holds the swarm ID, the frame key
- * and the sender's key ID. Pure, any thread.
+ * and the sender's key ID. Thread-safe and free of side effects.
  */
 public interface FrameCodec {
   /** Reason to refuse a frame made with a key that this node never had. */
@@ -25,7 +25,10 @@ public interface FrameCodec {
   /** Reason for a swarm that encrypts to refuse a member's plain frame. */
   String NOT_ENCRYPTED = "not encrypted";
 
-  /** The same three for a frame that this node wrote itself and that a transport retained. */
+  /**
+   * Reason to refuse a retained frame that this node wrote itself under an earlier key or
+   * encryption setting.
+   */
   String OWN_PAST = "own, with an earlier key";
 
   /** Largest frame in bytes; longer ones are refused before they are parsed. */
@@ -40,13 +43,10 @@ public interface FrameCodec {
    */
   Decoded<Frame> decode(Bytes frame);
 
-  /**
-   * Returns the sender that a refused frame names. Without a MAC that fits, anybody may have
-   * written it.
-   */
+  /** Returns the sender that a refused frame names. Without a valid MAC, it may be forged. */
   Optional<Author> claimedSender(Bytes frame);
 
-  /** Returns an upper bound for the bytes of a DELTA or ENTRIES frame beside its entries. */
+  /** Returns an upper bound for the bytes of a DELTA or ENTRIES frame excluding its entries. */
   int overheadBytes();
 
   /**
@@ -54,7 +54,7 @@ public interface FrameCodec {
    */
   int entryBytes(int canonicalBytes);
 
-  /** The same for a DELTA frame alone, which has entries without their headers: a closer bound. */
+  /** Like {@link #entryBytes}, but a tighter bound for DELTA frames, which omit entry headers. */
   int deltaEntryBytes(int canonicalBytes);
 
   /**
@@ -74,7 +74,7 @@ public interface FrameCodec {
   }
 
   /**
-   * Returns an upper bound for the bytes of a RANGES frame beside its ranges, for any stamp and
+   * Returns an upper bound for the bytes of a RANGES frame excluding its ranges, for any stamp and
    * salt.
    */
   int rangesOverheadBytes();
@@ -87,6 +87,6 @@ public interface FrameCodec {
    */
   int rangeBytes(Bytes before, Message.Ranges.Range range);
 
-  /** Returns an upper bound for the bytes of a FRAG frame beside its fragment. */
+  /** Returns an upper bound for the bytes of a FRAG frame excluding its fragment. */
   int fragOverheadBytes();
 }

@@ -22,10 +22,10 @@ import java.util.TreeSet;
  * Index behind the HEADS digest: the hash of an item for every log, so that a gap, a fork or a
  * missing head signature changes the sum.
  *
- * <p>A log that changed is hashed again only when the index is read. One thread.
+ * <p>A log that changed is hashed again only when the index is read. Not thread-safe.
  */
 public final class HeadsIndex {
-  /** Logs of which the order of their changes is remembered. */
+  /** Maximum number of recently changed logs that are tracked in order. */
   private static final int RECENT_MAX = 64;
 
   private final Author self;
@@ -35,7 +35,7 @@ public final class HeadsIndex {
   private final SortedSet<LogId> changed = new TreeSet<>();
   private long changes;
 
-  /** The last change of a log, counted over all logs. */
+  /** A log's latest change, numbered across all logs. */
   private record Change(LogId log, long number) {}
 
   public HeadsIndex(Author self, Ledger ledger) {
@@ -60,7 +60,7 @@ public final class HeadsIndex {
   }
 
   /**
-   * Returns up to so many logs in the order of their IDs: one of this node's own, those that
+   * Returns up to {@code max} logs in the order of their IDs: one of this node's own, those that
    * changed last, and others if there is room.
    */
   public List<LogState> newest(int max) {
@@ -71,8 +71,8 @@ public final class HeadsIndex {
   }
 
   /**
-   * Returns the logs that changed after so many changes, in the order of their IDs; empty if they
-   * are more than {@code max} or no longer known.
+   * Returns the logs that changed after the given change number, in the order of their IDs; empty
+   * if they are more than {@code max} or no longer known.
    */
   public List<LogState> changedSince(long change, int max) {
     List<LogId> logs = recentLogs(change);

@@ -7,12 +7,13 @@ import java.util.Optional;
  *
  * @param frameBytesMax largest payload in bytes
  * @param retained whether the transport retains channels for later readers
- * @param burstBytes most bytes that the node sends before it waits {@value #BURST_PAUSE_MILLIS} ms
- * @param medium how the time of the link is shared
+ * @param burstBytes maximum number of bytes that the node sends before it waits {@value
+ *     #BURST_PAUSE_MILLIS} ms
+ * @param medium the kind of medium, which determines how bandwidth is shared
  * @param bytesPerSecond average that the node plans to send, its share of the channel; 0 = limited
  *     only by the bursts
  * @param feeds whether the transport carries {@link Channel#FEED} from this node to others
- * @param air the share of a radio that tells its time on the air; it replaces {@code
+ * @param air the airtime share, for a radio that reports airtime; it replaces {@code
  *     bytesPerSecond}
  * @param slowLine present if the round trip takes seconds; the medium is then {@link
  *     Medium#METERED}
@@ -44,17 +45,20 @@ public record LinkLimits(
    */
   public static final int FRAME_BYTES_MIN = 180;
 
-  /** How the time of a link is shared. */
+  /** The kind of medium, which determines how a link's bandwidth is shared. */
   public enum Medium {
-    /** Enough time: beacons at a fixed interval and after changes. */
+    /** Ample bandwidth: beacons are sent at a fixed interval and after changes. */
     LAN,
-    /** The same in files: each one that is not retained must be written and cleaned up. */
+    /**
+     * A shared folder. Like {@link #LAN}, but each message that is not retained is a file that must
+     * be cleaned up.
+     */
     FOLDER,
     /** Each byte counts, whether sent or received: it costs money, or the line is slow. */
     METERED,
     /**
-     * Little time: digests by Trickle, health on its own timer, nothing retained, the live set
-     * before history.
+     * Scarce airtime: digests are paced by Trickle, health has its own timer, nothing is retained,
+     * and the live set is synchronised before the history.
      */
     RADIO
   }
@@ -114,7 +118,7 @@ public record LinkLimits(
         frameBytesMax, false, RADIO_BURST_FRAMES * frameBytesMax, Medium.RADIO, bytesPerSecond);
   }
 
-  /** Returns the limits of a radio that tells its time on the air. */
+  /** Returns the limits of a radio that reports its airtime. */
   public static LinkLimits radio(int frameBytesMax, AirShare air) {
     int burstBytes = AIR_BURST_FRAMES * frameBytesMax;
     return new LinkLimits(
@@ -138,17 +142,17 @@ public record LinkLimits(
   private static final int AIR_BURST_FRAMES = 12;
   private static final int FAR_NODES_MAX = 32;
 
-  /** Most bytes of a beacon about its sender, with all leases and readings. */
+  /** Maximum size of the sender's own part of a beacon, with all leases and readings. */
   private static final int OWN_BEACON_BYTES = 3_000;
 
-  /** Most bytes about one far node. */
+  /** Maximum size of one relayed report in bytes. */
   private static final int FAR_NODE_BYTES = 300;
 
   public boolean radio() {
     return medium == Medium.RADIO;
   }
 
-  /** Whether this is a radio that tells its time on the air. */
+  /** Whether this is a radio that reports its airtime. */
   public boolean onAir() {
     return air.isPresent();
   }
@@ -163,8 +167,8 @@ public record LinkLimits(
   }
 
   /**
-   * Returns how many far nodes one beacon reports here; the next ones report the others. None by
-   * radio: air time is too scarce.
+   * Returns the maximum number of relayed reports per beacon; the rest follow in later beacons. It
+   * is 0 on a radio, where airtime is too scarce.
    */
   public int farNodes() {
     int room = (frameBytesMax - OWN_BEACON_BYTES) / FAR_NODE_BYTES;

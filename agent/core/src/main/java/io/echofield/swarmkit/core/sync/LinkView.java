@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import java.util.List;
 
 /**
- * State of a link, for people.
+ * A snapshot of a link's state, for display.
  *
  * @param pending entries that no peer reachable on the link has confirmed
  * @param resync whether the backlog is too long to replay, so that reconciliation replaces it

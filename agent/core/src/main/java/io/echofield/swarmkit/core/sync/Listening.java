@@ -4,7 +4,7 @@ package io.echofield.swarmkit.core.sync;
 public enum Listening {
   /** Only {@link Channel#FEED}, which has everything that this node needs. */
   FEED,
-  /** Also the retained tails of others: new entries where no node sends a feed. */
+  /** The feed and the peers' retained tails, which supply new entries if no node sends a feed. */
   TAILS,
   /** Everything, as on any other link: while the node catches up without a feed. */
   ALL

@@ -19,7 +19,7 @@ public sealed interface Message {
   /** Calls the visitor's method for this kind of message. */
   <R> R accept(Visitor<R> visitor);
 
-  /** One method for each kind. */
+  /** Visitor with one method per message type. */
   interface Visitor<R> {
     R beacon(Beacon beacon);
 
@@ -57,11 +57,11 @@ public sealed interface Message {
    * Periodic message with a node's presence, digests, health and leases.
    *
    * @param liveOnly whether the sender holds only the live set
-   * @param name empty by radio
-   * @param publicKey empty if the roster has the key
+   * @param name the sender's name; empty on a radio link
+   * @param publicKey the sender's key; empty if the roster has it
    * @param goodbye whether the sender is stopping
-   * @param version of the sender's program, see {@link #isVersion}; empty by radio
-   * @param far nodes that some receivers may not hear themselves
+   * @param version the sender's software version (see {@link #isVersion}); empty on a radio link
+   * @param far relayed reports of nodes that some receivers may not reach directly
    * @param manner how the sender uses this link
    */
   record Beacon(
@@ -92,7 +92,7 @@ public sealed interface Message {
       return with(health, name, version);
     }
 
-    /** Returns this beacon with another manner. */
+    /** Returns a copy of this beacon with the given link usage. */
     public Beacon with(Manner newManner) {
       return new Beacon(
           stamp,
@@ -130,7 +130,7 @@ public sealed interface Message {
           manner);
     }
 
-    /** Returns whether a text is a legal version, or empty: ASCII without blanks. */
+    /** Returns whether a string is empty or a valid version: printable ASCII without spaces. */
     public static boolean isVersion(String text) {
       return text.length() <= VERSION_CHARACTERS_MAX
           && text.chars().allMatch(c -> c > ' ' && c <= '~');
@@ -139,7 +139,7 @@ public sealed interface Message {
     /**
      * How a node uses a link; {@link #NONE} in earlier releases. By radio it has only traits.
      *
-     * @param nextSeconds its next beacon comes within this time; 0 if it does not say
+     * @param nextSeconds the maximum time until the sender's next beacon; 0 if unspecified
      */
     public record Manner(int nextSeconds, Feeding feeding, List<Trait> traits) {
       public static final Manner NONE = new Manner(0, Feeding.NONE, List.of());
@@ -153,21 +153,23 @@ public sealed interface Message {
       }
     }
 
-    /** What peers must know, most of it as candidates for any-node tasks. */
+    /**
+     * Flags that a node announces in its beacons, mostly to coordinate claims on any-node tasks.
+     */
     public enum Trait {
-      /** It has a fast link too. Said only on radio and metered links. */
+      /** The sender also has a fast link. Announced only on radio and metered links. */
       HAS_FAST_LINK(1),
-      /** It is catching up on this link, so nobody needs to wait for its claims. */
+      /** The sender is catching up on this link, so peers need not wait for its claims. */
       CATCHING_UP(2),
-      /** It forwards a backlog that it has not received completely. */
+      /** The sender is forwarding a backlog that it has not received completely. */
       FORWARDS_BACKLOG(4),
-      /** It answers claims in a large group too. */
+      /** The sender sends receipts for claims even in a large group. */
       ANSWERS_CLAIMS(8),
-      /** It knows of a floor, which earlier releases never do. */
+      /** The sender knows of a floor. Earlier releases never set this flag. */
       FOLLOWS_FLOOR(16),
-      /** Its link is on a slow line. */
+      /** The sender's link is on a slow line. */
       SLOW_LINE(32),
-      /** It reads the feed only because of that line, whose traffic costs nothing. */
+      /** The sender reads the feed only because its line is slow; its traffic is free of charge. */
       FREE_LINE(64);
 
       private final int bit;
@@ -176,22 +178,22 @@ public sealed interface Message {
         this.bit = bit;
       }
 
-      /** Returns its value on the wire. */
+      /** Returns this flag's bit on the wire. */
       public int bit() {
         return bit;
       }
     }
 
-    /** What a node has to do with the feed on a link. */
+    /** A node's role in the feed of a link. */
     public enum Feeding {
       NONE,
-      /** It can send the feed. */
+      /** The node is able to send the feed. */
       CAN,
-      /** It sends the feed, or this message is a part of it. */
+      /** The node sends the feed, or this message is a part of it. */
       SENDS,
-      /** Its link is metered, so it reads nothing else. */
+      /** The node's link is metered, so it reads only the feed. */
       NEEDS,
-      /** The same, and it has received nothing of the feed since its link came up. */
+      /** Like {@link #NEEDS}, but the node has received no feed message since its link came up. */
       BEGINS;
 
       /** Whether the sender reads only the feed. */
@@ -206,8 +208,8 @@ public sealed interface Message {
     /**
      * The newest beacon of another node, forwarded to peers that may not hear it.
      *
-     * @param stamp of that beacon
-     * @param ageSeconds time since it was sent, as far as known
+     * @param stamp the stamp of the relayed beacon
+     * @param ageSeconds the estimated age of the relayed beacon
      * @param suspect a broker reported that the node's connection broke, and nothing came since
      */
     public record Far(
@@ -233,7 +235,7 @@ public sealed interface Message {
   }
 
   /**
-   * The logs that the sender holds, of those whose key ({@link LogId#key}) lies in a range.
+   * The heads of the sender's logs whose keys ({@link LogId#key}) lie in a range.
    *
    * @param items ascending by log, each once, all within the bounds
    * @param lower inclusive bound as a prefix of a key; empty: the beginning
@@ -292,7 +294,7 @@ public sealed interface Message {
     }
   }
 
-  /** Any entries. */
+  /** Arbitrary entries, from any logs. */
   record Entries(List<Entry> entries) implements Message {
     public Entries {
       entries = List.copyOf(entries);
@@ -307,7 +309,7 @@ public sealed interface Message {
   /**
    * A range summary: describes a space by ranges, each of which begins where the one before ended.
    *
-   * @param salt of the fingerprints: the counter of the beacon that is answered
+   * @param salt the salt of the fingerprints: the counter of the beacon that is answered
    * @param ranges ascending by their upper bounds; only the last may go to the end of the space
    */
   record Ranges(Space space, Stamp stamp, long salt, List<Range> ranges) implements Message {
@@ -363,7 +365,10 @@ public sealed interface Message {
       }
     }
 
-    /** {@code upper}: exclusive bound as a key prefix, empty = end of the space. */
+    /**
+     * One range of a summary. {@code upper} is its exclusive bound as a key prefix; empty means the
+     * end of the space.
+     */
     public record Range(Bytes upper, Content content) {}
 
     /** What the sender holds in a range. */
@@ -373,13 +378,13 @@ public sealed interface Message {
         return true;
       }
 
-      /** Not described in this message. */
+      /** The range is not described in this message. */
       record Skip() implements Content {}
 
       /** The sender holds nothing in the range and wants all of it. */
       record Empty() implements Content {}
 
-      /** 64 bits over sum and count. */
+      /** A 64-bit fingerprint of the sum and count of the range's items. */
       record Fingerprint(long bits) implements Content {}
 
       /** IDs of the entries in the range, all of one length. */
@@ -415,7 +420,7 @@ public sealed interface Message {
      */
     public record LogRange(LogId log, long from, long to) {}
 
-    /** An entry by the beginning of its ID, from a byte offset on. */
+    /** Requests an entry by ID prefix, starting at a byte offset. */
     public record Item(Bytes id, int offset) {}
 
     @Override

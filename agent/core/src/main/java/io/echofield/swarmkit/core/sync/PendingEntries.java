@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Entries that no peer reachable on a link has confirmed, for people.
+ * Entries that no peer reachable on a link has confirmed, for display.
  *
- * @param count number of those examined
- * @param bytes their canonical size
+ * @param count the number of pending entries among those examined
+ * @param bytes the total canonical size of the counted entries
  * @param complete whether all entries were examined; if not, there may be more
- * @param oldest the first of them
+ * @param oldest the oldest pending entries
  * @param lacking for each reachable peer, how many of the examined entries it has not confirmed,
  *     including those that another peer has
  */

@@ -39,7 +39,7 @@ public interface SyncHost {
   /** Sets what a metered link receives. */
   void listen(LinkName link, Listening listening);
 
-  /** Sets which tails a link receives that is not metered. */
+  /** Sets which retained tails an unmetered link subscribes to. */
   default void readTails(LinkName link, List<TailFilter> filters) {}
 
   /** Stores the number of a new session. */
@@ -48,20 +48,20 @@ public interface SyncHost {
   /** Stores the cursor of a link. */
   void cursor(LinkName link, long arrival);
 
-  /** The content of a beacon. */
+  /** The level of detail of a beacon. */
   enum BeaconForm {
-    /** Everything, with the profile, which changes rarely: for a LAN. */
+    /** A full beacon including the rarely changing profile, for a LAN. */
     WITH_PROFILE,
-    /** Everything except the profile: for a LAN. */
+    /** A full beacon without the profile, for a LAN. */
     WHOLE,
-    /** Everything about the others, little about this node: for the feed. */
+    /** A feed beacon, with reports on the peers and only a summary of this node. */
     FEED,
     /** Only digests: for a radio, and where the transport retains the rest. */
     DIGEST,
     /** Digests, leases and a short health: for a radio, on its own timer. */
     STATUS;
 
-    /** Returns whether it is for a LAN. */
+    /** Returns whether this is a full beacon, as sent on a LAN. */
     public boolean whole() {
       return this == WHOLE || this == WITH_PROFILE;
     }

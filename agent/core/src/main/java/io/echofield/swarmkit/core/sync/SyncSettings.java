@@ -4,14 +4,14 @@ import io.echofield.swarmkit.core.id.LinkName;
 import java.util.List;
 
 /**
- * Times of the sync engine, in monotonic milliseconds, and what a node stores.
+ * Settings of the sync engine. Times are monotonic milliseconds.
  *
  * @param beaconMillis longest time between two beacons on a LAN link that is up
  * @param healthMaxAgeMillis silence after which a peer is no longer reachable
  * @param liveOnly whether this node stores only the live set: it neither compares nor answers
  *     HEADS, and is in sync if LIVE is equal
  * @param everyDocument whether links that are not metered get the health document after each health
- *     check, even without news
+ *     check, even if nothing changed
  * @param withoutDocuments the links that are configured to carry no readable documents
  */
 public record SyncSettings(

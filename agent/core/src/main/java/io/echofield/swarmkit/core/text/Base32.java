@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.core.text;
 
-/** Writes bytes with five bits for each character, without padding. */
+/** Encodes bytes in Base32, without padding. */
 public final class Base32 {
   private Base32() {}
 

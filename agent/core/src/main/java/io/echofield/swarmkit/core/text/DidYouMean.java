@@ -6,14 +6,14 @@ import java.util.Optional;
 
 /** Finds the known word that a misspelt one probably means. */
 public final class DidYouMean {
-  /** With more changed letters than this, or than half of the word, it is another word. */
+  /**
+   * Maximum edit distance of a suggestion. It is also limited to half the length of the typed word.
+   */
   private static final int DISTANCE_MAX = 3;
 
   private DidYouMean() {}
 
-  /**
-   * Returns the nearest word. One that {@code typed} begins comes before one with other letters.
-   */
+  /** Returns the closest known word, preferring those that start with {@code typed}. */
   public static Optional<String> of(String typed, Collection<String> known) {
     return known.stream()
         .filter(word -> word.startsWith(typed) || isNear(typed, word))
@@ -26,7 +26,10 @@ public final class DidYouMean {
     return distance(typed, word) <= Math.min(DISTANCE_MAX, typed.length() / 2);
   }
 
-  /** Returns how many letters to insert, remove, change, or swap with the next one. */
+  /**
+   * Returns the edit distance: the number of insertions, deletions, substitutions and adjacent
+   * swaps.
+   */
   public static int distance(String a, String b) {
     int[] beforeLast = new int[b.length() + 1];
     int[] last = new int[b.length() + 1];

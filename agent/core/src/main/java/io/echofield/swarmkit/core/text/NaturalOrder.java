@@ -3,11 +3,11 @@ package io.echofield.swarmkit.core.text;
 import java.util.Comparator;
 
 /**
- * Sorts names for people: van-2 before van-10. Do not use it for an order that is stored, or that
+ * Sorts names for display: van-2 before van-10. Do not use it for an order that is stored, or that
  * nodes must agree on, because earlier releases sort by characters.
  */
 public final class NaturalOrder {
-  /** Only equal strings compare as equal. */
+  /** Compares names in natural order. Only equal strings compare as equal. */
   public static final Comparator<String> NAMES = NaturalOrder::compare;
 
   private NaturalOrder() {}

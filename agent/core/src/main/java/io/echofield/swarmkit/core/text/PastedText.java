@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds the characters that web pages and word processors put in place of plain ones. Pure. */
+/**
+ * Finds the characters that web pages and word processors put in place of plain ones. Has no side
+ * effects.
+ */
 public final class PastedText {
   /** Spaces, invisible characters, dashes, quotes, the ellipsis, minus and full-width forms. */
   private static final Pattern ODD =
@@ -16,7 +19,10 @@ public final class PastedText {
 
   private PastedText() {}
 
-  /** Names an invisible character at either end of a name in a path. Inside one it may be meant. */
+  /**
+   * Describes an invisible character at the start or end of a path segment. One in the middle may
+   * be intentional.
+   */
   public static Optional<String> invisibleInPath(String path) {
     return AT_EDGE
         .matcher(path)
@@ -30,7 +36,7 @@ public final class PastedText {
     return text.replaceAll("\\p{Zs}", " ").replaceAll("\\p{Cf}", "");
   }
 
-  /** Names the first such character: {@code U+2013 (en dash)}. */
+  /** Describes the first typographic or invisible character, such as {@code U+2013 (en dash)}. */
   public static Optional<String> oddCharacter(String text) {
     return ODD.matcher(text)
         .results()

@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Why something is as it is: a code and its fields, without words. Code decides by the code; only
- * {@code api.MessageCatalog} turns a reason into sentences.
+ * A structured explanation: a code and its fields, without any text. Logic depends on the code;
+ * only {@code api.MessageCatalog} turns a reason into sentences.
  *
  * @param fields each a {@code String}, {@code Long}, {@code List<String>}, {@link Time}, {@link
  *     Span} or another reason
@@ -19,7 +19,7 @@ public record Reason(Code code, SortedMap<String, Object> fields) {
   public interface Code {
     String name();
 
-    /** Returns the name for JSON, metrics and the files of words: {@code cut-off}. */
+    /** Returns the name for JSON, metrics and message catalogues: {@code cut-off}. */
     default String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -44,7 +44,7 @@ public record Reason(Code code, SortedMap<String, Object> fields) {
     return code.equals(other);
   }
 
-  /** Returns a copy with one more field. An empty text adds none. */
+  /** Returns a copy with one more field. An empty string is ignored. */
   public Reason with(String name, String text) {
     return text.isEmpty() ? this : put(name, text);
   }
@@ -53,7 +53,7 @@ public record Reason(Code code, SortedMap<String, Object> fields) {
     return put(name, number);
   }
 
-  /** Returns a copy with one more field. An empty list adds none. */
+  /** Returns a copy with one more field. An empty list is ignored. */
   public Reason with(String name, List<String> texts) {
     return texts.isEmpty() ? this : put(name, List.copyOf(texts));
   }
@@ -76,7 +76,7 @@ public record Reason(Code code, SortedMap<String, Object> fields) {
     return new Reason(code, more);
   }
 
-  /** Returns a field that is a text; empty if there is none. */
+  /** Returns a string field; an empty string if it is absent. */
   public String text(String name) {
     return fields.get(name) instanceof String text ? text : "";
   }

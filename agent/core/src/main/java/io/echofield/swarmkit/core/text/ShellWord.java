@@ -8,7 +8,7 @@ public final class ShellWord {
 
   private ShellWord() {}
 
-  /** Returns a text or path itself if the shell takes it unchanged, otherwise in single quotes. */
+  /** Returns a string or path, in single quotes if the shell would otherwise interpret it. */
   public static String of(Object word) {
     String text = word.toString();
     return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.text;
 /**
  * Turns what a program wrote for a terminal into plain text, piece by piece. It removes escape
  * sequences (ECMA-48), bidirectional overrides and all control characters but tabs and line feeds.
- * A carriage return ends its line, so that no text is overwritten. One thread.
+ * A carriage return ends its line, so that no text is overwritten. Not thread-safe.
  */
 public final class TerminalCodes {
   private static final char ESC = 0x1b;
@@ -24,7 +24,7 @@ public final class TerminalCodes {
   private boolean lineHasText;
   private boolean endedByReturn;
 
-  /** Returns a whole text without codes. */
+  /** Removes all terminal codes from a complete string. */
   public static String strip(String text) {
     return new TerminalCodes().next(text);
   }
@@ -42,7 +42,10 @@ public final class TerminalCodes {
     return plain.toString();
   }
 
-  /** A line feed ends any code, so that a broken one hides no further lines. */
+  /**
+   * Advances the parser, and returns whether the character belongs to a code. A line feed ends any
+   * code, so that a malformed one hides no further lines.
+   */
   private boolean isPartOfCode(char c) {
     if (c == ESC) {
       state = State.ESCAPE;

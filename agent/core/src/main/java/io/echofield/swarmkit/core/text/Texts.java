@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Texts that are the same on every machine, whatever language it is set to. */
+/** String utilities that do not depend on the locale. */
 public final class Texts {
   private Texts() {}
 
   /**
-   * Formats like {@link String#format(String, Object...)}, always with the digits 0 to 9 and a
-   * decimal point. The language of the machine decides about both otherwise, so a file name or a
-   * message could not be read again on another one.
+   * Formats like {@link String#format(String, Object...)} in the root locale. Localised digits or
+   * decimal separators would make file names and messages unreadable on other machines.
    */
   @FormatMethod
   public static String format(@FormatString String form, Object... values) {
@@ -39,9 +38,10 @@ public final class Texts {
   }
 
   /**
-   * Checks the form of a name.
+   * Checks that a name matches a pattern.
    *
-   * @throws IllegalArgumentException if it has another one; the message shows rule and value
+   * @throws IllegalArgumentException if it does not match; the message shows the pattern and the
+   *     value
    */
   public static void requireMatch(String what, Pattern legal, String text) {
     if (!legal.matcher(text).matches()) {
@@ -60,7 +60,7 @@ public final class Texts {
     return text.replaceAll("\\p{Cntrl}", "?");
   }
 
-  /** Adds single quotes, within which YAML knows no other escape than a doubled one. */
+  /** Returns a single-quoted YAML string, in which the only escape is a doubled quote. */
   public static String yamlQuoted(String text) {
     return "'" + text.replace("'", "''") + "'";
   }

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.core.text;
 
 /**
- * Why this node does not start a task now. Such a reason is never stored or sent; its words are a
- * clause in {@code reasons.properties}.
+ * Why this node does not start a task now. Such a reason is never stored or sent; its message is in
+ * {@code reasons.properties}.
  */
 public enum WaitCode implements Reason.Code {
-  // the task
+  // Reasons that concern the task.
   WAIT_SAME_ID,
   WAIT_UNVERIFIED,
   WAIT_EARLIER,
@@ -14,9 +14,12 @@ public enum WaitCode implements Reason.Code {
   WAIT_FLOOR,
   WAIT_ROSTER,
   WAIT_RESTORED,
-  /** {@code text}: the refusal, as the ledger would store it. */
+  /**
+   * This node refuses the task. The field {@code text} has the refusal as the ledger would store
+   * it.
+   */
   WAIT_REFUSED,
-  // this node
+  // Reasons that concern this node.
   WAIT_NO_AGENT,
   WAIT_READ_ONLY,
   WAIT_AT_LIMIT,
@@ -29,9 +32,12 @@ public enum WaitCode implements Reason.Code {
   WAIT_OTHER_ACTION,
   WAIT_COMMANDS,
   WAIT_INPUT,
-  /** {@code text}: why the machine is busy; the ledger stores the same if root refuses for it. */
+  /**
+   * The machine is busy. The field {@code text} says why, in the words that the ledger stores if
+   * the root helper refuses for that reason.
+   */
   WAIT_MACHINE,
-  // claims
+  // Reasons that concern claiming a task.
   WAIT_LABEL,
   WAIT_CATCH_UP,
   WAIT_GATEWAY,
@@ -44,7 +50,7 @@ public enum WaitCode implements Reason.Code {
   WAIT_OTHER_HOLDER,
   WAIT_EXCLUSIVE,
   WAIT_TAKEOVERS_USED,
-  // rules
+  // Reasons that concern remediation rules.
   WAIT_TROUBLE_UNSEEN,
   WAIT_CONDITION_GONE,
   WAIT_CONDITION_NEW,
@@ -56,7 +62,7 @@ public enum WaitCode implements Reason.Code {
   WAIT_OTHERS_SILENT,
   WAIT_REPAIR_TURN,
   WAIT_PEER_REPAIRS,
-  // why a rule only reports what it would do; the words say what to change
+  // Reasons why a rule is in dry-run mode. Their messages say what to change.
   DRY_RUN_OF_RULE,
   DRY_RUN_OF_NODE,
   DRY_RUN_UNCONFIRMED

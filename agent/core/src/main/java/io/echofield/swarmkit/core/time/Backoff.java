@@ -1,6 +1,9 @@
 package io.echofield.swarmkit.core.time;
 
-/** Computes how long to wait before the next attempt after several failures in a row. Pure. */
+/**
+ * Computes how long to wait before the next attempt after several failures in a row. Has no side
+ * effects.
+ */
 public final class Backoff {
   private static final int DOUBLINGS_MAX = 30;
 
@@ -10,7 +13,7 @@ public final class Backoff {
    * Returns the base, doubled for each failure after the first, up to the cap.
    *
    * @param failures attempts in a row that failed; less than 1 counts as 1
-   * @param baseMillis 1 or more
+   * @param baseMillis the first delay, at least 1
    */
   public static long delayMillis(int failures, long baseMillis, long capMillis) {
     int doublings = Math.min(Math.max(failures - 1, 0), DOUBLINGS_MAX);
@@ -20,10 +23,10 @@ public final class Backoff {
   }
 
   /**
-   * Returns the same delay less a random part of up to half of it, so that a thousand nodes do not
-   * come back at the same moment.
+   * Returns the backoff delay, reduced by a jitter of up to half so that nodes do not all retry at
+   * once.
    *
-   * @param chance 0 (inclusive) to 1 (exclusive), evenly distributed
+   * @param chance a uniform random number from 0 (inclusive) to 1 (exclusive)
    */
   public static long delayMillis(int failures, long baseMillis, long capMillis, double chance) {
     long whole = delayMillis(failures, baseMillis, capMillis);

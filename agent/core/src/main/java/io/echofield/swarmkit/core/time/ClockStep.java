@@ -4,11 +4,11 @@ package io.echofield.swarmkit.core.time;
  * A step of the wall clock. Times that were read from it before must be moved by the same amount.
  *
  * @param fromWallMillis the first reading of this process, before the step
- * @param untilWallMillis the last one before the step
- * @param stepMillis how far it was set forward; negative: back
+ * @param untilWallMillis the last reading before the step
+ * @param stepMillis how far the clock was set forward; negative if it was set back
  */
 public record ClockStep(long fromWallMillis, long untilWallMillis, long stepMillis) {
-  /** Smaller steps do not matter in texts such as "5 min ago". */
+  /** Smallest clock step that is handled. Smaller ones do not affect texts such as "5 min ago". */
   public static final long STEP_MILLIS_MIN = 60_000;
 
   /** Moves a time that was read before the step; times from other clocks stay unchanged. */

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.core.time;
 
 /**
- * Stamps entries, based on the wall clock.
+ * A hybrid logical clock that timestamps entries.
  *
- * <p>One thread. Each stamp is greater than the last, even if the wall clock stands still or steps
- * back. A received time moves this clock forward only up to {@value #AHEAD_MAX_MILLIS} ms ahead of
- * the wall clock, so that a node with its clock in 2099 cannot move the whole swarm there.
+ * <p>Not thread-safe. Each stamp is greater than the last, even if the wall clock stands still or
+ * steps back. A received time moves this clock forward only up to {@value #AHEAD_MAX_MILLIS} ms
+ * ahead of the wall clock, so that a node with its clock in 2099 cannot move the whole swarm there.
  */
 public final class HybridClock {
   /**
@@ -36,7 +36,7 @@ public final class HybridClock {
     return last;
   }
 
-  /** Takes the time of a received entry. */
+  /** Advances this clock to a received entry's time, unless that is too far ahead. */
   public Admission witness(HybridTime seen, long wallMillis) {
     if (seen.wallMillis() > HybridTime.ofWall(wallMillis).wallMillis() + AHEAD_MAX_MILLIS) {
       return Admission.SUSPECT;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.core.time;
 
 import java.math.BigDecimal;
 
-/** Formats spans of time, given in milliseconds. Pure. */
+/** Formats spans of time, given in milliseconds. Has no side effects. */
 public final class Spans {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
@@ -11,7 +11,7 @@ public final class Spans {
 
   private Spans() {}
 
-  /** Returns the form of the configuration: {@code 500ms}, {@code 90s}, {@code 7d}. */
+  /** Formats a duration in configuration syntax: {@code 500ms}, {@code 90s}, {@code 7d}. */
   public static String text(long millis) {
     if (millis % SECOND != 0) {
       return millis + "ms";

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.core.time;
 
-/** Limits the work that other machines can cause, with tokens that return over time. One thread. */
+/** A token bucket that rate-limits the work that other machines can cause. Not thread-safe. */
 public final class TokenBucket {
   private final double max;
   private final double perMilli;

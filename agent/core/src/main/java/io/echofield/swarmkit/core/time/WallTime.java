@@ -7,7 +7,9 @@ public final class WallTime {
 
   private WallTime() {}
 
-  /** Whether the clock had been set: an earlier time is impossible. */
+  /**
+   * Whether a time is plausible. One before {@link #FIRST_MILLIS} means that the clock was not set.
+   */
   public static boolean isPossible(long wallMillis) {
     return wallMillis >= FIRST_MILLIS;
   }

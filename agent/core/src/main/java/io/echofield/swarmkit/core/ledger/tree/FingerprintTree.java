@@ -11,22 +11,22 @@ import java.util.List;
  *
  * <p>A record is a key and a 32-byte element; sums are over the elements, modulo 2^256. Records are
  * ordered as unsigned bytes. A bound is a byte string of any length in the same order, so a bound
- * that is shorter than a record sorts before every record that it begins. A range goes from a bound
- * (inclusive; empty: the beginning) to a bound (exclusive; empty: the end); a range whose end is
- * not above its beginning has no records.
+ * that is shorter than a record sorts before every record of which it is a prefix. A range goes
+ * from a bound (inclusive; empty: the beginning) to a bound (exclusive; empty: the end); a range
+ * whose end is not above its beginning has no records.
  *
  * <p>All records are in heap, in a B+ tree of byte arrays. In a large set each needs 4 bytes beside
  * its own, and up to 8 after half of the records were removed (FingerprintTreeHeapTest). Changes,
  * summaries and bounds take time in the logarithm of the count. Deterministic: the same records
- * give the same answers, whatever the order of their insertion. One thread.
+ * give the same answers, whatever the order of their insertion. Not thread-safe.
  */
 public final class FingerprintTree {
   private static final int KEY_BYTES_MAX = 64;
 
-  // fixed
+  // Set at construction.
   private final int recordBytes;
 
-  // changed by add and remove
+  // Mutable state, changed by add and remove.
   TreeNode root;
 
   /** Count and sum of a range. */

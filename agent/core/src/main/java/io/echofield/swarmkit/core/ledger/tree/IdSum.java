@@ -12,7 +12,7 @@ public record IdSum(long w0, long w1, long w2, long w3) {
   public static final int BYTES = 32;
   public static final IdSum ZERO = new IdSum(0, 0, 0, 0);
 
-  /** Returns the sum in 32 bytes, big-endian. */
+  /** Decodes a sum from 32 big-endian bytes. */
   public static IdSum of(Bytes bytes) {
     if (bytes.size() != BYTES) {
       throw new IllegalArgumentException(

@@ -4,7 +4,7 @@ package io.echofield.swarmkit.core.ledger.tree;
  * Number of elements and their sum modulo 2^256. Like {@link IdSum}, but changed in place, without
  * an object for each step.
  *
- * <p>An element is 32 bytes, read as a big-endian number. One thread.
+ * <p>An element is 32 bytes, read as a big-endian number. Not thread-safe.
  */
 class Tally {
   private long count;

@@ -5,20 +5,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Ascending nodes of one height, found by the lowest record of each, so that no separators are
- * stored. One thread.
+ * An inner node of a {@link FingerprintTree}. Its sorted children are searched by their lowest
+ * records, so no separator keys are stored. Not thread-safe.
  */
 final class TreeBranch extends TreeNode {
-  /** Children of one branch; one more splits it. */
+  /** Maximum number of children. A branch with more is split. */
   static final int CHILDREN_MAX = 32;
 
-  /** A branch of fewer children is joined with its neighbour. */
+  /** Minimum number of children. A branch with fewer is merged with its sibling. */
   static final int CHILDREN_MIN = CHILDREN_MAX / 4;
 
   private static final int SPARE_CHILDREN = 4;
   private static final int JOINED_CHILDREN_MAX = CHILDREN_MAX * 3 / 4;
 
-  // The first `size` places are in use.
+  // The first `size` slots are in use.
   TreeNode[] children;
   int size;
   private TreeLeaf first;

@@ -5,17 +5,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Records one after the other in one array, which is at most {@link #SPARE_RECORDS} longer than
- * they need after an insertion, and twice that after a deletion. One thread.
+ * A leaf of a {@link FingerprintTree}, with its records packed into one array. The array has at
+ * most {@link #SPARE_RECORDS} unused slots after an insertion, and twice that after a deletion. Not
+ * thread-safe.
  */
 final class TreeLeaf extends TreeNode {
-  /** Records of one leaf; one more splits it. */
+  /** Maximum number of records. A leaf with more is split. */
   static final int RECORDS_MAX = 128;
 
-  /** A leaf of fewer records is joined with its neighbour. */
+  /** Minimum number of records. A leaf with fewer is merged with its sibling. */
   static final int RECORDS_MIN = RECORDS_MAX / 4;
 
-  /** Records by which an array grows, so that not every insertion copies it. */
+  /** Number of records by which an array grows, so that not every insertion copies it. */
   static final int SPARE_RECORDS = 4;
 
   private static final int JOINED_RECORDS_MAX = RECORDS_MAX * 3 / 4;
@@ -145,10 +146,7 @@ final class TreeLeaf extends TreeNode {
     return (int) count();
   }
 
-  /**
-   * Compares the lowest record with a bound by unsigned bytes; a prefix comes before what it
-   * begins.
-   */
+  /** Compares the lowest record with a bound by unsigned bytes; a prefix sorts first. */
   int compareFirst(byte[] bound) {
     return compare(0, bound);
   }

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.util.List;
 
 /**
- * A part of a {@link FingerprintTree}: ascending records, and the tally of their elements, which
- * each change keeps. Only the root may be empty. One thread.
+ * A node of a {@link FingerprintTree}: sorted records, and a running tally of their elements. Only
+ * the root may be empty. Not thread-safe.
  */
 abstract sealed class TreeNode extends Tally permits TreeLeaf, TreeBranch {
   /** Adds a record; returns false, without a change, if it is there already. */
@@ -29,17 +29,20 @@ abstract sealed class TreeNode extends Tally permits TreeLeaf, TreeBranch {
   /** Returns the leaf with the lowest records. */
   abstract TreeLeaf first();
 
-  /** Returns whether the node has too many parts; it is split before the operation ends. */
+  /**
+   * Returns whether the node has too many records or children; it is split before the operation
+   * ends.
+   */
   abstract boolean tooLarge();
 
-  /** Returns whether the node has too few parts; the root may. */
+  /** Returns whether the node has too few records or children, which only the root may have. */
   abstract boolean tooSmall();
 
   /** Splits off the upper half as a new node. */
   abstract TreeNode split();
 
   /**
-   * Takes over the parts of the next node of the same kind, which is then discarded.
+   * Merges in the content of the next sibling, which is then discarded.
    *
    * @return whether the joined node is so large that it should be split again
    */

@@ -22,40 +22,42 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Holds back the any-node tasks whose end may still be on its way to this node, and announces that
- * to the peers (C-18). One thread; times are monotonic milliseconds.
+ * Holds back the any-node tasks whose results may still be in transit to this node, and announces
+ * that to the peers (C-18). Not thread-safe; times are monotonic milliseconds.
  */
 public final class BacklogGate {
-  /** The next file of a USB drive, which may have the ends, is read within this time. */
+  /**
+   * Time allowed for reading the next bundle on a USB drive, which may contain the tasks' results.
+   */
   static final long NEXT_FILE_MILLIS = 5_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** A link that has cut off peers, and when. */
+  /** A link failure that made peers unreachable, and its time. */
   private record Outage(LinkName link, long mono) {}
 
-  /** From where a task, or the newest entry of another node about it, came. */
+  /** The source of a task, or of the latest entry that a peer wrote for it. */
   enum Kind {
-    /** This process created it. */
+    /** This process created the task. */
     OWN,
-    /** It was open at the start, or a new roster made it open. */
+    /** The task was open at startup, or a new roster reopened it. */
     FOUND,
     FILE,
     LINK
   }
 
-  /** {@code link}: of the kind {@link Kind#LINK}. */
+  /** The source and arrival time of a task. {@code link} is present only for {@link Kind#LINK}. */
   record Origin(Kind kind, Optional<LinkName> link, long mono) {}
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final Distances distances;
 
-  // while the process runs
+  // In-memory state.
   private final SortedMap<TaskKey, Origin> origins = new TreeMap<>();
   private final SortedMap<LinkName, List<Trait>> announced = new TreeMap<>();
 
-  /** When the peers on each link were last told that this node is catching up, or no longer. */
+  /** When this node last announced on each link that it is catching up or has caught up. */
   private final SortedMap<LinkName, Long> skippedMono = new TreeMap<>();
 
   /** The gateways that forward a backlog, and when each last said so. */
@@ -64,7 +66,9 @@ public final class BacklogGate {
   /** The members whose last beacon named a roster that this node lacked, with its version. */
   private final SortedMap<Author, Long> rosters = new TreeMap<>();
 
-  /** The tasks that first appeared here when all of these gateways were already forwarding. */
+  /**
+   * The tasks that first arrived after all currently forwarding gateways had started forwarding.
+   */
   private final SortedSet<TaskKey> newTasks = new TreeSet<>();
 
   private Optional<Outage> outage = Optional.empty();
@@ -89,7 +93,7 @@ public final class BacklogGate {
     fileUntilMono = earlier.fileUntilMono;
   }
 
-  /** Notes from where news of an unsettled any-node task came. */
+  /** Records the source of a new entry for an unsettled any-node task. */
   void came(TaskKey key, Kind kind, Optional<LinkName> link) {
     boolean first = origins.put(key, new Origin(kind, link, node.now.monoMillis())) == null;
     boolean live =
@@ -102,7 +106,7 @@ public final class BacklogGate {
     }
   }
 
-  /** Notes a task about which nothing has arrived since the start. */
+  /** Registers a task for which no entry has arrived since startup. */
   void found(TaskKey key) {
     origins.putIfAbsent(key, new Origin(Kind.FOUND, Optional.empty(), node.now.monoMillis()));
   }
@@ -117,9 +121,9 @@ public final class BacklogGate {
   }
 
   /**
-   * Notes a part of a file, after its entries were merged.
+   * Records that one part of a bundle has been merged.
    *
-   * @param heads what the file's maker had; it follows the entries
+   * @param heads the exporter's log heads, which come after the entries in a bundle
    */
   public void carried(List<Message.Heads> heads) {
     boolean complete =
@@ -130,12 +134,12 @@ public final class BacklogGate {
     fileUntilMono = node.now.monoMillis() + (complete ? NEXT_FILE_MILLIS : giveUpMillis());
   }
 
-  /** Notes entries from a file that does not say what its maker had. */
+  /** Records an import from a file that does not list its exporter's log heads. */
   public void imported() {
     fileUntilMono = Math.max(fileUntilMono, node.now.monoMillis() + NEXT_FILE_MILLIS);
   }
 
-  /** Takes a peer's newest live beacon. */
+  /** Handles a peer's newest live beacon. */
   void heard(Author sender, Message.Beacon beacon) {
     if (beacon.manner().has(Trait.FORWARDS_BACKLOG) && !beacon.goodbye()) {
       if (forwarding.put(sender, node.now.monoMillis()) == null) {
@@ -180,7 +184,7 @@ public final class BacklogGate {
         : Optional.empty();
   }
 
-  /** Whether the end of any task may be on its way here. */
+  /** Whether the result of any task may still be in transit to this node. */
   public boolean mayArrive() {
     return readsFile()
         || !forwarding.isEmpty()
@@ -191,7 +195,7 @@ public final class BacklogGate {
   /** Call when a link has broken, and peers are no longer reachable without it. */
   public void cutOff(LinkName link) {
     long mono = node.now.monoMillis();
-    // A link that keeps breaking must leave time for work.
+    // Ignore outages in quick succession, so that a flapping link cannot block all work.
     if (outage.filter(last -> mono < last.mono() + 2 * outageMillis()).isEmpty()) {
       outage = Optional.of(new Outage(link, mono));
     }
@@ -233,25 +237,30 @@ public final class BacklogGate {
                     .isPresent());
   }
 
-  /** Short enough for a claim to outlast it without a renewal. */
+  /**
+   * Returns how long to wait for a broken link. It is short enough for a claim to survive without
+   * renewal.
+   */
   private long outageMillis() {
     return node.settings.leaseMillis() / 2;
   }
 
-  /** Whether the end of a task may be part of what is arriving on a link. */
+  /** Whether a task's result may be in the backlog that is arriving on a link. */
   private boolean concerns(ClaimLink link, Origin origin) {
     CatchUp catchUp = link.catchUp();
     if (origin.link().filter(link.name()::equals).isPresent()) {
       return catchUp.behind();
     } else if (link.limits().radio() && !distances.isRemote()) {
-      return false; // a radio holds up no task of a fast link
+      return false; // A radio backlog never delays a task from a fast link.
     }
     return origin.kind() == Kind.FOUND
         ? catchUp.behind() || (catchUp.unsure() && !compared)
         : catchUp.behind() && origin.mono() < catchUp.sinceMono();
   }
 
-  /** Whether a neighbour created the task while the gateways were already forwarding. */
+  /**
+   * Whether a directly connected peer created the task while the gateways were already forwarding.
+   */
   private boolean cameFromCreator(TaskView task, Origin origin) {
     return origin.kind() == Kind.LINK
         && task.term() == 0
@@ -260,8 +269,8 @@ public final class BacklogGate {
   }
 
   /**
-   * Whether a task is younger than the backlogs, and the nodes that send them let this site go
-   * first.
+   * Whether a task was created at this site after the backlogs began, and all forwarding gateways
+   * are elsewhere and thus give this site precedence.
    */
   private boolean isNewAtThisSite(TaskView task) {
     return newTasks.contains(task.id().key())
@@ -271,8 +280,9 @@ public final class BacklogGate {
   }
 
   /**
-   * A node at its limit requests nothing, so it may have missed the end of a task. If all nodes are
-   * at theirs, they continue: only finished tasks free the heap.
+   * Whether this node is at a resource limit while some peer is not. Such a node requests no
+   * entries, so it may have missed a task's result. If all nodes are at their limits they keep
+   * working, because only finished tasks free heap.
    */
   private boolean yieldsAtLimit() {
     return node.limits.full().isPresent()
@@ -293,12 +303,12 @@ public final class BacklogGate {
     return !compared && node.now.monoMillis() < comparedByMono();
   }
 
-  /** In an open swarm only the creator runs a task. */
+  /** Whether other members could claim tasks. In an open swarm only the creator runs a task. */
   boolean hasRivals() {
     return !node.roster.open() && node.roster.members().size() > 1;
   }
 
-  /** A node without links has nobody to wait for. */
+  /** Returns the deadline for the first reconciliation. A node without links does not wait. */
   private long comparedByMono() {
     return node.settings.links().isEmpty() ? Long.MIN_VALUE : startedMono + giveUpMillis();
   }
@@ -308,9 +318,9 @@ public final class BacklogGate {
   }
 
   /**
-   * Follows the links and announces new traits.
+   * Updates the gate from the state of the links, and announces changed traits.
    *
-   * @return whether a task may be held for another reason now, or no longer
+   * @return whether the reasons for holding tasks back may have changed
    */
   public boolean update() {
     long mono = node.now.monoMillis();
@@ -351,11 +361,12 @@ public final class BacklogGate {
   private boolean isNews(ClaimLink link) {
     List<Trait> news = news(link);
     List<Trait> before = announced.getOrDefault(link.name(), news);
-    // A node that became remote waits for all others, whatever they assume.
+    // On a slow link, announce only added traits. A node that lost its fast link waits for all
+    // peers, whatever they assume.
     return link.slow() ? !before.containsAll(news) : !before.equals(news);
   }
 
-  /** Returns the traits whose change is worth a beacon. */
+  /** Returns the current traits whose change triggers a beacon. */
   private List<Trait> news(ClaimLink link) {
     if (link.slow()) {
       return distances.isRemote() ? List.of() : List.of(Trait.HAS_FAST_LINK);
@@ -380,14 +391,19 @@ public final class BacklogGate {
             || forwarding.keySet().stream().anyMatch(gateway -> isOnlyOn(from, to, gateway)));
   }
 
-  /** Gateways in a ring must not keep each other's announcements alive. */
+  /**
+   * Whether a gateway is forwarding a backlog on one link and is unknown on the other. This keeps
+   * gateways in a ring from sustaining each other's announcements.
+   */
   private boolean isOnlyOn(ClaimLink link, ClaimLink not, Author gateway) {
     return link.peers().has(gateway, Trait.FORWARDS_BACKLOG)
         && !not.peers().heardSince(gateway, Long.MIN_VALUE)
         && node.now.monoMillis() < quietMono(link);
   }
 
-  /** Returns when a link has brought no entry for so long that no backlog arrives there. */
+  /**
+   * Returns the time at which a link's backlog is considered finished if no further entry arrives.
+   */
   private long quietMono(ClaimLink link) {
     boolean slow = link.slow() || link.peers().anyOnSlowLine();
     return link.lastEntryMono() + (slow ? giveUpMillis() : CatchUp.QUIET_MILLIS);
@@ -398,7 +414,7 @@ public final class BacklogGate {
     return announced.getOrDefault(link.name(), List.of()).contains(Trait.CATCHING_UP);
   }
 
-  /** Whether peers on a link may have been skipping this node at any time since this one. */
+  /** Whether peers on a link may have been skipping this node at any point since the given time. */
   boolean wasSkipped(ClaimLink link, long sinceMono) {
     long toldMono = skippedMono.getOrDefault(link.name(), Long.MIN_VALUE);
     return isSkipped(link) || sinceMono < toldMono + node.settings.leaseMillis();

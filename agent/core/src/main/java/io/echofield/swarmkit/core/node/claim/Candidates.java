@@ -16,22 +16,25 @@ import java.util.function.Predicate;
 /**
  * Orders the candidates for an any-node task, and decides how long this node waits before it claims
  * it (C-3). Nearer nodes go first; among equally near ones the rank decides, as it does between
- * competing claims. One thread.
+ * competing claims. Not thread-safe.
  */
 final class Candidates {
-  /** Highest turn. In a larger swarm the last nodes claim together, and their ranks decide. */
+  /**
+   * Maximum position in the claim order. In a larger swarm the last nodes claim together, and their
+   * ranks decide.
+   */
   static final int TURN_MAX = 63;
 
   /** Shortest time between two updates of the reachable nodes. */
   static final long FRESH_MILLIS = 1_000;
 
-  /** On fast links an entry usually needs this part of the longest delay. */
+  /** Ratio of the maximum to the typical delivery delay on fast links. */
   private static final int USUAL_DELAY_PART = 4;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final Distances distances;
-  // while the process runs
+  // In-memory state.
   private List<Author> present = List.of();
   private long freshUntilMono = Long.MIN_VALUE;
 
@@ -40,7 +43,9 @@ final class Candidates {
     this.distances = distances;
   }
 
-  /** Returns the peers that are present (C-15) or just starting, as at most a second ago. */
+  /**
+   * Returns the peers that are present (C-15) or starting up. The result is cached for one second.
+   */
   List<Author> present() {
     long mono = node.now.monoMillis();
     if (mono >= freshUntilMono) {
@@ -59,14 +64,12 @@ final class Candidates {
     return present;
   }
 
-  /**
-   * Whether the last call of {@link #present} returned this peer; does not look at all peers again.
-   */
+  /** Whether the last call of {@link #present} returned this peer. Does not refresh the cache. */
   boolean wasPresent(Author peer) {
     return Collections.binarySearch(present, peer) >= 0;
   }
 
-  /** A node may claim tasks before its first health report. */
+  /** Whether a peer is starting up. Such a peer may claim tasks before its first health report. */
   private boolean isStarting(Author author) {
     return node.board
         .peer(author)
@@ -74,7 +77,7 @@ final class Candidates {
         .isPresent();
   }
 
-  /** Call when a peer has appeared. */
+  /** Invalidates the cached list of peers. Call when a peer has appeared. */
   void refresh() {
     freshUntilMono = Long.MIN_VALUE;
   }
@@ -100,8 +103,9 @@ final class Candidates {
   }
 
   /**
-   * Returns which peers go before this node. Of any two nodes, at least one takes the other to go
-   * first; that one waits until the other knows its claim (C-17).
+   * Returns a predicate for the peers that precede this node in claiming a task. Of any two nodes,
+   * at least one considers the other to precede it, and waits until the other has seen its claim
+   * (C-17).
    */
   Predicate<Author> precedes(TaskView task) {
     boolean remote = distances.isRemote();
@@ -124,7 +128,7 @@ final class Candidates {
     return !distances.isRemote() && distances.isLocal(task.creator());
   }
 
-  /** Returns which nodes have a higher rank for a task than this one (M-6). */
+  /** Returns a predicate for the nodes that outrank the given author for a task (M-6). */
   Predicate<Author> outranks(TaskView task, Author author) {
     SwarmHash hash = node.parts.hash();
     Bytes id = task.id().bytes();

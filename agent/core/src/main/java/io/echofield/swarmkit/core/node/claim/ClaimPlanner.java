@@ -26,29 +26,38 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides the next step of an any-node task: wait for this node's turn, claim the task, wait
+ * Decides the next step of an any-node task: wait for this node's turn, claim the task, wait to see
  * whether another claim wins, and start. While another node's lease is valid, the task is left to
  * it.
  *
  * <p>After a restart, the node releases a claim from an earlier session. If that claim was started,
- * the attempt ends as FAILED with an unknown outcome. One thread.
+ * the attempt ends as FAILED with an unknown outcome. Not thread-safe.
  */
 public final class ClaimPlanner {
   /** Length of one turn on a LAN, and the shortest time for which a claim settles. */
   static final long SLOT_MILLIS = 500;
 
-  /** A holder whose renewals do not arrive here keeps its task this long while it is present. */
+  /**
+   * How long a holder that is present keeps its task although its lease renewals do not reach this
+   * node.
+   */
   static final long PRESENT_MILLIS_MAX = 86_400_000;
 
-  /** The same for a holder that may be at a site behind a radio, where nobody reports on it. */
+  /**
+   * How long a holder keeps its task if it may be at a site behind a radio link, from which no
+   * reports are relayed.
+   */
   static final long BEHIND_RADIO_MILLIS = 3 * LeaseTable.RADIO_MILLIS;
 
-  /** Peers come and go without an event that concerns a task. */
+  /**
+   * Polling interval for waiting claims, because no task event signals that a peer has appeared or
+   * left.
+   */
   private static final long LOOK_AGAIN_MILLIS = 1_000;
 
   /**
-   * Most claims of this node that have not started; with this many it claims nothing further. Their
-   * leases and that of the running task fit in a beacon.
+   * Maximum number of unstarted claims of this node. Their leases and that of the running task fit
+   * in one beacon.
    */
   static final int CLAIMS_MAX = 8;
 
@@ -69,9 +78,10 @@ public final class ClaimPlanner {
   /**
    * A task's state when it was last examined.
    *
-   * @param heardMono since when it has this state, or when its holder last renewed the lease
-   * @param biddingMono since when it was free and this node had room for it. The turns count from
-   *     there; otherwise all nodes that were busy would claim the same tasks together.
+   * @param heardMono when the task entered this state, or when its holder last renewed the lease
+   * @param biddingMono since when the task has been free and this node able to claim it. Turns
+   *     start at this time; otherwise all previously busy nodes would claim the same tasks
+   *     together.
    * @param first whether the task has been in this state since this process first saw it
    */
   private record Watch(
@@ -107,7 +117,7 @@ public final class ClaimPlanner {
     }
   }
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final ExecutionGate gate;
   private final Labels labels;
@@ -117,7 +127,7 @@ public final class ClaimPlanner {
   private final ClaimSettling settling;
   private final LeaseTable leases;
   private final EarlierClaims earlier;
-  // while the process runs
+  // In-memory state.
   private final SortedMap<TaskKey, Watch> watches = new TreeMap<>();
 
   public ClaimPlanner(NodeContext node, ExecutionGate gate, LeaseTable leases) {
@@ -143,7 +153,7 @@ public final class ClaimPlanner {
     }
   }
 
-  /** Takes over what an earlier core of this process knew of peers and backlogs. */
+  /** Takes over the peer and backlog state of the instance that this one replaces. */
   public void resume(ClaimPlanner before) {
     distances.resume(before.distances);
     backlog.resume(before.backlog);
@@ -157,7 +167,7 @@ public final class ClaimPlanner {
     return backlog;
   }
 
-  /** Takes a peer's live beacon that is newer than all before. */
+  /** Handles a peer's newest live beacon. */
   public void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
     if (distances.route(sender).isEmpty() || !candidates.wasPresent(sender)) {
       candidates.refresh();
@@ -167,7 +177,10 @@ public final class ClaimPlanner {
     settling.heard(link, sender, beacon);
   }
 
-  /** Takes a new entry about an unsettled any-node task; {@code from}: empty if not over a link. */
+  /**
+   * Handles a new entry for an unsettled any-node task. {@code from} is empty if it did not arrive
+   * on a link.
+   */
   public void merged(TaskView task, Entry entry, Optional<LinkName> from, boolean foreign) {
     TaskKey key = task.id().key();
     if (foreign) {
@@ -209,9 +222,9 @@ public final class ClaimPlanner {
       // Another claim won, or the task changed otherwise.
       leases.drop(key);
     }
-    // A claim in this node's name that this process found at first sight, or in its store, is from
-    // an earlier session. A later one is from a duplicate node that runs at the same time, and is
-    // respected like that of any other node.
+    // A claim in this node's name that existed when this process first saw the task, or was in its
+    // store, is from an earlier session. A later one is from a duplicate node that runs at the same
+    // time, and is respected like that of any other node.
     boolean mine = bearsMyName && (held.isPresent() || watch.first() || earlier.has(task));
     return switch (task.status()) {
       case OPEN, FAILED -> bid(task, watch, handsFree, now);
@@ -232,7 +245,7 @@ public final class ClaimPlanner {
     leases.drop(key);
   }
 
-  /** Decides about a claim of this node: of this process, or of an earlier session. */
+  /** Returns the next step for a task that this node claimed, in this session or an earlier one. */
   private NextStep claimed(
       TaskView task, Optional<LeaseTable.Held> held, boolean handsFree, Now now) {
     if (held.isEmpty() || leases.lost(held.get(), now)) {
@@ -323,7 +336,7 @@ public final class ClaimPlanner {
         .orElseGet(NextStep.Rests::new);
   }
 
-  /** Decides about a task that another node holds. */
+  /** Returns the next step for a task that another node holds. */
   private NextStep respect(TaskView task, Watch watch, boolean handsFree, Now now) {
     Optional<Reason> stays = whyNoTakeover(task);
     if (stays.isPresent()) {
@@ -346,7 +359,10 @@ public final class ClaimPlanner {
         : Optional.empty();
   }
 
-  /** The lease of a removed member ends immediately, because its entries no longer count. */
+  /**
+   * Returns when this node considers a peer's lease expired. The lease of a removed member ends
+   * immediately, because its entries are no longer accepted.
+   */
   private long respectedUntilMono(Author holder, long heardMono) {
     boolean removed = !node.roster.open() && node.roster.member(holder).isEmpty();
     if (removed) {
@@ -364,7 +380,7 @@ public final class ClaimPlanner {
         untilMono, Math.min(longestMono, node.now.monoMillis() + node.settings.leaseMillis()));
   }
 
-  /** Returns for how long a holder keeps its task whose renewals do not arrive here. */
+  /** Returns how long a holder may keep its task if its lease renewals do not reach this node. */
   private long longestMillis(Author holder) {
     boolean reported =
         distances.route(holder).filter(route -> !route.next().equals(holder)).isPresent();
@@ -456,8 +472,8 @@ public final class ClaimPlanner {
   }
 
   /**
-   * Takes the renewals in another node's beacon, which must be live, signed and newer than all
-   * before. A node can renew only its own claims.
+   * Applies the lease renewals in a peer's beacon, which must be live, signed and its newest. A
+   * node can renew only its own claims.
    */
   public void renewed(Author sender, List<Message.Beacon.Lease> renewals, Now now) {
     for (Message.Beacon.Lease renewal : renewals) {

@@ -20,35 +20,39 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides when a claim of this node has settled: every candidate that goes first knows it, and
- * whatever that one wrote before is known here (C-17). A neighbour on a fast link shows this by a
- * receipt; for others the node waits for a round trip. One thread; times are monotonic
+ * Decides when a claim of this node has settled: every preceding candidate has seen it, and this
+ * node has everything that they wrote before (C-17). A direct peer on a fast link shows this with a
+ * receipt; for other peers the node waits for a round trip. Not thread-safe. Times are monotonic
  * milliseconds.
  */
 final class ClaimSettling {
-  /** Until when a claim waits, and for which peer it waits longest. */
+  /** The end of a claim's waiting time, and the peer that determines it. */
   record Wait(long untilMono, Optional<Author> peer) {
     Wait orLater(long mono, Author other) {
       return mono > untilMono ? new Wait(mono, Optional.of(other)) : this;
     }
   }
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final Distances distances;
   private final Candidates candidates;
   private final BacklogGate backlog;
 
   /**
-   * Neighbours that let a claim time out, with that claim. Nobody waits for them until they have
-   * received it: one with a full disk sends beacons, but stores nothing.
+   * Direct peers that did not confirm a claim in time, with that claim. They are not awaited again
+   * until they confirm it, because a peer with a full disk sends beacons but stores nothing.
    */
   private final SortedMap<Author, StoredEntry> silent = new TreeMap<>();
 
-  /** From when on nobody waits for each neighbour that is catching up. */
+  /**
+   * For each direct peer that is catching up, the time after which claims no longer wait for it.
+   */
   private final SortedMap<Author, Long> skippedFromMono = new TreeMap<>();
 
-  /** When each of these had caught up; for a while it needs receipts from all. */
+  /**
+   * When each peer finished catching up. For a while afterwards it needs receipts from all nodes.
+   */
   private final SortedMap<Author, Long> caughtUpMono = new TreeMap<>();
 
   /** When a radio last had entries that it could not send yet. */
@@ -61,10 +65,10 @@ final class ClaimSettling {
     this.backlog = backlog;
   }
 
-  /** Takes a peer's newest live beacon. */
+  /** Handles a peer's newest live beacon. */
   void heard(ClaimLink link, Author peer, Message.Beacon beacon) {
     if (beacon.manner().has(Trait.CATCHING_UP)) {
-      // A claim that it sent before may still be on its way.
+      // A claim that the peer sent earlier may still be in transit.
       skippedFromMono.putIfAbsent(peer, node.now.monoMillis() + link.delayMillis());
     } else if (distances.fastLinkTo(peer).filter(link::equals).isPresent()
         && skippedFromMono.remove(peer) != null) {
@@ -75,7 +79,7 @@ final class ClaimSettling {
   /**
    * Returns how long a claim waits if no further receipt arrives.
    *
-   * @param sentMono when it was handed to the links
+   * @param sentMono when the claim was handed to the links
    */
   Wait waitOf(TaskView task, StoredEntry claim, long sentMono) {
     if (!backlog.hasRivals()) {
@@ -85,7 +89,8 @@ final class ClaimSettling {
     Predicate<Author> precedes = candidates.precedes(task);
     long timeoutMono = sentMono + node.settings.leaseMillis();
     Wait wait = new Wait(strangersMono(task, sentMono), Optional.empty());
-    // A task may overtake the first beacon of its creator, which knows nobody to wait for yet.
+    // A task may arrive before the first beacon of its creator, which does not yet know any peers
+    // to wait for.
     if (!candidates.present().contains(task.creator())
         && node.engine.reach().hears(task.creator(), node.now.monoMillis())) {
       wait = wait.orLater(sentMono + node.settings.leaseMillis() / 4, task.creator());
@@ -97,7 +102,7 @@ final class ClaimSettling {
       if (hasReceived(peer, claim)) {
         witnessed |= fast.isPresent();
       } else if (fast.isEmpty()) {
-        // An earlier release takes a slow line for a metered link, and does not wait long enough.
+        // Earlier releases treat a slow line as a metered link, and do not wait long enough.
         boolean awaited =
             precedes.test(peer)
                 || (distances.slowLineTo(peer).isPresent() && !candidates.isAtHome(task))
@@ -168,7 +173,7 @@ final class ClaimSettling {
                 link.peers().receipts(peer).covers(claim, node.ledger, backlog.isSkipped(link)));
   }
 
-  /** Whether a neighbour is expected to send a receipt. Two nodes never skip each other. */
+  /** Whether a direct peer is expected to send a receipt. Two nodes never skip each other. */
   private boolean answers(ClaimLink link, Author peer, long sentMono) {
     boolean skipped =
         node.now.monoMillis() >= skippedFromMono.getOrDefault(peer, Long.MAX_VALUE)
@@ -179,7 +184,7 @@ final class ClaimSettling {
         && (link.small() || link.peers().has(peer, Trait.ANSWERS_CLAIMS));
   }
 
-  /** Whether a peer may not know yet that this node takes part again, and so not wait for it. */
+  /** Whether a peer may not yet know that this node is back, and so may not wait for it. */
   private boolean isNewcomer(Author peer, long sentMono) {
     return distances
         .route(peer)
@@ -190,7 +195,7 @@ final class ClaimSettling {
         .isPresent();
   }
 
-  /** Returns until when to wait for candidates behind slow links of which too little is known. */
+  /** Returns until when to wait for unknown candidates that may be behind slow links. */
   private long strangersMono(TaskView task, long sentMono) {
     Optional<LinkName> cameOver = backlog.origin(task.id().key()).flatMap(BacklogGate.Origin::link);
     long settled = sentMono;
@@ -258,7 +263,10 @@ final class ClaimSettling {
     return Math.min(latestMono, distances.slowEntryMono() + SlowLine.DELAY_MILLIS);
   }
 
-  /** On a busy radio, a claim and the steps of others wait in queues before they travel. */
+  /**
+   * Returns when a claim's round trip should be complete, including the time spent in the queues of
+   * a busy radio.
+   */
   private long roundTripMono(Distance distance, long sentMono) {
     long settled = sentMono + distance.roundTripMillis();
     if (distance.reach() == Distance.Reach.LOCAL || distance.equals(Distance.UNKNOWN)) {
@@ -278,7 +286,7 @@ final class ClaimSettling {
     return Math.min(queuedMono, settled + CatchUp.RADIO_MILLIS_MAX);
   }
 
-  /** Sends a receipt for a neighbour's claim if that neighbour waits for one from this node. */
+  /** Sends a receipt for a direct peer's claim if that peer is waiting for one from this node. */
   void answer(TaskView task, Author claimer, ClaimLink link) {
     if (link.slow() || distances.fastLinkTo(claimer).filter(link::equals).isEmpty()) {
       return;

@@ -16,13 +16,13 @@ import java.util.TreeSet;
 
 /**
  * Remembers how entries travel to each peer: from its live beacons, and from the reports of
- * gateways (C-16). A peer that has gone keeps its last distance. One thread.
+ * gateways (C-16). A peer that has gone keeps its last distance. Not thread-safe.
  */
 public final class Distances {
   /**
-   * One way to a peer.
+   * A route to a peer.
    *
-   * @param link the link of this node on which it begins
+   * @param link the link of the first hop
    * @param next the peer itself, or the gateway that reported it
    */
   record Route(LinkName link, Author next, Distance distance, long heardMono) {}
@@ -30,7 +30,10 @@ public final class Distances {
   private final NodeContext node;
   private final SortedMap<Author, Route> routes = new TreeMap<>();
 
-  /** The peers that last said that they have only slow links. By radio only a status says so. */
+  /**
+   * The peers that last reported having only slow links. On a radio link, only status beacons
+   * report this.
+   */
   private final SortedSet<Author> remote = new TreeSet<>();
 
   private long slowEntryMono = Long.MIN_VALUE / 2;
@@ -44,7 +47,7 @@ public final class Distances {
     remote.addAll(earlier.remote);
   }
 
-  /** Takes a peer's newest live beacon. */
+  /** Updates the route to a peer from its newest live beacon. */
   void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
     boolean mayTell = !link.limits().radio() || beacon.health().isPresent();
     if (beacon.manner().has(Message.Beacon.Trait.HAS_FAST_LINK)) {
@@ -55,14 +58,17 @@ public final class Distances {
     offer(sender, new Route(link.name(), sender, hop(link, sender, beacon), node.now.monoMillis()));
   }
 
-  /** Takes a retained beacon. The first live one of a peer on a slow line may be minutes away. */
+  /**
+   * Learns the route to a peer on a slow line from its retained beacon, because its first live
+   * beacon may take minutes.
+   */
   public void retained(ClaimLink link, Author sender, Message.Beacon beacon) {
     if (beacon.manner().has(Message.Beacon.Trait.SLOW_LINE) && route(sender).isEmpty()) {
       heard(link, sender, beacon);
     }
   }
 
-  /** Takes a gateway's report on a node behind it. */
+  /** Updates the route to a node from a gateway's report. */
   public void reported(
       ClaimLink link, Author gateway, Message.Beacon beacon, Message.Beacon.Far far) {
     Distance whole = hop(link, gateway, beacon).then(far.distance());
@@ -103,7 +109,10 @@ public final class Distances {
     return new Distance(site ? Distance.Reach.OTHER_SITE : Distance.Reach.REMOTE, delay);
   }
 
-  /** Keeps the shortest way that still works. */
+  /**
+   * Stores a route if it is shorter than the current one, updates it, or replaces one that no
+   * longer works.
+   */
   private void offer(Author peer, Route route) {
     Route before = routes.get(peer);
     if (before == null
@@ -122,7 +131,7 @@ public final class Distances {
             || mono - route.heardMono() <= node.settings.healthMaxAgeMillis());
   }
 
-  /** Returns the way to a peer; empty if it is not known. */
+  /** Returns the route to a peer; empty if it is not known. */
   Optional<Route> route(Author peer) {
     return Optional.ofNullable(routes.get(peer));
   }
@@ -136,7 +145,7 @@ public final class Distances {
     return of(peer).delayMillis() >= SlowLine.DELAY_MILLIS;
   }
 
-  /** Notes a new entry that came over a link. */
+  /** Records that an author's new entry arrived on a link. */
   public void arrived(Author author) {
     if (isSlowToReach(author)) {
       slowEntryMono = node.now.monoMillis();
@@ -148,7 +157,7 @@ public final class Distances {
     return slowEntryMono;
   }
 
-  /** Whether fast links alone lead to a node, or last did. */
+  /** Whether the last known route to a node uses only fast links. */
   boolean isLocal(Author author) {
     return author.equals(node.self) || of(author).reach() == Distance.Reach.LOCAL;
   }
@@ -161,16 +170,14 @@ public final class Distances {
         .filter(ClaimLink::up);
   }
 
-  /** Returns the link on which the way to a peer begins, if that is on a slow line. */
+  /** Returns the first link of the route to a peer, if that link is on a slow line. */
   Optional<ClaimLink> slowLineTo(Author peer) {
     return route(peer)
         .flatMap(route -> node.engine.claimLink(route.link()))
         .filter(ClaimLink::onSlowLine);
   }
 
-  /**
-   * Returns the first node on the way to a peer, if that one is on a slow line and is heard here.
-   */
+  /** Returns the next hop towards a peer, if that hop is on a slow line and directly reachable. */
   Optional<Author> slowNeighbourTo(Author peer) {
     return route(peer).filter(this::beginsWithSlowNeighbour).map(Route::next);
   }
@@ -183,7 +190,10 @@ public final class Distances {
             .isPresent();
   }
 
-  /** Whether a peer behind a radio may be there even if it is not present: statuses get lost. */
+  /**
+   * Whether a peer behind a radio may still be running, even if it is not listed as present. Radio
+   * status beacons can get lost.
+   */
   public boolean mayBeOnAir(Author peer) {
     return of(peer).crossesRadio()
         && node.board
@@ -203,7 +213,7 @@ public final class Distances {
         .toList();
   }
 
-  /** Whether links are up, and all of them are slow. */
+  /** Whether at least one link is up and all such links are slow. */
   boolean isRemote() {
     List<ClaimLink> up = node.engine.claimLinks().stream().filter(ClaimLink::up).toList();
     return !up.isEmpty() && up.stream().allMatch(link -> link.slow());

@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Whether a node has what a task asks for: all labels of the task, with equal values. Pure. */
+/**
+ * Matches a node's labels against those that a task requires. All must be present with equal
+ * values. Has no side effects.
+ */
 public final class Labels {
   private final SortedMap<String, String> own;
 
@@ -26,7 +29,7 @@ public final class Labels {
             });
   }
 
-  /** The first label of the task, as {@code name=value}, that this node lacks. */
+  /** Returns the first required label that the node lacks, as {@code name=value}. */
   public Optional<String> lacking(TaskView task) {
     for (String label : task.body().labels()) {
       int cut = label.indexOf('=');

@@ -17,19 +17,21 @@ import java.util.TreeSet;
  *
  * <p>Each node measures a lease on its own monotonic clock. The holder counts from its claim or
  * last renewal and stops a margin early. The others count from when either arrived and wait a
- * margin longer. Leases are not stored: a new process holds none. One thread.
+ * margin longer. Leases are not stored: a new process holds none. Not thread-safe.
  */
 public final class LeaseTable {
-  /** The margin is the lease divided by this. */
+  /** Ratio of the lease duration to its safety margin. */
   public static final int MARGIN_PART = 8;
 
   /**
-   * Number of leases after which a holder behind gateways loses a task. Its renewals do not arrive
-   * here.
+   * Number of lease periods after which a holder behind a gateway loses its task. Its renewals do
+   * not reach this node.
    */
   static final int FAR_LEASES = 10;
 
-  /** Shortest lease of a node with a radio: four of its statuses, which renew it. */
+  /**
+   * Minimum lease on a node with a radio link: four intervals of the status beacon that renews it.
+   */
   static final long RADIO_MILLIS = 3_600_000;
 
   private static final long UNSETTLED = Long.MAX_VALUE;
@@ -37,12 +39,13 @@ public final class LeaseTable {
   /**
    * A claim of this process.
    *
-   * @param claimedMono when it was written, then when it was sent
+   * @param claimedMono when the claim was sent or, until then, when it was written
    * @param renewed the time of the claim or of the last renewal
-   * @param settledMono when it was known to win
-   * @param leaseMillis how long it lasts without a renewal
-   * @param withCreation whether it was written with the task, so that no peer saw that free
-   * @param started whether its action runs
+   * @param settledMono when the claim was known to have won
+   * @param leaseMillis how long the claim lasts without a renewal
+   * @param withCreation whether the claim was committed together with its task, so that no peer saw
+   *     the task unclaimed
+   * @param started whether the task's action is running
    */
   public record Held(
       int gen,
@@ -75,9 +78,9 @@ public final class LeaseTable {
     }
   }
 
-  // fixed
+  // Set at construction.
   private final long leaseMillis;
-  // while the process runs
+  // In-memory state.
   private final SortedMap<TaskKey, Held> held = new TreeMap<>();
   private final SortedSet<TaskKey> notSent = new TreeSet<>();
 
@@ -85,7 +88,10 @@ public final class LeaseTable {
     this.leaseMillis = leaseMillis;
   }
 
-  /** {@code byRadio}: whether a radio is up, on which renewals are rare. */
+  /**
+   * Records a new claim. {@code byRadio} says whether a radio link is up, which makes renewals rare
+   * and the lease longer.
+   */
   public void claimed(
       TaskKey key, int gen, int term, boolean byRadio, boolean withCreation, Now now) {
     long lease = byRadio ? Math.max(leaseMillis, RADIO_MILLIS) : leaseMillis;
@@ -95,8 +101,8 @@ public final class LeaseTable {
   }
 
   /**
-   * Call when claims are durable and about to be sent. The time in which another claim may win
-   * counts from here: a slow disk may need longer than that for the write.
+   * Starts the settling period of new claims. Call when they are durable and about to be sent,
+   * because a slow disk may take longer than the entire period.
    */
   public void sent(Now now) {
     for (TaskKey key : notSent) {
@@ -159,7 +165,7 @@ public final class LeaseTable {
     return claim.renewed().monoMillis() + claim.leaseMillis() - marginMillis();
   }
 
-  /** Takes over the leases of an earlier core of this process. */
+  /** Takes over the leases of the instance that this one replaces. */
   public void resume(LeaseTable earlier, List<TaskKey> running) {
     for (Map.Entry<TaskKey, Held> entry : earlier.held.entrySet()) {
       held.put(entry.getKey(), entry.getValue().withStarted(running.contains(entry.getKey())));
@@ -193,9 +199,9 @@ public final class LeaseTable {
   }
 
   /**
-   * Returns until when a claim of another node is respected at least.
+   * Returns the earliest time at which another node's claim is considered expired.
    *
-   * @param near whether its renewals arrive here
+   * @param near whether the holder's renewals reach this node
    */
   long respectedUntilMono(boolean near, long heardMono) {
     long leases = near ? 1 : FAR_LEASES;

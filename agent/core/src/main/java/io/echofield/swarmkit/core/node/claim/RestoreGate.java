@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Holds back targeted tasks after this node has found that its log was restored: it may have
- * finished them in the lost part, which peers return (C-19). One thread; times are monotonic
- * milliseconds.
+ * Holds back targeted tasks after this node has found that its log was restored: it may already
+ * have finished them in the lost part of the log, which peers will send back (C-19). Not
+ * thread-safe; times are monotonic milliseconds.
  */
 public final class RestoreGate {
   private static final long NEVER = Long.MAX_VALUE;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final BacklogGate backlog;
 
-  // while the process runs
+  // In-memory state.
   private boolean doubted;
   private long firstSyncByMono;
   private boolean holding;
@@ -32,7 +32,7 @@ public final class RestoreGate {
     this.backlog = backlog;
   }
 
-  /** Takes over from an earlier core of this process. */
+  /** Takes over the state of the instance that this one replaces. */
   public void resume(RestoreGate earlier) {
     if (!doubted) {
       doubted = earlier.doubted;
@@ -46,19 +46,19 @@ public final class RestoreGate {
     firstSyncByMono = node.now.monoMillis() + (node.settings.links().isEmpty() ? 0 : limitMillis());
   }
 
-  /** Returns why a task that is not one of this node's rules may not start yet. */
+  /** Returns why a task may not start yet. Does not apply to the tasks of this node's rules. */
   public Optional<Reason> holds(TaskView task) {
     return holding && !node.own.wroteSinceStart(task.create())
         ? Optional.of(WaitCode.WAIT_RESTORED.reason().withSpan("limit", limitMillis()))
         : Optional.empty();
   }
 
-  /** Whether the lost part of the log is expected now. */
+  /** Whether tasks are being held back until the lost part of the log arrives. */
   public boolean isHolding() {
     return holding;
   }
 
-  /** Follows the links; returns whether tasks are held now and were not, or the reverse. */
+  /** Updates the gate from the state of the links. Returns whether it opened or closed. */
   public boolean update() {
     boolean before = holding;
     if (doubted) {

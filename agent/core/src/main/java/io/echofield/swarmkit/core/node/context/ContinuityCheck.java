@@ -8,10 +8,13 @@ import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import java.util.Optional;
 
-/** Compares a store with the continuity record beside it. Pure. */
+/** Compares a store with the continuity record beside it. Has no side effects. */
 public record ContinuityCheck(
     Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
-  /** More sessions than a node begins between a backup and its restore, and still two bytes. */
+  /**
+   * Number of session numbers skipped after a restore. It exceeds the sessions between a backup and
+   * its restore, and still encodes in two bytes.
+   */
   private static final long SKIPPED_SESSIONS = 1_000;
 
   /** Returns why the store may not be what this node wrote last; empty if its log may continue. */
@@ -23,7 +26,10 @@ public record ContinuityCheck(
     return found.kept().get().author().equals(self) ? judge(found.kept().get()) : Optional.empty();
   }
 
-  /** Without own entries no number can be used twice, so a missing record does not matter. */
+  /**
+   * Checks a store that has no readable continuity record. A missing record is harmless if this
+   * node has no entries, since no sequence number can be reused.
+   */
   private Optional<ContinuityBreak> withoutRecord() {
     if (found.damaged()) {
       return broken(ContinuityBreak.Kind.RESTORED, found.detail());

@@ -15,20 +15,19 @@ import java.util.TreeMap;
 
 /**
  * Port: decides whether this node may run a task now. Equal inputs give equal answers. Called on
- * the node's thread.
+ * the driver thread.
  */
 public interface ExecutionGate {
   /**
-   * Decides about a task.
+   * Decides whether a task may run, must wait or is refused.
    *
-   * @param wallMillis the time by the clock of the task's creator; an impossible one if it is
-   *     unknown
+   * @param wallMillis the time by the clock of the task's creator; an invalid time if unknown
    */
   Verdict judge(Asked asked, Author self, Roster roster, long wallMillis);
 
   /**
-   * Decides as for a task of this node that has no approval and no expiry, about a run without a
-   * task.
+   * Decides whether a run without a task may start. It is treated like a task of this node with no
+   * approval and no expiry.
    */
   default Verdict judgeOwn(
       ActionName action,
@@ -40,8 +39,8 @@ public interface ExecutionGate {
   }
 
   /**
-   * Whether a task is an order. Orders run one after the other beside all other tasks, so that a
-   * long one holds up no repair.
+   * Whether a task is an order. Orders run sequentially in their own lane, so that a long one does
+   * not block repairs.
    */
   default boolean isOrder(TaskView task) {
     return false;
@@ -66,19 +65,19 @@ public interface ExecutionGate {
   }
 
   /**
-   * Returns why an action of this rule does not change anything but reports at most what it would
-   * do, and what to do about that; empty if it may change something.
+   * Returns why a rule's action is limited to a dry run at most, and how to change that; empty if
+   * it may make changes.
    */
   default Optional<Reason> whyPassive(String rule, ActionName action) {
     return Optional.empty();
   }
 
   /**
-   * The action that a task needs now.
+   * A request to run an action for a task.
    *
-   * @param action the task's own, or another step of the rule that it belongs to
+   * @param action the task's own action, or another step of its rule
    * @param approved whether this generation has a valid approval
-   * @param rule the name of that rule; empty if the task belongs to none
+   * @param rule the name of the task's rule; empty if it has none
    */
   record Asked(
       TaskView task,
@@ -90,13 +89,13 @@ public interface ExecutionGate {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
 
-    /** The task's own action. */
+    /** Returns a request for the task's own action. */
     public static Asked of(TaskView task) {
       return new Asked(
           task, task.body().action(), task.spec().parameters(), task.approved(), Optional.empty());
     }
 
-    /** A step of the rule with this name. */
+    /** Returns a request for one step of the named rule. */
     public static Asked step(TaskView task, String rule, ActionName action) {
       return new Asked(task, action, new TreeMap<>(), task.approved(), Optional.of(rule));
     }
@@ -106,22 +105,24 @@ public interface ExecutionGate {
     }
   }
 
-  /** The answer. */
+  /** The gate's decision on a request. */
   sealed interface Verdict {}
 
-  /** Run it with these parameters. {@code order}: see {@link #isOrder}. */
+  /** The action may run with these parameters. For {@code order}, see {@link #isOrder}. */
   record Run(SortedMap<String, String> parameters, boolean dryRun, boolean order)
       implements Verdict {
-    /** Run what is no order. */
+    /** Creates the verdict for an action that is not an order. */
     public Run(SortedMap<String, String> parameters, boolean dryRun) {
       this(parameters, dryRun, false);
     }
   }
 
-  /** It can never run here. A targeted task fails, and the ledger stores this text. */
+  /**
+   * The action can never run on this node. A targeted task fails, and the ledger stores the reason.
+   */
   record Refuse(String reason) implements Verdict {}
 
-  /** It may not run now; the gate is asked again when something changes. */
+  /** The action may not run now; the gate is asked again when something changes. */
   record Wait(Reason reason) implements Verdict {}
 
   /** Whether a task is for a script that may run for ever, and so must not hold up other orders. */

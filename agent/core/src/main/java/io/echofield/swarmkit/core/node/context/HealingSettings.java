@@ -17,8 +17,8 @@ import java.util.TreeMap;
  * @param boot random number that changes with each start of the machine; 0: not known
  * @param outward readings that show whether other machines are reachable. Rules on them may repair
  *     this node's network even when all others are silent.
- * @param all how often all rules together may repair something
- * @param alerts the actions that raise an alert when a rule runs them, with its text
+ * @param all the rate limit for the repairs of all rules combined
+ * @param alerts the alert text of each action that raises an alert when a rule runs it
  */
 public record HealingSettings(
     long verifyMillis,

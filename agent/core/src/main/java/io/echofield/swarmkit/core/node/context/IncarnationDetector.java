@@ -36,10 +36,13 @@ import java.util.TreeSet;
  * one whose messages a broker retained; {@value #STRIKES} of them are proof. Second, entries
  * stamped after this process started, unless the clocks differ by more than {@link
  * HybridClock#AHEAD_MAX_MILLIS}. Messages that this process sent itself are recognised by their
- * hash. One thread.
+ * hash. Not thread-safe.
  */
 public final class IncarnationDetector {
-  /** Part of a node's health while its duplicate runs, so that peers show it and send an alert. */
+  /**
+   * The reading that a node reports while a duplicate of it runs, so that peers show it and send an
+   * alert.
+   */
   public static final Reading DUPLICATE =
       new Reading("duplicate_node", 1_000, HealthState.CRITICAL);
 
@@ -48,7 +51,7 @@ public final class IncarnationDetector {
 
   /**
    * A duplicate node counts as gone this long after its last message. Longer than the pause between
-   * two new sessions ({@code Sessions.LEAP_PAUSE_MILLIS}), so that the warning stays on while both
+   * two new sessions ({@code Sessions.BUMP_WINDOW_MILLIS}), so that the warning stays on while both
    * run.
    */
   public static final long QUIET_MILLIS = 900_000;
@@ -56,20 +59,23 @@ public final class IncarnationDetector {
   /** How much later than this process's start an entry must be stamped to prove a duplicate. */
   static final long START_MARGIN_MILLIS = 2_000;
 
-  /** Own beacons remembered, about half an hour on two links; older ones are not compared. */
+  /**
+   * Number of sent beacons remembered, about half an hour's worth on two links. Older ones are not
+   * compared.
+   */
   static final int SENT_MAX = 256;
 
   private static final int HASH_BYTES = 8;
   private static final int BRANCHES_LOOKED_AT = 16;
 
-  // fixed
+  // Set at construction.
   private final OwnLog own;
   private final Ledger ledger;
   private final boolean newStore;
   private final long enteredWallMillis;
   private final SortedSet<LogId> knownAtStart = new TreeSet<>();
 
-  // while the process runs
+  // In-memory state.
   private final Map<Bytes, Message.Stamp> sent = BoundedMap.fifo(SENT_MAX);
   private final List<Long> strikesMono = new ArrayList<>();
   private final List<ContinuityBreak> sightings = new ArrayList<>();
@@ -80,8 +86,8 @@ public final class IncarnationDetector {
   private Optional<Long> lastSignMono = Optional.empty();
 
   /**
-   * @param enteredWallMillis when the node moved to this swarm with a new ledger; entries from
-   *     before are those that it wrote when it was a member earlier
+   * @param enteredWallMillis when the node moved to this swarm with a new ledger; older entries are
+   *     from an earlier membership
    */
   IncarnationDetector(OwnLog own, Ledger ledger, Restored restored, long enteredWallMillis) {
     this.enteredWallMillis = enteredWallMillis;
@@ -91,7 +97,10 @@ public final class IncarnationDetector {
     restored.logs().forEach(log -> knownAtStart.add(log.log()));
   }
 
-  /** Call before the process writes. {@code clock}: the greatest time in its store. */
+  /**
+   * Records the start of this process; call before any write. {@code clock} is the latest timestamp
+   * in the store.
+   */
   public void started(HybridTime clock, Now now) {
     aloneSinceWallMillis = Math.max(clock.wallMillis(), now.wallMillis());
   }
@@ -119,7 +128,10 @@ public final class IncarnationDetector {
         && !sent.containsKey(hash(frame));
   }
 
-  /** Takes a foreign beacon. {@code leap}: whether its session is not below the current one. */
+  /**
+   * Handles a beacon that another process signed with this node's key. {@code leap} says whether
+   * its session is at least the current one.
+   */
   public void beacon(boolean leap, Now now) {
     strikesMono.removeIf(at -> now.monoMillis() - at > QUIET_MILLIS);
     if (leap && strikesMono.size() < STRIKES) {
@@ -130,14 +142,14 @@ public final class IncarnationDetector {
     }
   }
 
-  /** Takes the shutdown notice of another process. Its last entries may still arrive. */
+  /** Handles the shutdown notice of another process. Its last entries may still arrive. */
   public void left(Now now) {
     aloneSinceWallMillis = Math.max(aloneSinceWallMillis, now.wallMillis());
     strikesMono.clear();
     lastSignMono = Optional.empty();
   }
 
-  /** Takes an entry that was signed with this node's key and not written by this process. */
+  /** Handles an entry that was signed with this node's key and not written by this process. */
   public void entry(Entry entry, Now now) {
     String what =
         Texts.format(
@@ -182,7 +194,7 @@ public final class IncarnationDetector {
     return lastSignMono.filter(at -> now.monoMillis() - at <= QUIET_MILLIS).isPresent();
   }
 
-  /** Returns what was noticed since the last call, oldest first. */
+  /** Returns and clears the continuity breaks detected since the last call, oldest first. */
   public List<ContinuityBreak> takeSightings() {
     List<ContinuityBreak> taken = List.copyOf(sightings);
     sightings.clear();

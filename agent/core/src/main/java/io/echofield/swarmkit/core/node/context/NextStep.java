@@ -10,25 +10,28 @@ public sealed interface NextStep {
   /** Nothing to do before the task changes. */
   record Rests() implements NextStep {}
 
-  /** Wait; examined again when anything changes that it may depend on. */
+  /** The task waits, and is re-examined when anything that it may depend on changes. */
   record Waits(Reason reason) implements NextStep {}
 
-  /** As {@link Waits}, until somebody approves this action. */
+  /** The task waits until this action is approved. */
   record Asks(Reason reason, ActionName action) implements NextStep {}
 
-  /** As {@link Waits}, and examined again at this time. */
+  /** The task waits, and is re-examined at the given time at the latest. */
   record WaitsUntil(Reason reason, long mono) implements NextStep {}
 
   /** Wait for an earlier task that is not done. */
   record Behind(Reason reason, TaskId earlier) implements NextStep {}
 
-  /** Start as soon as no other action runs here; examined again at this time. */
+  /**
+   * The task starts once no other action is running, and is re-examined at the given time at the
+   * latest.
+   */
   record WaitsForOtherAction(long mono) implements NextStep {}
 
-  /** Claim it as soon as this node has room for a further claim. */
+  /** The task is claimed once this node can take another claim. */
   record WaitsForClaimLimit(Reason reason) implements NextStep {}
 
-  /** Write a step other than a start. */
+  /** Write a lifecycle entry other than a start. */
   record Writes(Body.Life life) implements NextStep {}
 
   /** Write the start, and run the action when it is durable. */

@@ -16,11 +16,11 @@ import io.echofield.swarmkit.core.time.HybridClock;
 import io.echofield.swarmkit.core.time.HybridTime;
 
 /**
- * What most parts of a node share: the ledger, the peers, the sync engine, and the event at hand
- * with its outcome. Knows none of the parts that use it. One thread.
+ * State shared by the components of a node: the ledger, the peers, the sync engine, and the current
+ * event's time and outcome. Does not depend on those components. Not thread-safe.
  */
 public final class NodeContext {
-  // fixed
+  // Set at construction.
   public final NodeParts parts;
   public final NodeSettings settings;
   public final Author self;
@@ -37,10 +37,10 @@ public final class NodeContext {
   public final ResourceLimits limits = new ResourceLimits();
   public final OutcomeBuilder out = new OutcomeBuilder();
 
-  /** The time of the event at hand. */
+  /** The time of the current event. */
   public Now now = new Now(0, 0);
 
-  /** {@code host} is not called before this returns. */
+  /** Creates the context from the restored state. Does not call {@code host}. */
   public NodeContext(
       NodeSettings settings,
       NodeParts parts,

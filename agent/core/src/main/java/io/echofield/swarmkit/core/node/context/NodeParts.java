@@ -13,13 +13,12 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What the core needs from outside: codecs, keys, the store's reader, the gate and random numbers.
+ * The core's dependencies: codecs, keys, the store's reader, the gate and random numbers.
  *
  * @param authorityKey 32 bytes; empty in an open swarm
  * @param random salts, epochs and jitter; seeded in tests and in the simulator, the system's secure
  *     source in an agent
- * @param profile returns the node's profile as it is now; empty if that of its settings never
- *     changes
+ * @param profile supplies the node's current profile; empty if the configured profile never changes
  */
 public record NodeParts(
     SwarmHash hash,

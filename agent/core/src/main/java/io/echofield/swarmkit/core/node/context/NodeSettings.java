@@ -17,10 +17,10 @@ import java.util.TreeMap;
  * The settings of the core.
  *
  * @param healthMillis time between two health cycles, 100 to 86,400,000
- * @param healthMaxAgeMillis an older report of a peer shows as silent
+ * @param healthMaxAgeMillis the age of a peer's last report at which the peer is shown as silent
  * @param expectedPeers names of nodes that show as silent until they are reachable
  * @param links configured links
- * @param labels of this node, for tasks that require some
+ * @param labels this node's labels, which tasks may require
  * @param leaseMillis how long a claim on an any-node task is respected without a renewal; equal on
  *     all nodes of a swarm, and at least {@value #BEACONS_A_LEASE} beacon intervals, so that a few
  *     lost beacons lose no lease
@@ -49,10 +49,10 @@ public record NodeSettings(
   /** The default lease, unless beacons are rarer than usual. */
   public static final long LEASE_MILLIS = 60_000;
 
-  /** Four of the rarest beacons. */
+  /** Maximum lease duration: four times the maximum beacon interval. */
   public static final long LEASE_MILLIS_MAX = BEACONS_A_LEASE * 86_400_000L;
 
-  /** Returns the node that the labels of a task name, if that is all they ask for. */
+  /** Returns the node name if a task's only label is {@code node=NAME}. */
   public static Optional<String> namedBy(List<String> labels) {
     return labels.stream()
         .filter(label -> labels.size() == 1 && label.matches(NODE_LABEL + "=.+"))
@@ -82,7 +82,9 @@ public record NodeSettings(
     }
   }
 
-  /** {@link #LEASE_MILLIS}, or longer where beacons are rare. */
+  /**
+   * Returns the default lease: {@link #LEASE_MILLIS}, or longer if the beacon interval requires it.
+   */
   public static long usualLeaseMillis(long beaconMillis) {
     return Math.max(LEASE_MILLIS, BEACONS_A_LEASE * beaconMillis);
   }

@@ -30,16 +30,16 @@ import java.util.random.RandomGenerator;
  * Numbers, stamps and signs the entries of this node, and opens a new epoch when the old one is in
  * doubt.
  *
- * <p>Never uses a pair (epoch, seq) twice in one incarnation of the store. One thread.
+ * <p>Never uses a pair (epoch, seq) twice in one incarnation of the store. Not thread-safe.
  */
 public final class OwnLog {
-  /** Older signatures are compared with this log up to this many entries back. */
+  /** Maximum age, in entries, of a head signature that is compared with this log. */
   private static final int LOOK_BACK_SEQS = 4_096;
 
-  /** Most older signatures remembered as made by this incarnation. */
+  /** Maximum number of older head signatures cached as belonging to this incarnation. */
   private static final int OWN_MAX = 1_024;
 
-  // fixed
+  // Set at construction.
   private final Signer signer;
   private final EntryCodec codec;
   private final SwarmHash hash;
@@ -47,15 +47,15 @@ public final class OwnLog {
   private final Proofs proofs;
   private final HybridClock clock;
   private final RandomGenerator random;
-  // durable: the counters EPOCH and OWN_SEQ
+  // Persisted as the counters EPOCH and OWN_SEQ.
   private int epoch;
   private long lastSeq;
-  // while the process runs: the last number of this epoch at its start
+  // The last sequence number of this epoch when the process started. Not persisted.
   private long startSeq;
 
-  // from the log; empty if it is in doubt which entries this node wrote
+  // The hash chain value of the log; empty if it is uncertain which entries this node wrote.
   private Optional<Bytes> chain;
-  // older signatures over the beginning of this chain
+  // Older head signatures that are known to cover a prefix of this chain.
   private final Set<HeadSig> own = BoundedMap.recent(OWN_MAX);
 
   OwnLog(NodeParts parts, Ledger ledger, Proofs proofs, HybridClock clock, Restored restored) {
@@ -86,13 +86,14 @@ public final class OwnLog {
     return lastSeq;
   }
 
-  /** Takes over from an earlier core of this process. */
+  /** Takes over the state of the instance that this one replaces. */
   public void resume(OwnLog earlier) {
     startSeq = earlier.epoch == epoch ? Math.min(startSeq, earlier.startSeq) : startSeq;
   }
 
   /**
-   * Whether this process wrote an entry, in its current epoch. No clock could tell after a restore.
+   * Whether this process wrote an entry in its current epoch. Uses sequence numbers, because
+   * timestamps are unreliable after a restore.
    */
   public boolean wroteSinceStart(Entry entry) {
     return entry.log().equals(id()) && entry.seq() > startSeq && entry.seq() <= lastSeq;
@@ -129,7 +130,8 @@ public final class OwnLog {
   /**
    * Composes the next entry; the caller must merge it immediately.
    *
-   * @throws IllegalArgumentException if the body breaks a limit; no number is used then
+   * @throws IllegalArgumentException if the body exceeds a limit; no sequence number is consumed
+   *     then
    */
   public Entry compose(Bytes task, Body body, long wallMillis) {
     Entry entry =
@@ -152,7 +154,8 @@ public final class OwnLog {
   /**
    * Opens a new epoch; its first entry lists where the earlier ones ended.
    *
-   * @param known an earlier epoch and a number that it reached, even if the ledger has less of it
+   * @param known an earlier epoch and the sequence number that it reached, even if the ledger holds
+   *     fewer of its entries
    */
   public Entry newEpoch(
       Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known, long wallMillis) {
@@ -163,7 +166,7 @@ public final class OwnLog {
     known.ifPresent(
         end -> ends.merge(new LogId(author(), end.epoch()), end.seq(), (a, b) -> Math.max(a, b)));
     List<Body.EpochStart.Earlier> earlier = new ArrayList<>();
-    // The latest epoch first, because there may not be room for all.
+    // List the latest epoch first, because not all epochs may fit.
     Optional.ofNullable(ends.remove(id())).ifPresent(seq -> addEnd(earlier, id(), seq));
     ends.forEach((log, seq) -> addEnd(earlier, log, seq));
     epoch = freshEpoch();

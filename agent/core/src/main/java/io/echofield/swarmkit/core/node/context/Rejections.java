@@ -10,10 +10,10 @@ import java.util.TreeMap;
 
 /** Counts refused messages by reason. */
 public final class Rejections {
-  /** Most reasons counted separately; further ones are counted as {@value #OTHER}. */
+  /** Maximum number of reasons counted separately; further ones are counted as {@value #OTHER}. */
   public static final int REASONS_MAX = 64;
 
-  /** Most senders remembered for one reason; anybody can invent some. */
+  /** Maximum number of senders remembered per reason, since sender IDs can be forged. */
   static final int SENDERS_MAX = 64;
 
   private static final String OTHER = "other";
@@ -21,12 +21,12 @@ public final class Rejections {
   private final SortedMap<String, Long> counts = new TreeMap<>();
   private final SortedMap<String, Long> lastWall = new TreeMap<>();
 
-  /** Who sent frames with another key, and when the last time, by reason. */
+  /** For each key-related reason, the senders and the time of their last rejected frame. */
   private final SortedMap<String, SortedMap<Author, Long>> senders = new TreeMap<>();
 
   private long nowWall;
 
-  /** Sets the time of what is counted next. */
+  /** Sets the timestamp for subsequent rejections. */
   public void at(long wallMillis) {
     nowWall = wallMillis;
   }
@@ -42,7 +42,7 @@ public final class Rejections {
     lastWall.put(key, nowWall);
   }
 
-  /** Notes who sent the message that was counted last. */
+  /** Records the sender of a rejected message. */
   public void sentBy(Author author, String reason) {
     SortedMap<Author, Long> known = senders.computeIfAbsent(reason, any -> new TreeMap<>());
     if (known.size() < SENDERS_MAX || known.containsKey(author)) {
@@ -50,7 +50,7 @@ public final class Rejections {
     }
   }
 
-  /** Forgets the trouble with a sender whose messages are accepted now. */
+  /** Removes a sender from the records because its messages are accepted again. */
   public void recovered(Author author) {
     senders.forEach(
         (reason, known) -> {
@@ -60,7 +60,9 @@ public final class Rejections {
         });
   }
 
-  /** Returns who sent such messages since a time, as far as that is known and matters. */
+  /**
+   * Returns the recorded senders whose messages were rejected for a reason since the given time.
+   */
   public List<Author> senders(String reason, long wallMillis) {
     return senders.getOrDefault(reason, Collections.emptySortedMap()).entrySet().stream()
         .filter(sender -> sender.getValue() >= wallMillis)

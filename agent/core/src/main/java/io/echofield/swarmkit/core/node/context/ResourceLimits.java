@@ -19,22 +19,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Judges the usage of heap and disk that the node's owner reported last. One thread.
+ * Evaluates the most recently reported heap and disk usage against their limits. Not thread-safe.
  *
- * <p>At a limit the node takes no new tasks from people or peers. The reserve beyond the limit
- * lasts for its repairs, for alerts, and for the end of the tasks that it has.
+ * <p>At a limit, the node accepts no new tasks from users or peers. The remaining reserve is for
+ * repairs, alerts and finishing existing tasks.
  */
 public final class ResourceLimits {
   /**
-   * Each entry that is taken after a refused one leaves a gap in its log, and each write of the
-   * log's state has them all. At this many, only the roster is still taken.
+   * Maximum number of gaps in a log, beyond which a full node accepts only roster and floor
+   * entries. Accepting an entry after a refused one leaves a gap, and every write of the log's
+   * state includes all gaps.
    */
   static final int GAPS_MAX = 1_024;
 
-  /** Fewer waiting tasks take no notable part of the smallest heap. */
+  /** Minimum number of waiting tasks that use a noticeable part of the smallest heap. */
   private static final long WAITING_TASKS_MIN = 1_000;
 
-  /** Has only the resources that are degraded or worse. */
+  /** The status of each resource that is degraded or worse. */
   private final SortedMap<Resource, Judged> high = new TreeMap<>();
 
   private record Judged(Usage usage, HealthState state, boolean full) {}
@@ -47,7 +48,7 @@ public final class ResourceLimits {
         : usage.percent() != last.usage().percent();
   }
 
-  /** Takes a measurement; returns whether the state of a reading changed. */
+  /** Records a measurement; returns whether the state of a reading changed. */
   public boolean set(Usage usage) {
     Judged last = high.getOrDefault(usage.resource(), new Judged(usage, HealthState.OK, false));
     HealthState state = HealthState.OK;
@@ -78,7 +79,7 @@ public final class ResourceLimits {
     return high.containsKey(resource) && high.get(resource).full();
   }
 
-  /** Returns the usage because of which new tasks are refused; empty if they are not. */
+  /** Returns the usage of a resource that is at its limit; empty if new tasks are accepted. */
   public Optional<Usage> full() {
     return high.isEmpty()
         ? Optional.empty()
@@ -90,13 +91,13 @@ public final class ResourceLimits {
     return Optional.of(ledger.index().openTasks()).filter(tasks -> tasks >= WAITING_TASKS_MIN);
   }
 
-  /** Whether a node that reports this refuses new tasks. */
+  /** Whether a health report shows that its node refuses new tasks. */
   public static boolean showsFull(HealthReport report) {
     return Stream.of(Resource.values())
         .anyMatch(resource -> report.critical().contains(resource.fullReading()));
   }
 
-  /** Whether the ledger may take an entry that another process wrote. */
+  /** Whether the ledger may accept an entry that another process wrote. */
   public boolean admits(Entry entry, Ledger ledger) {
     if (full().isEmpty()
         || entry.body() instanceof Body.RosterItem
@@ -126,7 +127,7 @@ public final class ResourceLimits {
     return readings;
   }
 
-  /** Takes over from an earlier core of this process. */
+  /** Takes over the state of the instance that this one replaces. */
   public void resume(ResourceLimits earlier) {
     high.putAll(earlier.high);
   }

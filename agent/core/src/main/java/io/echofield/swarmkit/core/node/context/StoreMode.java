@@ -4,10 +4,10 @@ import io.echofield.swarmkit.core.node.event.ReadOnly;
 import java.util.Optional;
 
 /**
- * Remembers whether the store takes writes, as its owner reported last. One thread.
+ * Tracks whether the store is writable. Not thread-safe.
  *
- * <p>While it does not, the ledger accepts nothing, and refused entries are counted here. Peers
- * resend them, because their digests still differ from this node's.
+ * <p>While the store is read-only, the ledger accepts nothing, and refused entries are counted
+ * here. Peers resend them, because their digests still differ from this node's.
  */
 public final class StoreMode {
   private Optional<ReadOnly> readOnly = Optional.empty();
@@ -21,12 +21,12 @@ public final class StoreMode {
     return readOnly.isEmpty();
   }
 
-  /** Returns why the store takes no writes; empty if it does. */
+  /** Returns why the store is read-only; empty if it is writable. */
   public Optional<ReadOnly> readOnly() {
     return readOnly;
   }
 
-  /** Counts an entry or head signature that was not taken. */
+  /** Counts an entry or head signature that could not be stored now. */
   public void defer() {
     deferred++;
   }

@@ -19,12 +19,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A command of an operator or a program at this node. */
+/** A command that an operator or a program sends to this node. */
 public sealed interface Command {
-  /** Calls the method of the visitor that fits. */
+  /** Calls the visitor's method for this type of command. */
   Reply.Result accept(Visitor visitor);
 
-  /** One method for each kind. */
+  /** Visitor with one method per command type. */
   interface Visitor {
     Reply.Result addTask(AddTask addTask);
 
@@ -66,7 +66,7 @@ public sealed interface Command {
   }
 
   /**
-   * A new task.
+   * Add a new task.
    *
    * @param target the node that must run it; empty: any member that has the labels
    * @param labels {@code name=value} each, at most 4, ascending; none for a targeted task
@@ -92,7 +92,7 @@ public sealed interface Command {
       labels = List.copyOf(labels);
     }
 
-    /** For one node. */
+    /** Creates the command for a task that is targeted at one node. */
     public AddTask(ActionName action, Author target, Spec spec, boolean exclusive) {
       this(
           action,
@@ -106,8 +106,8 @@ public sealed interface Command {
     }
 
     /**
-     * Returns a task again, for another machine or swarm. By its salt, a repeated request and a
-     * group still find it.
+     * Returns a command that recreates a task for another machine or swarm. It keeps the salt, so
+     * that a repeated request or a group still finds the task.
      */
     public static AddTask again(
         TaskView task, Optional<Author> target, List<String> labels, Optional<TaskId> after) {
@@ -134,7 +134,7 @@ public sealed interface Command {
    * Add several tasks and a note that lists them, all or nothing.
    *
    * @param listedOn the task that gets the note
-   * @param note returns its text for the keys of the new tasks
+   * @param note builds the note's text from the keys of the new tasks
    */
   record AddTasks(List<AddTask> tasks, TaskKey listedOn, Function<List<TaskKey>, String> note)
       implements Command {
@@ -207,7 +207,7 @@ public sealed interface Command {
    * Start an action without a task, if an order of this node could start now. Writes nothing: the
    * caller records the start, and takes the result from the job.
    *
-   * @param id stands for the task in the job
+   * @param id identifies the job in place of a task ID
    */
   record StartRun(
       TaskId id, ActionName action, SortedMap<String, String> parameters, boolean parallel)
@@ -223,8 +223,8 @@ public sealed interface Command {
   }
 
   /**
-   * Give a script that {@link StartRun} started a running task with this note, by which all nodes
-   * see it and operators can cancel it.
+   * Create a running task with this note for a script that {@link StartRun} started, so that all
+   * nodes see it and operators can cancel it.
    */
   record ShowRun(TaskId id, String note) implements Command {
     @Override
@@ -273,7 +273,7 @@ public sealed interface Command {
 
   /** End the attempts of transfers that run on this node; those that have ended are skipped. */
   record EndTransfers(List<End> ends) implements Command {
-    /** {@code text}: the result, or the reason of a failure. */
+    /** The outcome of one transfer attempt. {@code text} is the result or the failure reason. */
     public record End(TaskKey task, int gen, int term, boolean done, String text) {}
 
     @Override
@@ -300,13 +300,13 @@ public sealed interface Command {
   }
 
   /**
-   * Merge a part of a file that was carried here from another node.
+   * Merge one part of a bundle, a file that another node exported.
    *
-   * @param link the link that reads the carried medium; empty: none does
+   * @param link the link that read the bundle; empty if none did
    * @param maker the node that wrote the file
-   * @param makerName its name in the file; may be empty
-   * @param madeWallMillis when the file was written, by the maker's clock; 0 if that is unknown
-   * @param heads the logs that the maker had; comes after the entries
+   * @param makerName the exporter's name in the file; may be empty
+   * @param madeWallMillis when the file was written, by the exporter's clock; 0 if that is unknown
+   * @param heads the exporter's log heads, which come after the entries
    */
   record TakeCarried(
       Optional<LinkName> link,

@@ -7,11 +7,11 @@ import java.util.Optional;
  * The record that a node keeps outside its store, to notice when the store or its folder was
  * restored, copied or damaged.
  *
- * @param author of the log; the key may be replaced while the store stays
+ * @param author the author of the log; the key may be replaced while the store stays
  * @param nonce random, never 0; equal to the store's own unless a crash came between the two writes
  * @param session highest session so far; the next one must be higher
- * @param epoch the log epoch written in, as an unsigned 32-bit number
- * @param ownSeq the store had this node's entries of that epoch at least up to here
+ * @param epoch the current log epoch, as an unsigned 32-bit number
+ * @param ownSeq the sequence number in that epoch that the store is known to have reached
  * @param lastBreak the newest break of continuity
  */
 public record Continuity(

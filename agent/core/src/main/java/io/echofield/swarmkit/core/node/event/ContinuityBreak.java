@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.node.event;
 /**
  * Evidence that this node must not simply continue its log.
  *
- * @param sinceWallMillis when it was noticed, milliseconds since 1970 by this node's clock
+ * @param sinceWallMillis when the break was detected, milliseconds since 1970 by this node's clock
  * @param detail the evidence for operators, one line of at most {@value #DETAIL_CHARACTERS_MAX}
  *     characters
  */

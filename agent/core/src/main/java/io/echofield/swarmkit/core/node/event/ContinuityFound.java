@@ -17,20 +17,20 @@ public record ContinuityFound(
     Place place,
     String detail,
     long enteredWallMillis) {
-  /** What is found of a node that never moved. */
+  /** Creates the result for a node that has never moved to another swarm. */
   public ContinuityFound(boolean damaged, Optional<Continuity> kept, Place place, String detail) {
     this(damaged, kept, place, detail, 0);
   }
 
   /** Where a record is, compared with where it was written. */
   public enum Place {
-    /** In the same file on the same machine, as far as can be determined. */
+    /** The record is in the same file on the same machine, as far as can be determined. */
     SAME,
-    /** In a new file of the same name and place, which a restore created. */
+    /** The record is at the same path, but in a new file that a restore created. */
     PUT_BACK,
-    /** In another file in another place. */
+    /** The record is in another file at another path. */
     COPIED,
-    /** On another machine. */
+    /** The record is on another machine. */
     OTHER_MACHINE
   }
 
@@ -42,7 +42,7 @@ public record ContinuityFound(
     return new ContinuityFound(true, Optional.empty(), Place.SAME, detail);
   }
 
-  /** Returns the same, for a node that moved at this time. */
+  /** Returns a copy with the time at which the node moved to its swarm. */
   public ContinuityFound entered(long wallMillis) {
     return new ContinuityFound(damaged, kept, place, detail, wallMillis);
   }

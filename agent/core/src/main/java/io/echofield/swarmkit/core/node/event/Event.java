@@ -16,10 +16,10 @@ import java.util.Optional;
 public sealed interface Event {
   Now now();
 
-  /** Calls the method of the visitor that fits. */
+  /** Calls the visitor's method for this type of event. */
   void accept(Visitor visitor);
 
-  /** One method for each kind. */
+  /** Visitor with one method per event type. */
   interface Visitor {
     void tick(Tick tick);
 
@@ -77,7 +77,7 @@ public sealed interface Event {
   /**
    * A link cannot carry frames any more.
    *
-   * @param broken false if the node only begins anew on a link that works: a {@link LinkUp}
+   * @param broken false if the node only restarts its session on a working link: a {@link LinkUp}
    *     follows, and its peers stay reachable
    */
   record LinkDown(Now now, LinkName link, String reason, boolean broken) implements Event {
@@ -88,9 +88,9 @@ public sealed interface Event {
   }
 
   /**
-   * A metered link has to save bytes.
+   * A metered link must reduce its traffic.
    *
-   * @param times how many times as long the pauses between periodic messages are, 1 = as usual
+   * @param times the multiplier for the intervals of periodic messages; 1 is normal
    */
   record LinkSlowed(Now now, LinkName link, int times) implements Event {
     @Override
@@ -99,7 +99,7 @@ public sealed interface Event {
     }
   }
 
-  /** The node passes on the last reports of these members, however old they are. */
+  /** Sets the members whose last reports this node relays regardless of their age. */
   record Carries(Now now, List<Author> members) implements Event {
     public Carries {
       members = List.copyOf(members);
@@ -120,9 +120,10 @@ public sealed interface Event {
   }
 
   /**
-   * The node got a link that its settings may not name; it is not up yet.
+   * A link was added at run time, possibly one that is not in the settings. It is not up yet.
    *
-   * @param spare whether it stands in for other links, so that what they delivered is not pending
+   * @param spare whether the link is a fallback for other links, so that entries delivered on them
+   *     are not pending on it
    */
   record LinkAdded(Now now, LinkName link, boolean spare) implements Event {
     @Override
@@ -194,10 +195,10 @@ public sealed interface Event {
    * The checks of a cycle returned, or a late one did.
    *
    * @param findings the last findings of each check
-   * @param fresh the new part of them, which the rules use
+   * @param fresh the findings that are new, which the rules evaluate
    * @param faults checks that failed to run, one line each
    * @param late whether a check returned after its cycle had ended
-   * @param begunMono when the checks behind the new part began at the latest
+   * @param begunMono the latest time at which the checks with new findings started
    * @param complete whether all checks have returned
    */
   record CheckFinished(
@@ -220,8 +221,8 @@ public sealed interface Event {
   }
 
   /**
-   * An action ended. While the store is read-only, the core ignores this event; its owner repeats
-   * it when the store takes writes again.
+   * An action ended. While the store is read-only, the core ignores this event; the driver repeats
+   * it when the store is writable again.
    *
    * @param text what was done; or a line on why it failed, and below it what the action printed
    * @param untried whether nothing was done because the action's object does not exist
@@ -237,7 +238,7 @@ public sealed interface Event {
   }
 
   /**
-   * The store takes no writes until {@link StoreWritable}. Also the first event of a core that is
+   * The store is read-only until {@link StoreWritable}. Also the first event of a core that is
    * rebuilt meanwhile, and repeated if the reason changes.
    */
   record StoreReadOnly(Now now, ReadOnly why) implements Event {
@@ -247,7 +248,7 @@ public sealed interface Event {
     }
   }
 
-  /** The store takes writes again. */
+  /** The store is writable again. */
   record StoreWritable(Now now) implements Event {
     @Override
     public void accept(Visitor visitor) {

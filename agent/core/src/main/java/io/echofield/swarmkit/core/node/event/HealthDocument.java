@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * The fields of a published health document that show whether it is out of date.
  *
- * @param via the gateway that wrote it; empty for the node's own document or its will
+ * @param via the gateway that published the document; empty for the node's own document or its MQTT
+ *     last will
  * @param second its timestamp, in seconds since 1970
  */
 public record HealthDocument(Optional<NodeId> via, long second, HealthState state) {

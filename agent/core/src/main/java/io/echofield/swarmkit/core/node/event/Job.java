@@ -18,11 +18,11 @@ public sealed interface Job {
   record Stop(RunRemedy run) implements Job {}
 
   /**
-   * Run an action, whose start is already durable. One runs in each {@link #lane}.
+   * Run an action, whose start is already durable. At most one job runs in each {@link #lane}.
    *
    * @param resumed whether an earlier session started the action, so that only its result is
    *     awaited
-   * @param parallel whether it is a script that runs beside the other orders
+   * @param parallel whether it is a script that runs concurrently with other orders
    */
   record RunRemedy(
       TaskId task,
@@ -42,7 +42,7 @@ public sealed interface Job {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
 
-    /** Returns the name that all jobs share which run one after the other. */
+    /** Returns the name of this job's lane. Jobs in the same lane run sequentially. */
     public String lane() {
       return lane(action, order, parallel);
     }
@@ -55,7 +55,9 @@ public sealed interface Job {
       return parallel ? "parallel-" + action : "order";
     }
 
-    /** Whether it runs a script, which can be stopped and outlives a change of the settings. */
+    /**
+     * Whether this job runs a script, which can be stopped and outlives a change of the settings.
+     */
     public boolean isScript() {
       return order && !action.text().equals("restart") && !action.text().equals("reboot");
     }
@@ -65,7 +67,7 @@ public sealed interface Job {
       return new RunRemedy(task, gen, term, action, parameters, dryRun, order, true, parallel);
     }
 
-    /** Whether both are the same attempt, though one may only await it. */
+    /** Whether both jobs belong to the same attempt, even if one is resumed. */
     public boolean isSameAttempt(RunRemedy other) {
       return task.equals(other.task) && gen == other.gen && term == other.term;
     }

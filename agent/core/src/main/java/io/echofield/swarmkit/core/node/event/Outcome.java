@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What follows from an event, to be done in this order: make the writes durable, store the
+ * The effects of an event, to be carried out in this order: make the writes durable, store the
  * continuity record beside them, send and reply, start the jobs, and sleep until {@code
  * wakeAtMonoMillis} or the next event.
  *

@@ -8,27 +8,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Collects what follows from one event.
+ * Collects the effects of one event.
  *
  * <p>Of writes that replace each other (the live list of a task, the state of a log, a digest, a
  * cursor, a counter) it keeps only the last. While the store is read-only, it holds writes outside
- * the ledger back (cursors, peers, counters) and adds them to the first outcome afterwards. One
- * thread.
+ * the ledger back (cursors, peers, counters) and adds them to the first outcome afterwards. Not
+ * thread-safe.
  */
 public final class OutcomeBuilder {
   /**
-   * Most IDs in the live lists of one event, 2 MiB in the journal. Further entries of the frame are
-   * not taken; peers resend them.
+   * Maximum number of IDs in the live lists of one event (2 MiB in the journal). Further entries of
+   * the frame are deferred; peers resend them.
    */
   static final int LIVE_IDS_MAX = 65_536;
 
-  // of the ledger
+  // Ledger writes.
   private final List<Write> appends = new ArrayList<>();
   private final SortedMap<String, Write> replacing = new TreeMap<>();
   private int liveIds;
-  // beside the ledger
+  // Other writes, which are held back while the store is read-only.
   private final SortedMap<String, Write> remembered = new TreeMap<>();
-  // what follows
+  // Effects that follow the commit.
   private Optional<Continuity> kept = Optional.empty();
   private final List<Send> sends = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
@@ -108,8 +108,8 @@ public final class OutcomeBuilder {
   /**
    * Returns the outcome and empties the builder, except for writes that are held back.
    *
-   * @param writable whether the store takes writes
-   * @throws IllegalStateException if the ledger changed although it does not
+   * @param writable whether the store is writable
+   * @throws IllegalStateException if the ledger changed while the store was read-only
    */
   public Outcome take(long wakeAtMonoMillis, boolean writable) {
     List<Write> writes = new ArrayList<>(appends);

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.core.node.event;
 
 /**
- * Why the store takes no writes at present. The node then answers queries and reports its health,
- * but accepts no entries.
+ * Why the store is currently read-only. The node then answers queries and reports its health, but
+ * accepts no entries.
  *
  * @param reason one line for an operator: what happened, where, and what to do
  */

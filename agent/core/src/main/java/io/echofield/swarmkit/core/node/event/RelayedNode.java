@@ -8,10 +8,11 @@ import java.util.Optional;
 /**
  * What a gateway publishes on a link about a node that is not reachable there.
  *
- * @param wallMillis of the node's newest report, by its own clock, in milliseconds since 1970
- * @param session of the node; 0 if it is not known
- * @param report empty: the node is offline
- * @param version of its program; may be empty
+ * @param wallMillis the time of the node's newest report, by its own clock, in milliseconds since
+ *     1970
+ * @param session the node's session; 0 if unknown
+ * @param report the node's health; empty if it is offline
+ * @param version the node's software version; may be empty
  */
 public record RelayedNode(
     NodeId node, long wallMillis, long session, Optional<HealthReport> report, String version) {

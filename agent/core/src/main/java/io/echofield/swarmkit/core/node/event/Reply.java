@@ -8,12 +8,15 @@ public record Reply(long id, Result result) {
   /** Whether the command was carried out. */
   public sealed interface Result {}
 
-  /** It was carried out; {@code task}: the one that was created or changed. */
+  /** The command was carried out. {@code task} is the task that was created or changed. */
   public record Accepted(Optional<TaskId> task) implements Result {}
 
-  /** It was refused, and nothing was written. {@code reason}: one line with the next step. */
+  /**
+   * The command was refused and nothing was written. {@code reason} is one line that includes the
+   * next step.
+   */
   public record Refused(Kind kind, String reason) implements Result {
-    /** The reason, as far as a caller can react to it. */
+    /** The category of a refusal, on which callers can act. */
     public enum Kind {
       NOT_FOUND,
       NOT_LEGAL,

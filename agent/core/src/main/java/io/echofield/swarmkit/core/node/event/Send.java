@@ -14,21 +14,21 @@ import java.util.Optional;
 public sealed interface Send {
   LinkName link();
 
-  /** A frame. */
+  /** Sends a frame on a channel. */
   record OfFrame(LinkName link, Channel channel, int slot, Bytes frame) implements Send {}
 
-  /** What a metered link is to receive from now on; after it came up, only the feed. */
+  /** Sets what a metered link subscribes to. After coming up, it receives only the feed. */
   record OfListening(LinkName link, Listening listening) implements Send {}
 
-  /** Which tails a link that is not metered is to receive from now on. */
+  /** Sets which retained tails an unmetered link subscribes to. */
   record OfTailFilters(LinkName link, List<TailFilter> filters) implements Send {}
 
-  /** The health document of another node that only this one can publish there. */
+  /** Publishes the health document of a node for which this node is the gateway. */
   record OfFarNode(LinkName link, RelayedNode node) implements Send {}
 
   /** Deletes the health document that a gateway published for another node. */
   record OfClearedHealth(LinkName link, NodeId node) implements Send {}
 
-  /** This node's health document; without a report the node goes offline. */
+  /** Publishes this node's health document. An empty report marks the node as offline. */
   record OfHealth(LinkName link, long session, Optional<HealthReport> report) implements Send {}
 }

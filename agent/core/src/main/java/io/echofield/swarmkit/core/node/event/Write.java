@@ -14,10 +14,10 @@ import java.util.List;
 
 /** One durable change, in the order in which it must be applied. */
 public sealed interface Write {
-  /** Calls the method of the visitor that fits. */
+  /** Calls the visitor's method for this type of write. */
   <R> R accept(Visitor<R> visitor);
 
-  /** One method for each kind. */
+  /** Visitor with one method per write type. */
   interface Visitor<R> {
     R append(Append append);
 
@@ -142,9 +142,9 @@ public sealed interface Write {
     }
   }
 
-  /** A named number of this node: session, epoch, hybrid time ... */
+  /** Sets one of this node's persistent counters, such as the session or the epoch. */
   record Counter(Name name, long value) implements Write {
-    /** Which number. */
+    /** The persistent counters. */
     public enum Name {
       /** Highest session so far. */
       SESSION,
@@ -156,7 +156,7 @@ public sealed interface Write {
       ROSTER_VERSION,
       /** Number of this node's last entry in its current epoch. */
       OWN_SEQ,
-      /** The random nonce that belongs into the continuity record, 64 bits. */
+      /** The 64-bit random nonce that must match the continuity record. */
       NONCE,
       /** The nonce of the previous record; 0 if there may have been none. */
       NONCE_BEFORE

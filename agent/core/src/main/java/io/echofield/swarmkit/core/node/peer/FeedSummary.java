@@ -24,29 +24,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reports all other nodes in the feeds that this node sends: what is new at once, the rest now and
- * then. One thread.
+ * Reports on all peers in the feeds that this node sends: important changes immediately, everything
+ * else periodically. Not thread-safe.
  */
 public final class FeedSummary {
-  /** How often to look whether a node fell silent. */
+  /** Interval between scans for peers that have gone silent. */
   private static final long LOOK_MILLIS = 30_000;
 
   /**
-   * After a link came up, this node says nothing of machines that it misses: it may have been cut
-   * off itself, and hears of them within this time.
+   * Time after a link comes up during which no peer is reported as lost. This node may have been
+   * the disconnected one, and hears from its peers within this time.
    */
   private static final long SETTLE_MILLIS = 60_000;
 
-  /** A pause is counted in whole minutes. */
+  /** Tolerance when comparing the end times of two pauses, which are reported in whole minutes. */
   private static final long PAUSE_MILLIS = 300_000;
 
   /** A recovery is reported when it has lasted this long, so that a flapping node costs little. */
   private static final long RECOVERED_MILLIS = 60_000;
 
-  /** What did not change is repeated after this many times the maximum age of health. */
+  /**
+   * Interval for repeating unchanged reports, as a multiple of the maximum age of a health report.
+   */
   private static final int AGAIN = 4;
 
-  // fixed
+  // Set at construction.
   private final HealthBoard board;
   private final SyncEngine engine;
   private final long againMillis;
@@ -55,7 +57,7 @@ public final class FeedSummary {
   /** What was reported last, for each link that is up; used only while this node sends a feed. */
   private final SortedMap<LinkName, Told> links = new TreeMap<>();
 
-  /** The peers that said last that they send a feed too. */
+  /** The peers whose last beacon said that they also send a feed. */
   private final SortedSet<Author> rivals = new TreeSet<>();
 
   private long lookMono;
@@ -67,7 +69,7 @@ public final class FeedSummary {
   /** A node to report on; {@code reportedMono}: when it was reported last. */
   private record Due(Peer peer, News news, long reportedMono) {}
 
-  /** The part of a report whose changes are not left to the repetition. */
+  /** The fields of a report whose changes are sent before the periodic repetition. */
   private record News(
       String name,
       Optional<HealthState> state,
@@ -76,7 +78,10 @@ public final class FeedSummary {
       long pauseEndMillis,
       boolean goodbye,
       boolean suspect) {
-    /** Whether readers must know it at once; the rest comes with the next beacon of the feed. */
+    /**
+     * Whether the change must be sent to feed readers immediately rather than with the next regular
+     * beacon.
+     */
     boolean urges(News before) {
       return goodbye != before.goodbye
           || suspect != before.suspect
@@ -117,7 +122,7 @@ public final class FeedSummary {
     links.remove(link);
   }
 
-  /** Reports everything again: a reader was connected just now. */
+  /** Marks all peers for reporting again, for example because a feed reader has just connected. */
   public void introduced(LinkName link) {
     Told told = links.get(link);
     if (told != null) {
@@ -131,8 +136,9 @@ public final class FeedSummary {
   }
 
   /**
-   * Call for each new live beacon. When a second feed ends, all is reported again: its sender may
-   * have been stalled or cut off, and have reported running nodes as lost.
+   * Tracks competing feed senders; call for each new live beacon. When a competing feed ends, all
+   * peers are reported again, because its sender may have been stalled or disconnected and have
+   * reported running nodes as lost.
    */
   public void heard(LinkName link, Author sender, Message.Beacon.Feeding feeding) {
     if (feeding == Message.Beacon.Feeding.SENDS && engine.reach().feeds(link)) {
@@ -150,7 +156,7 @@ public final class FeedSummary {
     }
   }
 
-  /** Call when something changed for a node. */
+  /** Schedules a feed beacon if a peer's status has changed enough. */
   void changed(Author author, Now now) {
     for (Map.Entry<LinkName, Told> link : links.entrySet()) {
       if (engine.reach().feeds(link.getKey())) {

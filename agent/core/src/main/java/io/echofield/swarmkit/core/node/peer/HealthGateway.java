@@ -25,30 +25,36 @@ import java.util.TreeSet;
  * Publishes the health of peers whose topic on a broker is missing or wrong (R-4, R-5).
  *
  * <p>Nodes do not elect a gateway. Each waits for a different time, and {@link HealthTopic} leaves
- * the topic to the first one. One thread.
+ * the topic to the first one. Not thread-safe.
  */
 public final class HealthGateway {
-  /** Time for the peer itself, or for its current gateway, to write first. */
+  /**
+   * Delay before this node publishes a peer's health, so that the peer or its current gateway can
+   * do so first.
+   */
   private static final long WAIT_MILLIS = 5_000;
 
-  /** Each node waits up to this much longer, depending on its key. */
+  /** Maximum jitter added to the publishing delay, derived from the node's key. */
   private static final int SPREAD_MILLIS = 15_000;
 
-  /** Time for a relay that has just connected to hear the peer again and to write. */
+  /** Extra delay that lets a newly connected relay hear the peer again and publish its health. */
   private static final long RELAY_MILLIS = 60_000;
 
-  /** Shortest time between two scans for silent peers. The node never wakes for one. */
+  /** Shortest time between two scans for silent peers. The node never wakes up just to scan. */
   private static final long SCAN_MILLIS = 5_000;
 
-  /** Added for each peer, so that scans cost a large swarm no more CPU time than a small one. */
+  /**
+   * Extra scan interval per peer, so that scans cost a large swarm no more CPU time than a small
+   * one.
+   */
   private static final long SCAN_MILLIS_PER_PEER = 100;
 
-  // fixed
+  // Set at construction.
   private final NodeContext node;
   private final NodeId self;
   private final long waitMillis;
 
-  // while the process runs
+  // In-memory state.
   private final SortedMap<LinkName, HealthTopics> links = new TreeMap<>();
   private final SortedSet<NodeId> heardOf = new TreeSet<>();
   private final NavigableSet<NodeId> changed = new TreeSet<>();
@@ -56,7 +62,7 @@ public final class HealthGateway {
   private long scanMono = Long.MIN_VALUE;
   private long dueMono = HealthTopic.NEVER;
 
-  // while the links are up
+  // The radio links that are up.
   private final SortedSet<LinkName> radios = new TreeSet<>();
 
   public HealthGateway(NodeContext node) {
@@ -65,7 +71,7 @@ public final class HealthGateway {
     this.waitMillis = WAIT_MILLIS + Math.floorMod(node.self.toString().hashCode(), SPREAD_MILLIS);
   }
 
-  /** Keeps what an earlier core of this process knew, since its connections continue. */
+  /** Takes over the state of the instance that this one replaces, whose connections stay open. */
   public void resume(HealthGateway earlier) {
     links.putAll(earlier.links);
     links.values().forEach(topics -> topics.linkDown(false));
@@ -96,7 +102,7 @@ public final class HealthGateway {
     return radios.contains(link);
   }
 
-  /** Call for each beacon of a peer, after the board has taken it. */
+  /** Handles a peer's beacon. Call after updating the health board. */
   public void heard(LinkName link, Author sender) {
     node.board
         .peer(sender)
@@ -108,7 +114,7 @@ public final class HealthGateway {
             });
   }
 
-  /** Call for each report that a member passes on, after the board has taken it. */
+  /** Handles a report that a member relayed. Call after updating the health board. */
   public void reported(Author peer) {
     node.board.peer(peer).flatMap(this::name).ifPresent(this::reported);
   }
@@ -120,7 +126,7 @@ public final class HealthGateway {
     }
   }
 
-  /** Takes a message on the health topic of another node. */
+  /** Handles a message on the health topic of another node. */
   public void seen(Event.NodeShown shown) {
     topics(shown.link()).ifPresent(topics -> topics.seen(shown));
     changed.add(shown.node());
@@ -238,7 +244,10 @@ public final class HealthGateway {
     return radios.stream().anyMatch(radio -> hears(radio, view));
   }
 
-  /** A node that hears the peer itself goes first, because it has all the readings. */
+  /**
+   * Returns the delay before publishing a peer's health. A node that hears the peer directly goes
+   * first, because it has all readings.
+   */
   private long delayMillis(LinkName link, HealthTopic topic, PeerView view) {
     boolean vacant = topic.current().map(HealthDocument::offline).orElse(true);
     if (vacant && view.state().isThere() && mayRelayWrite(link, view)) {
@@ -297,7 +306,7 @@ public final class HealthGateway {
             && view.author().flatMap(node.roster::member).isPresent());
   }
 
-  /** A gateway stops writing when its own end of the link becomes metered. */
+  /** Whether a peer's end of a link is metered, in which case it no longer acts as a gateway. */
   private boolean isMetered(LinkName link, PeerView view) {
     return node.engine
         .claimLink(link)
@@ -313,7 +322,9 @@ public final class HealthGateway {
     return Optional.ofNullable(links.get(link));
   }
 
-  /** Returns the name in a peer's topic; empty if it has none, or that of this node. */
+  /**
+   * Returns the name used in a peer's topic; empty if the name is invalid or equals this node's.
+   */
   private Optional<NodeId> name(Peer peer) {
     return Optional.of(peer.name())
         .filter(NodeId::isLegal)

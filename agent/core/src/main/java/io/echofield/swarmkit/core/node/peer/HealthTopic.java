@@ -9,14 +9,17 @@ import java.util.Optional;
  * write it (R-4, R-5).
  *
  * <p>The writer of the current document is responsible for it. Other nodes step in only if that
- * writer is gone or they have newer evidence, so nodes that disagree do not take turns. One thread;
- * times are monotonic milliseconds.
+ * writer is gone or they have newer evidence, so nodes that disagree do not keep overwriting each
+ * other. Not thread-safe; times are monotonic milliseconds.
  */
 final class HealthTopic {
   static final long NEVER = Long.MAX_VALUE;
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
-  /** A gateway that has not renewed its document for two radio statuses is replaced. */
+  /**
+   * Age of a gateway's document after which another gateway replaces it: two radio status
+   * intervals.
+   */
   private static final long STALE_MILLIS = 1_900_000;
 
   /** Two documents within this time may have reached the broker in either order. */
@@ -25,10 +28,10 @@ final class HealthTopic {
   /**
    * What this node knows about the peer.
    *
-   * @param document what it would write
+   * @param document the document that this node would publish
    * @param heardMono when the peer sent its newest known message
-   * @param reportedMono when it sent its newest known report
-   * @param relayed whether another member passed it on, so that it may be older
+   * @param reportedMono when the peer sent its newest known report
+   * @param relayed whether another member relayed the report, in which case it may be older
    * @param renewMillis the age at which this node renews its own document about the peer
    * @param patienceMillis how long a running node may be silent on any link of this node
    */
@@ -40,22 +43,22 @@ final class HealthTopic {
       long renewMillis,
       long patienceMillis) {}
 
-  // fixed
+  // Set at construction.
   private final NodeId self;
 
-  // the current document
+  // State of the current document.
   private Optional<HealthDocument> current = Optional.empty();
   private long sinceMono = LONG_AGO;
   private boolean retained;
   private boolean writerReachable;
   private long writerReachableMono = LONG_AGO;
 
-  // earlier documents
+  // History of earlier documents.
   private long newestSecond = Long.MIN_VALUE;
   private boolean replayed;
   private boolean stored;
 
-  // this node's writes
+  // State of this node's own writes.
   private Optional<HealthDocument> disputed = Optional.empty();
   private long crossingUntilMono = LONG_AGO;
   private long dueMono = NEVER;
@@ -68,7 +71,7 @@ final class HealthTopic {
     return current;
   }
 
-  /** Whether the broker is known to retain a document. A will need not be retained. */
+  /** Whether the broker is known to retain a document. An MQTT last will need not be retained. */
   boolean isStored() {
     return stored;
   }
@@ -78,14 +81,15 @@ final class HealthTopic {
     return current.filter(document -> document.isVia(self)).isPresent();
   }
 
-  /** Takes a document from the broker. */
+  /** Handles a document received from the broker. */
   void seen(HealthDocument document, boolean wasRetained, long nowMono) {
     if (current.filter(document::equals).isPresent() && !document.offline()) {
-      return; // an echo, or a bridge has reconnected
+      return; // The same document again: an echo, or a bridge has reconnected.
     }
     Optional<HealthDocument> own = isMine() ? current : disputed;
     disputed = own.filter(mine -> disputes(mine, document, nowMono));
-    // An old document is no sign of life. If it returns a second time, its writer insists on it.
+    // An old document does not show that its writer is alive, unless the writer publishes it a
+    // second time.
     boolean old = !document.offline() && document.second() <= newestSecond;
     writerReachableMono = old && !replayed ? nowMono : LONG_AGO;
     replayed |= old;
@@ -147,7 +151,8 @@ final class HealthTopic {
     HealthDocument shown = current.get();
     boolean heardSince = known.heardMono() > sinceMono;
     if (!known.document().offline()) {
-      // Without a later message, this node may only be slower to miss the peer.
+      // Replace another writer's "offline" only after a newer message from the peer. Otherwise this
+      // node may just be slower to notice the failure.
       return shown.offline() ? isMine() || heardSince : needsRenewal(shown, known, nowMono);
     } else if (shown.offline()) {
       return known.document().second() > shown.second() && (shown.via().isPresent() || heardSince);
@@ -160,7 +165,8 @@ final class HealthTopic {
     HealthDocument wanted = known.document();
     long ageMillis = nowMono - sinceMono;
     boolean otherState = wanted.state() != shown.state();
-    // Timestamps alone do not tell: the peer may have no clock, or it was set back.
+    // Timestamps alone do not show which report is newer: the peer's clock may be unset or set
+    // back.
     boolean reportedSince =
         known.reportedMono() > sinceMono + CROSSING_MILLIS
             && (!known.relayed() || wanted.second() == shown.second());
@@ -177,7 +183,10 @@ final class HealthTopic {
             : shown.via().isPresent() && known.heardMono() > sinceMono + STALE_MILLIS);
   }
 
-  /** Whether the writer is gone. One that was not heard yet gets time to send a beacon. */
+  /**
+   * Whether the current document's writer is gone. A writer that has not been seen yet is given
+   * time to send a beacon.
+   */
   private boolean isAbandoned(Knowledge known, long nowMono) {
     long patienceMillis = retained ? known.patienceMillis() * 2 / 5 : known.patienceMillis();
     return !writerReachable

@@ -9,23 +9,28 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The health topics of the peers on one link. One thread; times are monotonic milliseconds. */
+/**
+ * The health topics of the peers on one link. Not thread-safe; times are monotonic milliseconds.
+ */
 final class HealthTopics {
-  /** Anyone may publish under any name. Topics beyond this number are ignored. */
+  /**
+   * Maximum number of tracked topics, since anyone can publish under any name. Further topics are
+   * ignored.
+   */
   private static final int TOPICS_MAX = HealthBoard.PEERS_MAX;
 
-  /** All retained documents have arrived when none has come for this long. */
+  /** Quiet period after which all retained documents are assumed to have arrived. */
   private static final long SETTLE_MILLIS = 10_000;
 
-  // fixed
+  // Set at construction.
   private final NodeId self;
 
-  // while the process runs
+  // State that survives a reconnect.
   private final SortedSet<NodeId> withheld = new TreeSet<>();
   private final SortedMap<NodeId, Long> clearedMono = new TreeMap<>();
   private boolean broker;
 
-  // during one connection
+  // State of the current connection.
   private final SortedMap<NodeId, HealthTopic> topics = new TreeMap<>();
   private boolean writable;
   private long settledMono;
@@ -34,7 +39,10 @@ final class HealthTopics {
     this.self = self;
   }
 
-  /** {@code documents}: false for a broker on which this node publishes nothing readable. */
+  /**
+   * Handles the link coming up. {@code documents} is false if this node must not publish readable
+   * documents on it.
+   */
   void linkUp(boolean documents, long nowMono) {
     writable = documents;
     broker |= !documents;
@@ -42,7 +50,8 @@ final class HealthTopics {
   }
 
   /**
-   * {@code broken}: whether the connection ended; only then does the broker send all topics again.
+   * Handles the link going down. The topics are cleared only if the connection is {@code broken},
+   * because only then does the broker resend them.
    */
   void linkDown(boolean broken) {
     if (broken) {
@@ -60,7 +69,7 @@ final class HealthTopics {
     return broker;
   }
 
-  /** Returns from when a topic without a document is known to have none. */
+  /** Returns the time after which a topic with no received document can be assumed to be empty. */
   long settledMono() {
     return settledMono;
   }

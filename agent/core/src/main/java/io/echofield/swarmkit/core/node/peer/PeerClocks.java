@@ -19,13 +19,13 @@ import java.util.TreeMap;
  *
  * <p>Reports may be delayed by a health cycle and a slow link, so the reading appears only from
  * {@value #OFF_MILLIS} ms on. With a single peer there is none, since either clock could be wrong,
- * unless this one is not set. One thread.
+ * unless this one is not set. Not thread-safe.
  */
 public final class PeerClocks {
   public static final String READING = "clock_off_min";
   static final long OFF_MILLIS = 1_800_000;
 
-  /** Older reports are not compared. */
+  /** Maximum age of a clock offset that is still used. */
   private static final long TOLD_MILLIS = 900_000;
 
   /** A running peer sends a beacon within this time after this node has connected. */
@@ -39,11 +39,14 @@ public final class PeerClocks {
   private final SortedMap<Author, Retained> retained = new TreeMap<>();
   private boolean wasOff;
 
-  /** Takes a report that another node sent just now; returns whether the reading comes or goes. */
+  /**
+   * Records the clock offset shown by a fresh report. Returns whether the clock reading appears or
+   * disappears.
+   */
   public boolean heard(Author author, HealthReport report, Now now) {
     retained.remove(author);
     if (!WallTime.isPossible(report.time().wallMillis())) {
-      peers.remove(author); // a clock that is not set says nothing about this one
+      peers.remove(author); // A peer's unset clock says nothing about this node's.
       return false;
     }
     long ahead = now.wallMillis() - report.time().wallMillis();
@@ -51,12 +54,15 @@ public final class PeerClocks {
     return (Math.abs(ahead) >= OFF_MILLIS) != wasOff && offMillis(now).isPresent() != wasOff;
   }
 
-  /** Takes a retained report, which may be of any age. */
+  /** Stores a retained report, which may be of any age. */
   public void retained(Author author, HealthReport report, Now now) {
     retained.put(author, new Retained(report, now.monoMillis()));
   }
 
-  /** Returns the retained report that a live beacon without one shows to be recent. */
+  /**
+   * Returns a peer's retained report once a live beacon without a report has confirmed that it is
+   * current (X-46).
+   */
   public Optional<HealthReport> confirmed(Author author, Now now) {
     return Optional.ofNullable(retained.remove(author))
         .filter(one -> now.monoMillis() - one.mono() < CONFIRM_MILLIS)
@@ -68,7 +74,7 @@ public final class PeerClocks {
     peers.clear();
   }
 
-  /** Returns how far this clock is ahead of the peers', if that is worth a reading. */
+  /** Returns how far this clock is ahead of the peers', if the offset is large enough to report. */
   private OptionalLong offMillis(Now now) {
     peers.values().removeIf(difference -> now.monoMillis() - difference.mono() > TOLD_MILLIS);
     List<Long> ahead = peers.values().stream().map(Difference::aheadMillis).sorted().toList();

@@ -23,7 +23,10 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Takes the reports on peers in beacons, and stores them when they changed enough. */
+/**
+ * Updates the health board from beacons, and persists a peer's record when it has changed
+ * significantly.
+ */
 public final class PeerTracker {
   /** Shortest time between two writes of a peer whose state is unchanged. */
   private static final long PEER_WRITE_MILLIS = 300_000;
@@ -35,7 +38,7 @@ public final class PeerTracker {
   private long rosterVersion;
   private SortedSet<Author> revoked = new TreeSet<>();
 
-  /** {@code radio}: whether a link is a radio. */
+  /** Creates a tracker. {@code radio} tests whether a link is a radio. */
   public PeerTracker(NodeContext node, Predicate<LinkName> radio) {
     this.node = node;
     this.radio = radio;
@@ -86,11 +89,11 @@ public final class PeerTracker {
   }
 
   /**
-   * Takes a beacon's report on its sender.
+   * Updates a peer's record from its own beacon.
    *
-   * @param goodbye whether it is a signed shutdown notice
+   * @param goodbye whether the beacon is a signed shutdown notice
    * @param profile a profile with a valid signature, if there is one
-   * @param signed whether its sender signed it; called only if the answer matters
+   * @param signed checks the beacon's signature; called only if needed
    * @param received the frame that brought the beacon
    * @return whether the beacon is newer than all earlier ones of its sender
    */
@@ -106,7 +109,7 @@ public final class PeerTracker {
       return false;
     }
     Optional<Peer> before = node.board.peer(sender);
-    // A retained beacon may be from before a suspension, which has moved all known times.
+    // A retained beacon may predate a system suspend, which shifted all recorded times.
     long known = goodbye ? 0 : before.map(Peer::heardWallMillis).orElse(0L);
     Peer news =
         new Peer(
@@ -126,7 +129,7 @@ public final class PeerTracker {
     }
     after.filter(peer -> worthWriting(before, peer)).ifPresent(this::remember);
     long deafMillis = node.engine.reach().deafMillis(received.link());
-    // A feed loses nothing, so that a message is missed after half of the usual patience.
+    // A feed does not lose messages, so half the normal timeout is enough.
     boolean fed = received.channel() == Channel.FEED;
     long announced = beacon.manner().nextSeconds() * 1_000L / (fed ? 2 : 1);
     long promisedMillis = fed ? announced : Math.max(announced, deafMillis);
@@ -139,12 +142,14 @@ public final class PeerTracker {
     return after.isPresent();
   }
 
-  /** Call when a node sent the last message of its feed: another one reports on it from now on. */
+  /** Records that a node has stopped sending its feed. Another feed reports on it from now on. */
   public void followed(Author sender) {
     node.board.followed(sender);
   }
 
-  /** Call when a message of a feed arrived: nodes on which it says nothing are as before. */
+  /**
+   * Records that a feed message arrived, which confirms that the nodes that it omits are unchanged.
+   */
   public void confirmed() {
     node.board.confirm(node.now.wallMillis());
   }
@@ -155,10 +160,10 @@ public final class PeerTracker {
   }
 
   /**
-   * Takes a beacon's report on another node than its sender.
+   * Updates a peer's record from a report that another member relayed.
    *
    * @param goodbye whether the sender reports, with its signature, that the node shut down
-   * @param fed whether the report came in the feed, which this node hears in place of all others
+   * @param fed whether the report arrived in the feed, which replaces all direct messages
    */
   public void reportedBy(
       Author member,
@@ -170,7 +175,7 @@ public final class PeerTracker {
     if (retained && node.board.isForgotten(far.author())) {
       return;
     } else if (far.suspect() && isOld(member, beacon.stamp()) && isOld(far.author(), far.stamp())) {
-      return; // a later beacon overtook this one, and a feed does not repeat that a node is back
+      return; // A later beacon overtook this one, and a feed does not repeat that a node is back.
     }
     Peer news =
         new Peer(
@@ -195,7 +200,10 @@ public final class PeerTracker {
     }
   }
 
-  /** Earlier releases drop the mark when they pass a report on. */
+  /**
+   * Whether a relayed report must keep the peer's confidential flag, which earlier releases drop
+   * when relaying.
+   */
   private boolean staysConfidential(Message.Beacon.Far far, Author member) {
     return node.board
         .peer(far.author())

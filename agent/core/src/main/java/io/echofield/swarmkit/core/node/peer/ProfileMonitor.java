@@ -6,15 +6,15 @@ import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Keeps this node's profile current, and sends a changed one to the peers. One thread. */
+/** Keeps this node's profile current, and sends a changed one to the peers. Not thread-safe. */
 public final class ProfileMonitor {
-  /** Shortest time between two looks. The node never wakes for one. */
+  /** Minimum interval between checks of the profile. The node never wakes up just for this. */
   private static final long LOOK_MILLIS = 2_000;
 
-  // fixed
+  // Set at construction.
   private final Optional<Supplier<NodeProfile>> source;
   private final SyncEngine engine;
-  // while the process runs
+  // In-memory state.
   private Optional<NodeProfile> profile;
   private long lookMono = Long.MIN_VALUE;
 

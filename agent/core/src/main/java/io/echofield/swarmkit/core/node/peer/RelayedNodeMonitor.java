@@ -24,39 +24,39 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Reports to the members on one link the nodes that are reachable only on others (X-45). A node
- * omits what another member has already reported there. A node with one link reports only those
- * that it carries (N-12). One thread.
+ * Relays to each link the reports of nodes that are reachable only on other links (X-45), omitting
+ * those that another member has already relayed there. A node with a single link relays only the
+ * members set by {@link #carry} (N-12). Not thread-safe.
  */
 public final class RelayedNodeMonitor {
   /**
-   * An unchanged report is repeated after this part of the maximum age. Each node on the way can
-   * add as much to its age.
+   * How often an unchanged report is repeated within the maximum report age. Each hop can add one
+   * such interval to a report's age.
    */
   private static final int AGAIN_PARTS = 5;
 
-  // fixed
+  // Set at construction.
   private final NodeSettings settings;
   private final HealthBoard board;
   private final SyncEngine engine;
   private final FeedSummary feeds;
   private final Predicate<Author> onAir;
 
-  // while the process runs: the links that were up
+  // The links that have been up since the process started.
   private final SortedSet<LinkName> links = new TreeSet<>();
 
-  // while the process runs: members that it met, once it was told of any
+  // The members whose reports are always relayed; empty until they are first set.
   private Optional<SortedSet<Author>> carried = Optional.empty();
 
-  // while the links are up
+  // State of each link that is up.
   private final SortedMap<LinkName, Audience> audiences = new TreeMap<>();
 
   /**
    * The members on a link.
    *
-   * @param max how many nodes one beacon can report there
-   * @param members the sessions of the members that sent something there
-   * @param reports the last report on each node there
+   * @param max the maximum number of relayed reports per beacon
+   * @param members the session of each member that has sent a beacon on the link
+   * @param reports the last report about each node on the link
    */
   private record Audience(
       int max, SortedMap<Author, Long> members, SortedMap<Author, LastReport> reports) {}
@@ -109,7 +109,10 @@ public final class RelayedNodeMonitor {
     }
   }
 
-  /** {@code onAir}: whether a node behind a radio may be there, even if it is silent. */
+  /**
+   * Creates a monitor. {@code onAir} tests whether a silent node behind a radio may still be
+   * running.
+   */
   public RelayedNodeMonitor(
       NodeSettings settings,
       HealthBoard board,
@@ -134,7 +137,10 @@ public final class RelayedNodeMonitor {
     audiences.remove(link);
   }
 
-  /** A link to neighbours does not make this node a gateway for good. */
+  /**
+   * Forgets a removed link, so that a temporary link to nearby nodes does not make this node a
+   * permanent gateway.
+   */
   public void linkRemoved(LinkName link) {
     if (carried.isPresent()) {
       linkDown(link);
@@ -154,8 +160,8 @@ public final class RelayedNodeMonitor {
   }
 
   /**
-   * Takes note of a member's beacon on a link, after the board took it. A new member there has
-   * received no reports yet, so they are sent again.
+   * Handles a member's beacon; call after updating the health board. If the member is new on the
+   * link, all reports are sent again.
    */
   public void spoke(LinkName link, Author sender, Message.Beacon beacon, Now now) {
     Audience audience = audiences.get(link);
@@ -180,7 +186,7 @@ public final class RelayedNodeMonitor {
     changed(sender, now);
   }
 
-  /** Takes note of another member's report on a far node. */
+  /** Records that another member has relayed a report on a link. */
   public void reportedBy(LinkName link, Message.Beacon.Far far, Now now) {
     Audience audience = audiences.get(link);
     if (audience != null) {
@@ -201,7 +207,7 @@ public final class RelayedNodeMonitor {
     }
   }
 
-  /** Call when something changed for several nodes. */
+  /** Checks all peers for changes that must be relayed. */
   public void changed(Now now) {
     board.peers().forEach(peer -> changed(peer.author(), now));
   }
@@ -223,7 +229,7 @@ public final class RelayedNodeMonitor {
     LastReport last = audience.reports().get(peer.author());
     return isLacking(link, last, peer, now)
         && (last == null
-            || last.reporter() == Reporter.ITSELF // its peers there take it for lost
+            || last.reporter() == Reporter.ITSELF // Its peers on that link consider it lost.
             || !last.news().equals(News.of(peer, board.isLost(peer, now.wallMillis()))));
   }
 
@@ -262,7 +268,8 @@ public final class RelayedNodeMonitor {
    */
   private boolean isLacking(LinkName link, LastReport last, Peer peer, Now now) {
     long age = now.wallMillis() - peer.heardWallMillis();
-    // The claims of a new peer must allow for a site whose last status was lost (C-17).
+    // A new peer must learn of a site even if its last status beacon was lost, so that the peer's
+    // claims wait for that site (C-17).
     boolean introduces = last == null && onAir.test(peer.author());
     boolean due =
         links.size() > 1 && (Math.abs(age) <= settings.healthMaxAgeMillis() || introduces);
@@ -271,7 +278,7 @@ public final class RelayedNodeMonitor {
       return false;
     }
     if (last != null && last.reporter() == Reporter.OTHERS && engine.reach().isFed(link)) {
-      return false; // the node that sends the feed hears it there
+      return false; // The feed's sender already hears the peer on that link.
     }
     int newer = last == null ? 1 : Knowledge.of(peer).compareTo(last.knowledge());
     return newer > 0

@@ -3,11 +3,13 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.id.LinkName;
 
 /**
- * Decides how soon each link sends news about the node itself: its health, its profile, its end.
- * One thread.
+ * Decides how soon each link announces this node's health changes, profile changes and shutdown.
+ * Not thread-safe.
  */
 public final class Announcements {
-  /** Several nodes often change together. */
+  /**
+   * Delay before a change is announced in the feed, because several nodes often change together.
+   */
   private static final long FEED_NEWS_MILLIS = 1_000;
 
   private final SessionTable links;
@@ -22,24 +24,24 @@ public final class Announcements {
   }
 
   /**
-   * Sends a beacon soon on every other link: this node's state changed, or one of its links broke,
-   * so that members may take it for gone.
+   * Schedules a beacon on every link except radios. Call when this node's state changed, or when a
+   * broken link may make members consider it lost.
    */
   public void beaconSoon(long nowMono) {
     links.up().filter(link -> !link.limits.radio()).forEach(link -> link.beacon.news(nowMono));
   }
 
-  /** What is new in a health report. */
+  /** The most significant change in a health report. */
   public enum HealthNews {
-    /** Nothing but numbers. */
+    /** Only values changed, but no state. */
     NONE,
-    /** The state of a reading. */
+    /** The state of a reading changed. */
     READING,
-    /** Whether the node is degraded. */
+    /** The node became degraded or recovered from that. */
     DEGRADED,
-    /** Whether the node is critical, or people work on the machine. */
+    /** The node entered or left the critical state, or its pause changed. */
     STATE,
-    /** Whether it wants to repair something or does so: others wait for it. */
+    /** The node requested, took or released the repair turn, which peers wait for. */
     TURN
   }
 
@@ -82,7 +84,7 @@ public final class Announcements {
     links.ifUp(name).ifPresent(link -> link.beacon.changed(false, nowMono));
   }
 
-  /** Sends a beacon soon in the feed of a link: its readers do not know something about others. */
+  /** Schedules a beacon in a link's feed to report an urgent change of a peer. */
   public void feedSoon(LinkName name, long nowMono) {
     links
         .ifUp(name)
@@ -111,10 +113,11 @@ public final class Announcements {
       if (link.up) {
         link.share.hurry();
         link.status.now(nowMono);
-        link.beacon.introduce(nowMono); // retained until the next start
+        link.beacon.introduce(nowMono); // This beacon stays retained until the next start.
         link.beacon.now(nowMono);
         if (link.retains()) {
-          link.head.now(nowMono); // shows later readers whether they need the tail
+          // The HEAD message shows later readers whether they need the tail.
+          link.head.now(nowMono);
         }
         link.tail.now(nowMono);
       }

@@ -19,28 +19,36 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Answers requests on one link, and sends entries that a peer was found to lack: after a random
- * wait, and without what another member sends first.
+ * Answers requests on one link, and sends the entries that a peer is known to lack. Waits for a
+ * random backoff, and omits what another member sends first.
  */
 final class AnswerPlan implements MessageSender {
   /** Largest answer on a LAN, in bytes of uncompressed entries; the peer requests the rest. */
   static final int LAN_BYTES_MAX = 256 * 1_024;
 
-  /** The same on a slow line, so that new entries wait less than a minute behind it. */
+  /**
+   * Maximum answer size on a slow line, chosen so that new entries queue behind it for less than a
+   * minute.
+   */
   private static final int SLOW_BYTES_MAX = 6_144;
 
-  /** Frames of one answer by radio; the peer requests the rest. */
+  /** Maximum number of frames per answer on a radio link. The peer requests the rest. */
   static final int RADIO_FRAMES_MAX = 8;
 
-  /** Bytes of entries from which one frame by radio is packed. */
+  /** Total size of the candidate entries from which one radio frame is packed. */
   private static final int RADIO_CHOICE_BYTES = 32_768;
 
-  /** Entries with one sequence number from which an answer chooses; it never sends further ones. */
+  /**
+   * Maximum number of forked entries with one sequence number that are considered for an answer.
+   * Further ones are never sent.
+   */
   static final int BRANCHES_MAX = 8_192;
 
   private static final int PAGE_ENTRIES = 256;
 
-  /** On a LAN, one event reads about so many entries of an answer; the next event goes on. */
+  /**
+   * Approximate number of entries read per event for an answer on a LAN. The next event continues.
+   */
   private static final int SLICE_ENTRIES = 500;
 
   private static final Comparator<StoredEntry> BY_LOG =
@@ -68,7 +76,7 @@ final class AnswerPlan implements MessageSender {
     dueMono = NEVER;
   }
 
-  /** Takes a request of a peer. */
+  /** Schedules the answer to a peer's request. */
   void asked(Message.Want want, long nowMono) {
     pending.asked(want);
     // On a LAN an entry that no peer has confirmed can come only from this node.
@@ -76,7 +84,10 @@ final class AnswerPlan implements MessageSender {
     plan(nowMono + (alone ? 0 : link.backoffMillis()));
   }
 
-  /** Sends entries that a peer lacks; {@code mine}: it reconciles with this node. */
+  /**
+   * Schedules entries that a peer lacks. If {@code mine}, the peer is reconciling with this node
+   * and no backoff applies.
+   */
   void push(Collection<EntryId> ids, boolean mine, long nowMono) {
     pending.lacked(ids);
     plan(nowMono + (mine ? 0 : link.backoffMillis()));
@@ -101,7 +112,7 @@ final class AnswerPlan implements MessageSender {
     return dueMono != NEVER;
   }
 
-  /** Removes entries from the answer that the outbox sent on the air. */
+  /** Removes from the answer the entries that the outbox has sent by radio. */
   void sent(List<Entry> entries) {
     pending.sent(entries);
     dueMono = pending.isEmpty() ? NEVER : dueMono;
@@ -115,8 +126,8 @@ final class AnswerPlan implements MessageSender {
   }
 
   /**
-   * Removes an entry of which another member sent a fragment on this link: the fragments after it
-   * follow.
+   * Removes an entry from the answer when another member sends a fragment of it, since that member
+   * will also send the rest.
    */
   void overheard(Entry entry, Message.Frag piece, long nowMono) {
     Bytes whole = entry.canonical();
@@ -156,7 +167,7 @@ final class AnswerPlan implements MessageSender {
     boolean radio = link.limits.radio();
     Optional<EntryId> rest = radio ? pending.firstRest() : Optional.empty();
     if (rest.isPresent()) {
-      // By radio the rest of an entry takes a turn of its own.
+      // On a radio link, the remaining fragments of an entry use a whole turn.
       leftBytes -= sendRest(rest.get(), nowMono);
       endIfOver(nowMono);
       return;
@@ -219,7 +230,7 @@ final class AnswerPlan implements MessageSender {
       } else {
         left = add(pending.held(item).stream().toList(), left, chosen, nowMono);
         if (!link.limits.radio()) {
-          int unused = pending.take(item); // sent now, or on its way
+          int unused = pending.take(item); // The entry is being sent now or is already in flight.
         }
       }
       if (left <= 0 || isSliceOver()) {
@@ -236,7 +247,7 @@ final class AnswerPlan implements MessageSender {
     Optional<StoredEntry> held = pending.held(item);
     int offset = pending.take(item);
     if (held.isEmpty()) {
-      return 0; // a floor has removed it meanwhile
+      return 0; // A floor has pruned the entry in the meantime.
     }
     int bytes = 0;
     for (Message.Frag piece : link.packer.pieces(held.get().entry(), offset)) {
@@ -247,7 +258,7 @@ final class AnswerPlan implements MessageSender {
   }
 
   /**
-   * Adds entries as long as they fit, and at least one. Leaves out those that the peer gets anyway.
+   * Adds entries as long as they fit, and at least one. Skips entries that are already in flight.
    */
   private long add(
       List<StoredEntry> entries, long bytes, SortedMap<Long, StoredEntry> chosen, long nowMono) {
@@ -296,7 +307,8 @@ final class AnswerPlan implements MessageSender {
       }
       left = add(page.stream().filter(e -> e.entry().seq() < next).toList(), left, chosen, nowMono);
       if (!link.limits.radio()) {
-        pending.remove(range.log(), from, next - 1); // sent now, or on their way
+        // These entries are being sent now or are already in flight.
+        pending.remove(range.log(), from, next - 1);
       }
       from = next;
     }
@@ -304,8 +316,8 @@ final class AnswerPlan implements MessageSender {
   }
 
   /**
-   * Returns a page of the entries with one sequence number, from a random one on: repeated answers
-   * bring all of them.
+   * Returns one page of the forked entries with a sequence number. It starts at a random entry, so
+   * that repeated answers eventually cover all.
    */
   private List<StoredEntry> anyBranches(LogId log, long seq) {
     List<StoredEntry> all =

@@ -22,20 +22,21 @@ import java.util.Optional;
  * Sends beacons: by radio as often as Trickle allows, elsewhere after pauses that {@link
  * BeaconTimes} decides, and soon after a change.
  *
- * <p>Among more than a few nodes not every member repeats what all know. After a change that came
- * over this link, a node waits for others and drops its beacon when {@value #SAME_MAX} of them have
- * sent an equal one.
+ * <p>In larger groups, redundant beacons are suppressed. After a change that arrived on this link,
+ * a node waits, and drops its beacon once {@value #SAME_MAX} members have sent one with equal
+ * digests.
  *
- * <p>Most beacons have only digests. The rest is sent when it has news, and every few minutes.
+ * <p>Most beacons contain only digests. A full beacon is sent when its content changes, and every
+ * few minutes.
  */
 final class BeaconSender implements MessageSender {
-  /** Equal beacons of other members after which this node's early one is dropped. */
+  /** Number of equal beacons from other members that suppress this node's early beacon. */
   static final int SAME_MAX = 2;
 
   /** Shortest Trickle interval by radio. */
   static final long TRICKLE_MIN_MILLIS = 60_000;
 
-  /** Doublings of that interval: up to 64 minutes. */
+  /** Number of times that the Trickle interval doubles, up to 64 minutes. */
   static final int TRICKLE_DOUBLINGS = 6;
 
   /** Equal digests of other members that replace this node's own in an interval (Trickle's k). */
@@ -47,43 +48,47 @@ final class BeaconSender implements MessageSender {
   static final int WHOLE_BYTES = 4_096;
 
   /**
-   * A periodic beacon comes up to this part of the pause early, so that nodes do not send together.
+   * A periodic beacon is sent early by up to the interval divided by this value, so that nodes do
+   * not send together.
    */
   private static final int JITTER_PARTS = 10;
 
-  /** With at most this many peers, each of them reports every change. */
+  /** Maximum number of peers up to which every node announces every change. */
   private static final int FEW_PEERS = 3;
 
   private static final long SMALL_GROUP_MILLIS = 500;
 
   /**
-   * In a large group a beacon that others may replace waits this many times as long as an answer.
+   * In a large group, the backoff of a suppressible beacon as a multiple of an answer's backoff.
    */
   private static final int LARGE_GROUP_WAITS = 4;
 
-  /** Usual intervals in which complete beacons have the profile after a peer may have missed it. */
+  /**
+   * Number of beacon intervals for which full beacons include the profile after a peer may have
+   * missed it.
+   */
   static final int PROFILE_INTERVALS = 4;
 
-  /** Otherwise one complete beacon in this many has it. */
+  /** The profile is normally included in one of this many full beacons. */
   static final int PROFILE_EVERY = 20;
 
-  /** Beacons within the age at which peers take a node for silent. */
+  /** Minimum number of beacons within the time after which peers consider a node silent. */
   private static final int SIGNS_A_MAX_AGE = 3;
 
-  /** Beacons with news in {@link BeaconTimes#newsMillis}. */
+  /** Maximum number of urgent beacons per {@link BeaconTimes#newsMillis}. */
   private static final int NEWS_MAX = 10;
 
-  /** Periodic beacons with shorter pauses after an early one. */
+  /** Number of shortened intervals that follow an early beacon. */
   private static final int QUICK = 2;
 
-  /** Several nodes often change together. */
+  /** Delay before a state change is announced, because several nodes often change together. */
   private static final long STATE_GATHER_MILLIS = 2_000;
 
   private static final long SECOND_MILLIS = 1_000;
 
   private final LinkSession link;
   private final BeaconTimes times;
-  // while the link is up
+  // State of the current connection.
   private Optional<Trickle> trickle = Optional.empty();
   private long periodicMono = NEVER;
   private int quick;
@@ -147,12 +152,12 @@ final class BeaconSender implements MessageSender {
   }
 
   /**
-   * Sends a complete beacon: now, or where a node whose state keeps changing would spend too much,
-   * later.
+   * Schedules a full beacon immediately, subject to a rate limit on metered links in case the state
+   * keeps changing.
    */
   void news(long nowMono) {
     if (complete.isEmpty() && soonMono != NEVER) {
-      return; // one is planned
+      return; // A full beacon is already scheduled.
     }
     long first = newsMono.size() < NEWS_MAX ? -NEVER / 2 : newsMono.getFirst();
     long at = Math.max(nowMono, first + times.newsMillis());
@@ -164,7 +169,7 @@ final class BeaconSender implements MessageSender {
   }
 
   /**
-   * Sends a beacon soon where each costs money: a node became degraded or recovered. This has its
+   * Schedules a beacon on a metered link because a node became degraded or recovered. This has its
    * own rate limit, so that it never delays {@link #news}.
    */
   void stateChanged(long nowMono) {
@@ -178,8 +183,8 @@ final class BeaconSender implements MessageSender {
   }
 
   /**
-   * Sends changed readings early only if the next beacon is so far that peers would take this node
-   * for silent. Otherwise that beacon has them.
+   * Sends new readings immediately only if the last beacon is so old that peers might consider this
+   * node silent. Otherwise the next regular beacon carries them.
    */
   void newHealth(long nowMono) {
     if (!link.limits.metered()
@@ -196,8 +201,8 @@ final class BeaconSender implements MessageSender {
   }
 
   /**
-   * Sends a beacon soon: the digests changed. {@code learnedHere}: by entries that came over this
-   * link.
+   * Schedules a beacon because the digests changed. {@code learnedHere} says whether the change
+   * arrived on this link.
    */
   void changed(boolean learnedHere, long nowMono) {
     if (trickle.isPresent()) {
@@ -209,7 +214,10 @@ final class BeaconSender implements MessageSender {
     }
   }
 
-  /** Sends a beacon after a time, unless others do: entries came over this link. */
+  /**
+   * Schedules a beacon after entries arrived on this link. Equal beacons from other members may
+   * suppress it.
+   */
   void received(long fromMono) {
     // Nodes of earlier releases soon report a peer as different that has not shown its new hash.
     if (link.small() && link.peers.count() > FEW_PEERS && !link.peers.anyEarlier()) {
@@ -228,7 +236,9 @@ final class BeaconSender implements MessageSender {
     }
   }
 
-  /** Notes the beacon of another member. */
+  /**
+   * Adjusts the schedule after another member's beacon, depending on whether its digests are equal.
+   */
   void heard(boolean equal, long nowMono) {
     if (trickle.isPresent() && equal) {
       trickle.get().consistent();
@@ -243,14 +253,15 @@ final class BeaconSender implements MessageSender {
       }
     } else {
       long at = Math.max(nowMono, lastMono + times.repairMillis(vain));
-      // In a large group each such beacon puts this one off: any of them starts a reconciliation.
+      // In a large group, every differing beacon postpones this node's, since any of them starts a
+      // reconciliation.
       repairMono = link.small() ? Math.min(repairMono, at) : at + spreadMillis();
     }
   }
 
   /**
-   * Ends a long pause after the complete beacon of a peer that is not calm: it has reconnected or
-   * is in trouble, and must know who is there.
+   * Shortens a long interval after a full beacon from a peer that is sending more often. That peer
+   * has reconnected or is unhealthy, and needs to know which nodes are present.
    */
   void expected(Message.Beacon peers, long nowMono) {
     long soon = Math.max(times.quickMillis(), peers.manner().nextSeconds() * SECOND_MILLIS);
@@ -271,7 +282,7 @@ final class BeaconSender implements MessageSender {
     boolean renews = link.context.host().holdsLeases() || link.backlog.needsBeacons();
     long renewal = link.up && renews ? lastMono + times.leaseMillis() : NEVER;
     long extra = Math.min(repairMono, earlyMono());
-    if (complete.isPresent()) { // otherwise it has news
+    if (complete.isPresent()) { // Only beacons without new content wait for a busy line.
       extra = Math.max(extra, link.load.pauseEndMono(lastMono + LineLoad.REPORT_MILLIS));
     }
     return Math.min(Math.min(periodicMono, renewal), extra);
@@ -291,8 +302,8 @@ final class BeaconSender implements MessageSender {
         trickle.filter(t -> t.dueMono() <= nowMono).filter(t -> t.fire(nowMono)).isPresent()
             && !link.live.talking(nowMono)
             && !link.heads.talking(nowMono);
-    // Nodes of earlier releases expect the next message after six usual pauses, of which they know
-    // the last three.
+    // Earlier releases expect the next message within six typical intervals, estimated from the
+    // last three.
     quick = earlyMono() <= nowMono || isRestless() ? QUICK : Math.max(0, quick - 1);
     stateSentMono = stateDueMono == NEVER ? stateSentMono : nowMono;
     stateDueMono = NEVER;
@@ -311,14 +322,20 @@ final class BeaconSender implements MessageSender {
     periodicMono = radio ? NEVER : nowMono + pause - jitter;
   }
 
-  /** Whether a peer differs, or others depend on this node for far nodes or the feed. */
+  /**
+   * Whether short intervals are needed on a LAN: a peer's digests differ, or this node relays
+   * reports or sends the feed.
+   */
   private boolean isRestless() {
     boolean reports = complete.filter(last -> !last.far().isEmpty()).isPresent();
     return link.limits.medium() == Medium.LAN
         && (repairMono != NEVER || reports || link.feeder.feed().isPresent());
   }
 
-  /** Draws new waits for beacons that only compare digests; returns whether none is due then. */
+  /**
+   * Postpones by a random time the beacons that only compare digests. Returns whether no beacon
+   * remains due.
+   */
   private boolean putOff(long nowMono) {
     long later = nowMono + times.changeMillis() + spreadMillis();
     soonMono = spareable && soonMono <= nowMono ? later : soonMono;
@@ -326,7 +343,7 @@ final class BeaconSender implements MessageSender {
     return dueMono() > nowMono;
   }
 
-  /** Sends the last beacon of a feed: its readers hear of this node through another one now. */
+  /** Sends the final beacon of a feed. Its readers then learn about this node from another feed. */
   void last(long nowMono) {
     Message.Stamp next = link.context.sessions().next();
     Message.Beacon digests = link.beacon(next, SyncHost.BeaconForm.DIGEST);
@@ -379,7 +396,10 @@ final class BeaconSender implements MessageSender {
     return traits;
   }
 
-  /** A reader checks the signature only for parts that a frame on an expensive link may lack. */
+  /**
+   * Whether a beacon must be signed. On a metered link it is signed only if it has parts whose
+   * signature readers verify.
+   */
   private boolean signed(SyncHost.BeaconForm form, Message.Beacon beacon) {
     boolean needed =
         beacon.goodbye()
@@ -389,7 +409,7 @@ final class BeaconSender implements MessageSender {
     return needed || (form != SyncHost.BeaconForm.DIGEST && !link.limits.metered());
   }
 
-  /** Returns whether every peer has a complete beacon without any difference that matters. */
+  /** Returns whether every peer already has an equivalent full beacon. */
   private boolean isKnown(Message.Beacon beacon, long nowMono) {
     boolean kept =
         link.limits.metered() || (link.limits.medium() == Medium.LAN && link.limits.retained());
@@ -402,7 +422,7 @@ final class BeaconSender implements MessageSender {
   }
 
   private boolean saysAsMuch(Message.Beacon last, Message.Beacon beacon) {
-    // A metered link does not show whether there are any.
+    // A metered link cannot tell whether any peer runs an earlier release, so assume that one does.
     boolean earlier = link.peers.anyEarlier() || (link.limits.metered() && !link.isFeed());
     return Gist.of(last, earlier).equals(Gist.of(beacon, earlier))
         && (link.limits.metered() || runs(last).equals(runs(beacon)))
@@ -419,8 +439,8 @@ final class BeaconSender implements MessageSender {
   /**
    * The part of a beacon whose changes are sent immediately.
    *
-   * @param ledger for nodes of earlier releases, which compare it: they take equal digests for
-   *     nothing else
+   * @param ledger the ledger hash prefix, for earlier releases, which compare it and do not infer
+   *     it from equal digests
    */
   private record Gist(
       long rosterVersion,

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.core.sync.pace.BeaconPace;
 
 /**
- * Decides the pauses between the beacons on one link that is not a radio, in milliseconds.
+ * Computes the beacon intervals for a link that is not a radio, in milliseconds.
  *
  * <p>On a metered link each message costs money, on both sides of it: on the link itself, and in
  * the feed that one node sends for members with such links.
@@ -13,47 +13,60 @@ record BeaconTimes(LinkSession link) {
   /** Shortest time between two beacons after changes. */
   static final long CHANGE_MILLIS = 1_000;
 
-  /** Longest time between two complete beacons, unless health may be older. */
+  /** Maximum interval between full beacons. A low maximum age for health reports shortens it. */
   static final long COMPLETE_MILLIS = 300_000;
 
-  /** Most lines keep an idle connection for this long. */
+  /**
+   * Beacon interval on a metered link. Most networks keep an idle connection open for this long.
+   */
   static final long METERED_MILLIS = 285_000;
 
-  /** The first beacon after one that differed; the node that sends the feed answers it. */
+  /**
+   * Delay of the first beacon after a digest mismatch on a metered link. The feed's sender answers
+   * it.
+   */
   static final long METERED_REPAIR_MILLIS = 2_000;
 
-  /** The same on a slow line, where the answer needs that long. */
+  /**
+   * Delay of the first beacon after a digest mismatch on a slow line, where the answer takes
+   * longer.
+   */
   private static final long SLOW_REPAIR_MILLIS = 20_000;
 
   private static final int DOUBLINGS_MAX = 10;
 
-  /** Others compare the ledgers after a minute or so. */
+  /**
+   * Time for batching ledger changes on a metered link. Peers compare ledgers after about a minute.
+   */
   static final long METERED_GATHER_MILLIS = 10_000;
 
   static final long METERED_CHANGE_MILLIS = 60_000;
 
-  /** Just below a minute. */
+  /** Interval after an early beacon on a metered link: just under a minute. */
   static final long QUICK_MILLIS = 55_000;
 
-  /** Time in which some beacons with news are sent at once: a state may change all the time. */
+  /** Rate-limit window for urgent beacons on a metered link, in case a state keeps changing. */
   static final long METERED_NEWS_MILLIS = 600_000;
 
   /** Shortest time between two beacons that are early because of a degraded node. */
   static final long METERED_STATE_MILLIS = 120_000;
 
-  /** Shortest time between two health documents with news. */
+  /** Minimum interval between changed health documents on a metered link. */
   static final long METERED_DOCUMENT_MILLIS = 600_000;
 
-  /** A lease lasts for three of these and more. */
+  /** Lease renewal interval on a metered link. A lease lasts at least three such intervals. */
   static final long METERED_LEASE_MILLIS = 20_000;
 
-  /** The feed shows a change when no other follows for this long. */
+  /** Time for batching ledger changes before the feed announces them. */
   static final long FEED_GATHER_MILLIS = 2_000;
 
   /** Shortest time between two digests in the feed. */
   static final long FEED_CHANGE_MILLIS = 10_000;
 
-  /** All nodes receive each other's documents, so a renewal by all costs the square of them. */
+  /**
+   * Maximum number of peers up to which a ledger change republishes the health document. All nodes
+   * receive each other's documents, so the cost is quadratic.
+   */
   private static final int LEDGER_DOCUMENT_PEERS_MAX = 3;
 
   private SyncSettings settings() {
@@ -80,31 +93,34 @@ record BeaconTimes(LinkSession link) {
     };
   }
 
-  /** A feed is as slow as its readers want it. */
+  /**
+   * Returns the beacon interval of a metered link. A feed uses the shortest interval of its readers
+   * if that is longer.
+   */
   private long meteredMillis() {
     return link.isFeed()
         ? Math.max(METERED_MILLIS, link.peers.shortestPauseMillis())
         : link.slower * METERED_MILLIS;
   }
 
-  /** Returns the pause after an early beacon: nobody takes a node for gone within a minute. */
+  /** Returns the interval after an early beacon. No node is considered lost within a minute. */
   long quickMillis() {
     boolean quick = link.limits.metered() && !link.isFeed();
     return quick ? Math.min(pauseMillis(), QUICK_MILLIS) : pauseMillis(false);
   }
 
-  /** Returns how long a complete beacon suffices. */
+  /** Returns the maximum interval between full beacons. */
   long completeMillis() {
     long age = settings().healthMaxAgeMillis();
     if (link.limits.metered() && link.listening.unfed()) {
-      return 0; // others with metered links may read only what the broker retains
+      return 0; // Without a feed, metered peers may read only retained beacons.
     }
     return link.limits.metered()
         ? Math.min(link.slower * age * 2 / 3, staleMillis())
         : Math.min(COMPLETE_MILLIS, age / 3);
   }
 
-  /** Returns the shortest time between two health documents for people. */
+  /** Returns the minimum interval between two health documents. */
   long documentMillis(boolean news) {
     long age = settings().healthMaxAgeMillis();
     if (link.onFreeSlowLine()) {
@@ -127,12 +143,12 @@ record BeaconTimes(LinkSession link) {
     };
   }
 
-  /** A little less than the age at which peers take this node for silent. */
+  /** Returns slightly less than the report age at which peers consider this node silent. */
   private long staleMillis() {
     return settings().healthMaxAgeMillis() / 15 * 14;
   }
 
-  /** Returns the time in which only a few beacons with news are sent. */
+  /** Returns the rate-limit window for urgent beacons. */
   long newsMillis() {
     return link.limits.metered() ? link.slower * METERED_NEWS_MILLIS : 0;
   }
@@ -142,7 +158,7 @@ record BeaconTimes(LinkSession link) {
     return link.slower * METERED_STATE_MILLIS;
   }
 
-  /** Returns the pause while this node holds a lease. */
+  /** Returns the beacon interval while this node holds a lease. */
   long leaseMillis() {
     long usual = settings().beaconMillis();
     if (link.onSlowLine()) {
@@ -153,9 +169,10 @@ record BeaconTimes(LinkSession link) {
   }
 
   /**
-   * Returns the pause while members hold different entries.
+   * Returns the beacon interval while members hold different entries.
    *
-   * @param vain beacons since then: on a metered link each one doubles the pause
+   * @param vain the number of beacons since the mismatch; on a metered link each doubles the
+   *     interval
    */
   long repairMillis(int vain) {
     long first = link.onSlowLine() ? SLOW_REPAIR_MILLIS : METERED_REPAIR_MILLIS;

@@ -3,19 +3,25 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 
 /**
- * Knows whether this node is catching up on one link: a backlog has begun to arrive, and more of it
- * may follow (C-18). A backlog brings the creation of a task before its end.
+ * Tracks whether this node is catching up on one link: a backlog has started to arrive and more may
+ * follow (C-18). This matters because a backlog delivers a task's creation before its result.
  *
- * <p>One thread; times are monotonic milliseconds.
+ * <p>Not thread-safe; times are monotonic milliseconds.
  */
 public final class CatchUp {
-  /** Shortest silence after which the retained messages, or all answers, are taken to be over. */
+  /** Minimum silence after which all retained messages or answers are assumed to have arrived. */
   public static final long QUIET_MILLIS = 10_000;
 
-  /** On a slow line the silence must be this many times the longest pause so far. */
+  /**
+   * Required silence as a multiple of the longest gap between arrivals so far, to allow for slow
+   * lines.
+   */
   private static final int QUIET_PAUSES = 4;
 
-  /** With more logs than a HEAD names, each beacon begins another round of requests. */
+  /**
+   * Required silence in beacon intervals. With more logs than a HEAD lists, each beacon starts
+   * another round of requests.
+   */
   private static final int QUIET_BEACONS = 2;
 
   /** The node gives up on announced entries after this many beacon intervals without one. */
@@ -23,18 +29,18 @@ public final class CatchUp {
 
   private static final long GIVE_UP_MILLIS_MIN = 180_000;
 
-  /** The same by radio and on a slow line, in delays of the link. */
+  /** Timeout for announced entries on a radio or slow line, as a multiple of the link's delay. */
   private static final int GIVE_UP_DELAYS = 4;
 
   /** A radio that is never quiet counts as caught up after this time, if nothing is missing. */
   public static final long RADIO_MILLIS_MAX = 3_600_000;
 
-  /** With fewer missing entries, peers may as well wait for this node. */
+  /** Number of missing entries from which peers are told not to wait for this node. */
   private static final long FAR_BEHIND_ENTRIES = 256;
 
   private final LinkSession link;
 
-  // while the link is up
+  // State of the current connection.
   private boolean meeting;
   private boolean behind;
   private boolean farBehind;
@@ -47,7 +53,7 @@ public final class CatchUp {
   private long progressMono;
   private long longestPauseMillis;
 
-  // while the process runs
+  // State that survives a reconnect.
   private long endedMono = -MessageSender.NEVER / 2;
 
   CatchUp(LinkSession link) {
@@ -63,7 +69,7 @@ public final class CatchUp {
     meet(nowMono);
   }
 
-  /** Begins a comparison: until its end, each new entry may be part of a backlog. */
+  /** Begins a reconciliation: until its end, each new entry may be part of a backlog. */
   private void meet(long nowMono) {
     sinceMono = meeting || behind ? sinceMono : nowMono;
     meeting = true;
@@ -82,12 +88,14 @@ public final class CatchUp {
     return farBehind;
   }
 
-  /** Whether the first comparison on this link is under way, or a later one brings a backlog. */
+  /**
+   * Whether the first reconciliation on this link is under way, or a later one brings a backlog.
+   */
   public boolean unsure() {
     return behind || (meeting && link.up);
   }
 
-  /** Whether a comparison with a reachable peer has ended since the link came up. */
+  /** Whether a reconciliation with a reachable peer has ended since the link came up. */
   public boolean compared() {
     return compared;
   }
@@ -97,33 +105,36 @@ public final class CatchUp {
     return upMono;
   }
 
-  /** Returns since when {@link #unsure} holds. */
+  /** Returns when the current catch-up started. */
   public long sinceMono() {
     return sinceMono;
   }
 
-  /** Returns when {@link #unsure} last ended. */
+  /** Returns when the last catch-up ended. */
   public long endedMono() {
     return endedMono;
   }
 
-  /** Takes the number of LIVE entries that a peer announces, and whether it holds the same. */
+  /**
+   * Records the size of a peer's live set from its beacon, and whether that set equals this node's.
+   */
   void beacon(long liveCount, boolean equal, boolean live, long nowMono) {
     if (live && !heardLive) {
       heardLive = true;
-      announcedLive = 0; // a retained beacon may be from a node that never returns
+      announcedLive = 0; // Discard counts from retained beacons, whose senders may never return.
     }
     if (live || !heardLive) {
       announcedLive = Math.max(announcedLive, liveCount);
     }
     if (live && equal && link.context.ledger().floor().exists()) {
-      announcedLive = liveCount; // peers announce more until they have removed what it forgets
+      // Peers announce higher counts until they have pruned the entries that the floor covers.
+      announcedLive = liveCount;
     }
     if (live && equal) {
       shownAll = true;
       compared |= !unsure();
     } else if (live && link.limits.radio() && !meeting) {
-      meet(nowMono); // by radio, missing entries also come without a request
+      meet(nowMono); // On a radio link, missing entries also arrive without a request.
     }
   }
 
@@ -135,7 +146,7 @@ public final class CatchUp {
   }
 
   /**
-   * Notes entries of which some were new.
+   * Records the arrival of new entries.
    *
    * @param requested whether this node had asked for any
    */
@@ -154,7 +165,7 @@ public final class CatchUp {
     behind |= meeting || requested;
   }
 
-  /** Ends the comparison if the node has what peers announced, or has given up on it. */
+  /** Ends the catch-up if the node has what peers announced, or has given up on it. */
   void update(long nowMono) {
     if (unsure() && nowMono >= dueMono()) {
       compared |= heardLive;
@@ -166,7 +177,7 @@ public final class CatchUp {
     farBehind = behind && (farBehind || missingEntries() >= FAR_BEHIND_ENTRIES);
   }
 
-  /** Returns when {@link #update} ends the comparison, unless something arrives. */
+  /** Returns when {@link #update} ends the catch-up, unless something arrives. */
   long dueMono() {
     if (!unsure()) {
       return MessageSender.NEVER;

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
 
-/** What one link contributes to decisions about any-node tasks. One thread. */
+/** A view of one link for the code that claims any-node tasks. Not thread-safe. */
 public final class ClaimLink {
   /** Longest delay to a peer that may read only tails, which their writers renew within 10 s. */
   public static final long METERED_DELAY_MILLIS = 15_000;
@@ -24,7 +24,7 @@ public final class ClaimLink {
     return link.up;
   }
 
-  /** Returns the limits that it had when it was last up. */
+  /** Returns the limits that the link had when it was last up. */
   public LinkLimits limits() {
     return link.limits;
   }
@@ -34,7 +34,7 @@ public final class ClaimLink {
     return link.limits.radio() || link.limits.metered();
   }
 
-  /** Whether its round trip takes seconds. */
+  /** Whether the link's round trip takes seconds. */
   public boolean onSlowLine() {
     return link.onSlowLine();
   }
@@ -82,7 +82,7 @@ public final class ClaimLink {
     return link.peers.count() > LinkSession.SMALL_GROUP / 2;
   }
 
-  /** Notes a claim of this node, which needs to know whether a metered link still hears others. */
+  /** Records a claim by this node. A metered link then checks that its feed still works. */
   public void claimed(long nowMono) {
     if (link.up && link.limits.metered()) {
       link.listening.expectFeed(nowMono);
@@ -90,13 +90,14 @@ public final class ClaimLink {
   }
 
   /**
-   * Whether something that others wrote before a time may be missing here, although it had time.
+   * Whether entries that peers wrote before the given time may still be missing, although they
+   * should have arrived.
    */
   public boolean mayMiss(long mono, long nowMono) {
     return link.catchUp.lacks() || link.mayBeDeaf(mono, nowMono);
   }
 
-  /** Shows the peers soon what has arrived here. */
+  /** Schedules a HEAD message that confirms the entries received so far. */
   public void sendReceipt(long nowMono) {
     link.head.receipt(nowMono);
   }

@@ -7,21 +7,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides whether this node sends the feed of its link: all that members with metered links need,
- * in place of what everybody else sends there.
+ * Decides whether this node sends the feed of its link: a single stream with everything that
+ * metered members need, replacing the messages of all other nodes.
  *
- * <p>Of the nodes that can, the one with the lowest key ID does. Any other one continues until that
- * node says that it has begun, so that the readers always have a feed. One thread.
+ * <p>The capable node with the lowest key ID sends the feed. Any other sender continues until that
+ * node says that it has begun, so that the readers always have a feed. Not thread-safe.
  */
 final class FeedSender implements MessageSender {
-  /** How often to look whether another node should do it. */
+  /** Interval between checks of which node should send the feed. */
   static final long LOOK_MILLIS = 5_000;
 
-  /** By then the other nodes on a link have introduced themselves. */
+  /** Time after a link comes up by which its other nodes have announced themselves. */
   static final long MEET_MILLIS = 4_000;
 
   private final LinkSession link;
-  // while the link is up
+  // State of the current connection.
   private Optional<LinkSession> feed = Optional.empty();
   private long begunMono;
   private long lookMono = NEVER;
@@ -43,7 +43,9 @@ final class FeedSender implements MessageSender {
     return feed;
   }
 
-  /** Looks soon: a member with a metered link is new. */
+  /**
+   * Schedules a check of which node should send the feed, because a metered member has appeared.
+   */
   void look(long nowMono) {
     lookMono = link.feeds() ? Math.min(lookMono, Math.max(nowMono, meetMono)) : NEVER;
   }
@@ -74,7 +76,10 @@ final class FeedSender implements MessageSender {
     }
   }
 
-  /** Whether anybody reads the feed; one that another node sent before may have readers. */
+  /**
+   * Whether the feed may have readers. A recently started feed may have inherited unknown ones from
+   * its previous sender.
+   */
   private boolean isRead(long nowMono) {
     return link.peers.anyNeedsFeed() || nowMono - begunMono < link.silenceMillisMax();
   }
@@ -85,6 +90,6 @@ final class FeedSender implements MessageSender {
     begun.linkUp(new LinkLimits(own.frameBytesMax(), false, own.burstBytes()).asMetered(), nowMono);
     feed = Optional.of(begun);
     begunMono = nowMono;
-    link.beacon.changed(false, nowMono); // it says so
+    link.beacon.changed(false, nowMono); // Announce that this node now sends the feed.
   }
 }

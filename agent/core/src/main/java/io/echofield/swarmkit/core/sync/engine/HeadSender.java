@@ -19,13 +19,16 @@ import java.util.TreeSet;
  * signatures, in one frame that the transport retains. It names all logs if there are few.
  */
 public final class HeadSender implements MessageSender {
-  /** Logs in one HEAD: those that changed last. RANGES find the others. */
+  /**
+   * Maximum number of logs per HEAD message, most recently changed first. RANGES messages cover the
+   * rest.
+   */
   static final int LOGS_MAX = 16;
 
   private static final int SIGNATURES_MAX = 4;
   private static final long CHANGE_MILLIS = 500;
 
-  /** Half of the time for which a claim settles in any case. */
+  /** Minimum interval between receipts: half the minimum settling time of a claim. */
   private static final long RECEIPT_MILLIS = 250;
 
   /** Time in which the author of new entries publishes its own HEAD. */
@@ -41,18 +44,19 @@ public final class HeadSender implements MessageSender {
   private final LinkSession link;
   private long dueMono = NEVER;
   private boolean prompted;
-  // whether it is due only because of entries that came over this link
+  // Whether the next HEAD is due only because entries arrived on this link.
   private boolean onlyReceived;
-  // the changes of logs that the last HEAD reported, or one of another member in its place
+  // The change count covered by the last HEAD, or by an equivalent one from another member.
   private long reportedChanges;
   private long lastMono = -NEVER / 2;
   private Message.Stamp stamp = new Message.Stamp(0, 0);
-  // while the process lives: the changes of logs when a reachable peer held the same
+  // The change count when a reachable peer last held the same logs. Survives a reconnect.
   private long agreedChanges = NOTHING;
   private long briefedChanges = NOTHING;
-  // whether this node brings entries of others here, which only its own HEAD shows to later readers
+  // Whether this node forwards other authors' entries to this link. Only its own HEAD lists them
+  // for later readers.
   private boolean forwards;
-  // why peers may depend on the next HEAD to learn that their entries have arrived here
+  // These flags decide whether peers need the next HEAD as confirmation of their entries.
   private boolean owesReceipt;
   private boolean agreedSinceLast;
 
@@ -68,12 +72,18 @@ public final class HeadSender implements MessageSender {
     stamp = new Message.Stamp(link.context.sessions().session(), 0);
   }
 
-  /** By radio HEADS messages report single logs, where they differ. */
+  /**
+   * Whether no HEAD is sent: on a live-only node, or on a radio link, where HEADS messages report
+   * the logs that differ.
+   */
   private boolean silent() {
     return link.limits.radio() || link.context.settings().liveOnly();
   }
 
-  /** On a metered link the digests of the feed show every change. */
+  /**
+   * Whether a HEAD is sent only on demand, as on a metered link whose feed digests show every
+   * change.
+   */
   private boolean onlyIfAsked() {
     return link.limits.metered() && !link.retains();
   }
@@ -100,19 +110,23 @@ public final class HeadSender implements MessageSender {
   }
 
   /**
-   * Publishes a HEAD soon: the logs changed. {@code learnedHere}: by entries that came over this
-   * link.
+   * Schedules a HEAD because the logs changed. {@code learnedHere} says whether the change arrived
+   * on this link.
    */
   void changed(boolean learnedHere, long nowMono) {
     if (!silent() && !onlyIfAsked()) {
       boolean lazy = learnedHere && !link.small();
-      // In a large group all members learned it together: let few of them report it, and later.
+      // In a large group all members receive the change together, so wait longer and let only a few
+      // report it.
       long from = Math.max(nowMono, lastMono + (lazy ? LARGE_GROUP_CHANGE_MILLIS : CHANGE_MILLIS));
       soon(lazy ? afterWaits(from, LARGE_GROUP_WAITS) : from, lazy);
     }
   }
 
-  /** Publishes one HEAD for all own changes during a burst; that of no other member replaces it. */
+  /**
+   * Schedules a single HEAD for all of this node's changes during a burst. Other members cannot
+   * suppress it.
+   */
   void later(long nowMono) {
     if (!silent()) {
       dueMono = prompted ? NEVER : dueMono;
@@ -120,7 +134,7 @@ public final class HeadSender implements MessageSender {
     }
   }
 
-  /** Publishes a HEAD after a time, unless another member does: entries came over this link. */
+  /** Schedules a HEAD after entries arrived on this link. Another member's HEAD may suppress it. */
   void received(long fromMono) {
     boolean noOtherReason = onlyReceived || dueMono == NEVER;
     if (!link.small()) {
@@ -138,21 +152,22 @@ public final class HeadSender implements MessageSender {
     }
   }
 
-  /** Publishes a HEAD soon: a peer waits for the sign that its claim has arrived here. */
+  /** Schedules a HEAD as the receipt for a peer's claim. */
   void receipt(long nowMono) {
     owesReceipt = true;
     now(Math.max(nowMono, lastMono + RECEIPT_MILLIS));
   }
 
-  /** Publishes all logs: a peer lacks something. */
+  /** Schedules a HEAD that lists all logs, because a peer lacks entries. */
   void promptAll(long nowMono) {
     briefedChanges = link.context.heads().changes();
     prompt(nowMono);
   }
 
   /**
-   * Publishes a HEAD: a peer holds something else. Not in a large group with more logs than a HEAD
-   * names: each member would list others, so none would replace another's. RANGES find them there.
+   * Schedules a HEAD because a peer's digest differs. Does nothing in a large group with more logs
+   * than a HEAD can list: each member would list different logs, so none would be suppressed.
+   * RANGES messages are used there.
    */
   void prompt(long nowMono) {
     if (!silent() && (link.small() || namesAll())) {
@@ -177,24 +192,24 @@ public final class HeadSender implements MessageSender {
     dueMono = Math.min(dueMono, atMono);
   }
 
-  /** Notes that a reachable peer holds the same. */
+  /** Records that a reachable peer holds the same logs as this node. */
   void agreed() {
     agreedChanges = link.context.heads().changes();
     briefedChanges = NOTHING;
     agreedSinceLast = true;
   }
 
-  /** Notes a new claim, whose author takes any HEAD that lists it for a receipt. */
+  /** Records a new claim. Its author treats any HEAD that lists it as a receipt. */
   void claimed() {
     owesReceipt = true;
   }
 
-  /** Notes a task, or a step of one, that did not come over this link. */
+  /** Records a task entry that did not arrive on this link, and is therefore forwarded to it. */
   void forwards(Author author) {
     forwards |= !author.equals(link.context.self());
   }
 
-  /** Drops a HEAD that any member could send if another one has reported as much. */
+  /** Cancels a suppressible HEAD if another member has reported at least the same. */
   void overheard(Message.Heads heads) {
     if (dueMono == NEVER || !(onlyReceived || (prompted && !link.small()))) {
       return;
@@ -218,7 +233,8 @@ public final class HeadSender implements MessageSender {
   public long dueMono() {
     boolean repeats = prompted && reportedChanges == link.context.heads().changes();
     if (repeats && link.onSlowLine() && link.retains()) {
-      // A peer that differs has not read the last one yet, and copies would only delay it.
+      // The differing peer has not read the last HEAD yet, and repeating it would only delay that
+      // peer.
       return Math.max(dueMono, lastMono + SLOW_REPEAT_MILLIS);
     }
     return Math.max(dueMono, link.load.pauseEndMono(lastMono + LineLoad.REPORT_MILLIS));
@@ -227,15 +243,15 @@ public final class HeadSender implements MessageSender {
   @Override
   public void perform(long nowMono) {
     if (prompted && !link.small() && !namesAll()) {
-      dueMono = NEVER; // each member would list other logs, so all of them would publish one
+      dueMono = NEVER; // Each member would list different logs, so no HEAD would be suppressed.
       return;
     } else if (prompted && link.isBusy(nowMono)) {
       dueMono = nowMono + CHANGE_MILLIS + LARGE_GROUP_WAITS * link.backoffMillis();
       return;
     }
     if (nothingNew()) {
-      // The peer that differs has news, not this node. If that does not help, the next HEAD names
-      // all.
+      // The differing peer has the new entries, not this node. If the mismatch persists, the next
+      // HEAD lists all logs.
       briefedChanges = agreedChanges;
       dueMono = NEVER;
       prompted = false;
@@ -268,8 +284,8 @@ public final class HeadSender implements MessageSender {
   }
 
   /**
-   * Returns the logs that changed since peers held the same, if that suffices; otherwise all, or
-   * those that changed last.
+   * Returns the logs to list: those changed since a peer was last in sync, if that suffices;
+   * otherwise the most recently changed ones that fit.
    */
   private List<LogState> chosen() {
     List<LogState> news = mayBeBrief() ? newsSinceAgreed() : List.of();
@@ -294,9 +310,9 @@ public final class HeadSender implements MessageSender {
   }
 
   /**
-   * Returns whether the changed logs suffice: the transport does not retain the HEAD, a peer held
-   * the same before, and this state was not reported in vain. A peer that still differs gets all
-   * logs.
+   * Returns whether listing only the changed logs suffices: the HEAD is not retained, a peer was in
+   * sync before, and a short list has not been tried for this state. A peer that still differs then
+   * gets all logs.
    */
   private boolean mayBeBrief() {
     return !link.retains()

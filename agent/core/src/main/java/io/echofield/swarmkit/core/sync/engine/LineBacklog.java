@@ -4,20 +4,23 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.Message.Beacon.Trait;
 
 /**
- * Decides whether the beacons of a session say that entries wait before a slow line (C-18). Peers
- * cannot see that queue, and silence does not show that it is empty. Beacons pass it, and the first
- * one without the trait arrives after its entries.
+ * Decides whether a session's beacons announce that entries are queued for a slow line (C-18).
+ * Peers cannot see that queue, and silence does not show that it is empty. Beacons bypass the
+ * queue; the first one without the trait arrives after the queued entries.
  *
- * <p>One thread; times are monotonic milliseconds.
+ * <p>Not thread-safe; times are monotonic milliseconds.
  */
 final class LineBacklog {
-  /** So many entries arrive together, in one frame. */
+  /**
+   * Largest number of pending entries that is not announced as a backlog, because they fit in one
+   * frame.
+   */
   private static final int FEW_ENTRIES = 8;
 
   private final LinkSession link;
 
-  // while the link is up: the last arrival of the backlog from before, and what the last beacon
-  // said
+  // The last arrival number of the backlog that existed when the link came up, and whether the last
+  // beacon announced a backlog.
   private long lastOldArrival;
   private boolean announced;
 
@@ -30,7 +33,7 @@ final class LineBacklog {
     announced = false;
   }
 
-  /** Returns whether the beacon that is sent now has the trait. */
+  /** Returns whether the beacon being sent must announce a backlog, and records the answer. */
   boolean announce(long nowMono) {
     announced = link.isFeed() ? anyReaderHasOne(nowMono) : link.onSlowLine() && exists(nowMono);
     return announced;
@@ -44,7 +47,7 @@ final class LineBacklog {
   }
 
   private boolean exists(long nowMono) {
-    // A peer with a full disk never confirms anything.
+    // Limit the time, because a peer with a full disk never confirms anything.
     boolean recent = nowMono < link.catchUp.upMono() + CatchUp.RADIO_MILLIS_MAX;
     return isQueued() || (recent && link.outbox.cursor() < lastOldArrival);
   }
@@ -53,12 +56,15 @@ final class LineBacklog {
     return link.isCongested() && link.outbox.hasUnsent();
   }
 
-  /** Whether a reader's beacon has the trait, and the feed has not passed it on yet. */
+  /** Whether a reader's beacon announces a backlog that the feed has not relayed yet. */
   boolean isNews(Message.Beacon readers) {
     return !announced && link.peers.count() > 1 && readers.manner().has(Trait.FORWARDS_BACKLOG);
   }
 
-  /** The readers of a feed do not hear each other. */
+  /**
+   * Whether any feed reader announces a backlog. The feed must relay that, because its readers do
+   * not hear each other.
+   */
   private boolean anyReaderHasOne(long nowMono) {
     long sinceMono = nowMono - CatchUp.giveUpMillis(link.context.settings());
     return link.peers.anyOnSlowLine()

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Passes the messages that arrive on one link to the duties that they concern.
+ * Dispatches the messages that arrive on one link to the components of its session.
  *
  * <p>{@code live} means that the link did not retain the message: its sender sent it just now.
  *
  * <p>A member with a metered link does not hear what is answered here. So only the node that sends
- * the feed reconciles with it, in the feed's own session. One thread; times are monotonic
+ * the feed reconciles with it, in the feed's own session. Not thread-safe; times are monotonic
  * milliseconds.
  */
 public final class LinkReceiver {
@@ -31,13 +31,13 @@ public final class LinkReceiver {
     this.context = link.context;
   }
 
-  /** Notes any frame of the swarm, before its message is taken. */
+  /** Records the arrival of a valid frame. Call before its message is handled. */
   public void frame(int bytes, long nowMono) {
     link.heard(bytes, nowMono);
   }
 
   /**
-   * Takes a beacon of a peer.
+   * Handles a peer's beacon.
    *
    * @return whether the peer holds the same task states now
    */
@@ -105,12 +105,12 @@ public final class LinkReceiver {
     return news && liveEqual;
   }
 
-  /** Takes the beacon of a member that reads this feed. */
+  /** Handles the beacon of a member that reads this feed. */
   private void fromReader(Author sender, Message.Beacon beacon, long nowMono) {
     boolean begins = beacon.manner().feeding() == Message.Beacon.Feeding.BEGINS;
     boolean unwell = beacon.health().filter(report -> report.state() != HealthState.OK).isPresent();
     if (begins || unwell) {
-      // Before it repairs something, it waits for a sign that others are there.
+      // A reader waits for a sign that peers are present before it starts a repair.
       link.beacon.now(nowMono);
     }
     boolean unused = beacon(sender, beacon, true, nowMono);
@@ -129,10 +129,10 @@ public final class LinkReceiver {
   }
 
   /**
-   * Notes a message of the feed, which this metered link reads.
+   * Records a feed message received on this metered link.
    *
-   * @param pauseMillis time until the next one, as far as the message says; otherwise 0
-   * @return the members that this node heard itself until now
+   * @param pauseMillis the time until the next feed message, if announced; otherwise 0
+   * @return the members that this node heard directly until it switched to the feed
    */
   public List<Author> fed(long pauseMillis, long nowMono) {
     return link.listening.fed(pauseMillis, nowMono) ? link.peers.authors() : List.of();
@@ -143,7 +143,10 @@ public final class LinkReceiver {
     link.listening.onFeedEnded(nowMono);
   }
 
-  /** A retained beacon may be old: it prompts a HEAD, but starts no reconciliation. */
+  /**
+   * Starts a reconciliation if the differing beacon is live. A retained beacon may be outdated, and
+   * only triggers a HEAD.
+   */
   private static void compare(
       Reconciler reconciler, Author sender, Message.Beacon beacon, boolean live, long nowMono) {
     if (live) {
@@ -159,7 +162,7 @@ public final class LinkReceiver {
         || context.ledger().logs().size() > named;
   }
 
-  /** Takes what a peer holds of some logs. */
+  /** Handles a peer's list of log heads. */
   public void heads(Author sender, Message.Heads heads, boolean live, long nowMono) {
     if (context.settings().liveOnly()) {
       return;
@@ -179,7 +182,8 @@ public final class LinkReceiver {
       if (link.limits.onAir()) {
         link.talks(nowMono);
       }
-      // Duties drop what this message reports too, even if it is late: requests find the rest.
+      // Suppress this node's reports of the same logs even if the message is late. Requests recover
+      // anything missed.
       link.head.overheard(heads);
       link.reports.overheard(heads, nowMono);
       link.reports.heard(heads, nowMono);
@@ -190,12 +194,14 @@ public final class LinkReceiver {
     }
   }
 
-  /** Notes a live HEADS message, after {@link #heads}. */
+  /** Counts a live HEADS message towards congestion detection. Call after {@link #heads}. */
   public void report(long nowMono) {
     link.crowding.heard(nowMono);
   }
 
-  /** Takes a HEAD, after {@link #heads}: it lists the logs that changed last. */
+  /**
+   * Handles a HEAD message, which lists the most recently changed logs. Call after {@link #heads}.
+   */
   public void head(Author sender, Message.Heads heads, boolean live) {
     // Without a feed, a metered link misses most live messages.
     if (live || link.limits.metered()) {
@@ -206,18 +212,20 @@ public final class LinkReceiver {
     }
   }
 
-  /** Notes under which name a beacon was published: the tail has the same one. */
+  /**
+   * Records the node name under which a beacon was published. That node's tail uses the same name.
+   */
   public void beaconOf(NodeId writer, Message.Beacon beacon, long nowMono) {
     link.tailFetcher.beacon(writer, beacon, nowMono);
   }
 
-  /** Notes the same for a HEAD. */
+  /** Records the node name under which a HEAD was published. */
   public void headOf(
       NodeId writer, Author sender, Message.Heads heads, boolean live, long nowMono) {
     link.tailFetcher.head(writer, sender, heads, live, nowMono);
   }
 
-  /** Takes the retained HEAD with this node's name, which may be from before a restore. */
+  /** Handles the retained HEAD with this node's name, which may be from before a restore. */
   public void ownHead(NodeId self, Message.Heads heads, long nowMono) {
     link.tailFetcher.ownHead(self, heads, nowMono);
   }
@@ -234,7 +242,7 @@ public final class LinkReceiver {
     }
   }
 
-  /** Takes the range summary of a peer. */
+  /** Handles a peer's range summary. */
   public void ranges(Author sender, Message.Ranges ranges, boolean live, long nowMono) {
     requested(sender, ranges.stamp(), live, nowMono);
     link.crowding.heard(nowMono);
@@ -247,7 +255,7 @@ public final class LinkReceiver {
     }
   }
 
-  /** Takes a fragment; returns the bytes of the entry if no other fragment is missing. */
+  /** Handles a fragment; returns the bytes of the entry if no other fragment is missing. */
   public Optional<Bytes> fragment(Message.Frag fragment, long nowMono) {
     List<StoredEntry> held = context.ledger().reader().byPrefix(fragment.id(), 1);
     if (held.isEmpty()) {
@@ -257,7 +265,10 @@ public final class LinkReceiver {
     return Optional.empty();
   }
 
-  /** Takes the entries of one message, after they were merged; {@code anyNew}: one was unknown. */
+  /**
+   * Handles the entries of one message after they were merged. {@code anyNew} says whether any was
+   * new.
+   */
   public void entries(List<Entry> entries, boolean anyNew, boolean live, long nowMono) {
     link.answers.overheard(entries, nowMono);
     if (anyNew) {
@@ -266,14 +277,14 @@ public final class LinkReceiver {
     }
   }
 
-  /** Returns whether they answer a request. */
+  /** Records the arrival of new entries. Returns whether they answer a request. */
   private boolean arrived(List<Entry> entries, long nowMono) {
     link.lastEntryMono = nowMono;
     link.talks(nowMono);
     return link.wants.progress(entries, nowMono);
   }
 
-  /** Takes a head signature, new or known. */
+  /** Handles a head signature, new or known. */
   public void signature(LogId log, long seq) {
     if (seq >= context.ledger().log(log).signedSeq()) {
       link.signatures.overheard(log);
@@ -289,7 +300,7 @@ public final class LinkReceiver {
     return link.peers.isNewRequest(sender, stamp);
   }
 
-  /** Takes the request of a peer. */
+  /** Handles a peer's request for entries. */
   public void want(Author sender, Message.Want want, boolean live, long nowMono) {
     requested(sender, want.stamp(), live, nowMono);
     if (readsFeed(sender)) {
@@ -304,7 +315,10 @@ public final class LinkReceiver {
     link.answers.asked(want, nowMono);
   }
 
-  /** A retained request is answered, but does not show that its sender is reachable. */
+  /**
+   * Records a request. A retained request is answered, but does not show that its sender is
+   * reachable.
+   */
   private void requested(Author sender, Message.Stamp stamp, boolean live, long nowMono) {
     if (live) {
       reached(sender, stamp, nowMono);
@@ -323,7 +337,8 @@ public final class LinkReceiver {
         link.wants.hurry(nowMono);
         link.outbox.peerJoined(nowMono);
         link.beacon.peerJoined(nowMono);
-        link.status.changed(nowMono); // it has the name, which the peer may have missed
+        // The status carries this node's name, which the peer may have missed.
+        link.status.changed(nowMono);
         link.head.changed(true, nowMono);
         link.tail.changed(true, nowMono);
       }
@@ -331,7 +346,8 @@ public final class LinkReceiver {
         context.confirmed().forget(sender);
         link.outbox.forgetHandedOver();
         link.beacon.introduce(nowMono);
-        link.status.changed(nowMono); // or it waits 15 minutes to see this node by radio
+        // Otherwise a restarted radio peer would wait up to 15 minutes to see this node.
+        link.status.changed(nowMono);
       }
       case KNOWN -> {}
     }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * State of one link, and its duties in the order of urgency. Mutable, one thread; times are
+ * State of one link, and its message senders in order of priority. Not thread-safe; times are
  * monotonic milliseconds.
  */
 public final class LinkSession {
@@ -35,31 +35,46 @@ public final class LinkSession {
 
   private static final long SMALL_BACKOFF_MILLIS = 250;
 
-  /** From so many unread frames on, what a node would request or answer may be among them. */
+  /**
+   * Number of unread frames at which reconciliation is delayed, because they may contain what this
+   * node would request or answer.
+   */
   private static final int UNREAD_FRAMES = 16;
 
-  /** A node that never catches up still repairs, this much later. */
+  /** Maximum delay of reconciliation on a node that never empties its queue of unread frames. */
   private static final long UNREAD_DELAY_MILLIS = 60_000;
 
-  /** Twice the RANGES and HEADS messages of the longest single answer. */
+  /**
+   * Number of RANGES and HEADS messages that indicate a crowded link: twice the longest single
+   * answer.
+   */
   private static final int CROWDING_MESSAGES = 24;
 
-  /** The time in which they are counted, in longest random waits. */
+  /** Window for detecting a crowded link, as a multiple of the maximum backoff. */
   private static final long CROWDING_WAITS = 4;
 
-  /** New entries that make a group busy: as many as the first frame of a large order has. */
+  /**
+   * Number of new entries that make a group busy: as many as the first frame of a large order
+   * contains.
+   */
   private static final int BUSY_ENTRIES = 16;
 
-  /** The time in which they are counted, in longest random waits. */
+  /** Window for detecting a busy group, as a multiple of the maximum backoff. */
   private static final long BUSY_WAITS = 2;
 
-  /** 20 times the air time of a frame, at a node's planned share of 15 % of the channel. */
+  /**
+   * Maximum radio backoff, in frames at the node's rate. At the planned 15 % share, this is 20
+   * times a frame's airtime.
+   */
   private static final long RADIO_BACKOFF_FRAMES = 3;
 
-  /** Room for one status between two frames of an answer. */
+  /**
+   * Maximum backoff in frames on a radio that reports airtime. It leaves room for one status
+   * between two frames of an answer.
+   */
   private static final long AIR_BACKOFF_FRAMES = 2;
 
-  /** A reachable member is heard by radio at least once while its status is due this many times. */
+  /** Number of status intervals without a message after which a radio peer is unreachable. */
   private static final long STATUSES_MISSED = 4;
 
   /** Shortest time until the missing fragments of an entry are requested. */
@@ -76,7 +91,7 @@ public final class LinkSession {
   private static final long FOLDER_DELAY_MILLIS = 10_000;
   private static final long FEED_DELAY_MILLIS = 5_000;
 
-  // fixed
+  // Set at construction.
   final LinkName name;
   public final SyncContext context;
   private final boolean ofFeed;
@@ -101,19 +116,19 @@ public final class LinkSession {
   final LinkReceiver receiver;
   private final List<MessageSender> senders;
 
-  // by radio: the duty that may send the next frame
+  // On a radio link, the index of the sender whose turn is next.
   private int turn;
 
-  // over all sessions of this process: arrivals that came over this link
+  // Arrival numbers of the entries received on this link. Survives a reconnect.
   SeqRanges learnedHere = SeqRanges.NONE;
 
-  // on a metered link: how many times as long the pauses are
+  // Multiplier for the intervals of periodic messages on a metered link.
   int slower = 1;
 
-  // of all links: frames that have arrived, and that the node has not read yet
+  // Number of received frames, on all links, that the node has not processed yet.
   int unreadFrames;
 
-  // while the link is up
+  // State of the current connection.
   boolean up;
   LinkLimits limits = new LinkLimits(FrameCodec.FRAME_BYTES_MAX, false, FrameCodec.FRAME_BYTES_MAX);
   Packer packer;
@@ -184,7 +199,7 @@ public final class LinkSession {
     return !ofFeed && limits.feeds() && !context.settings().liveOnly();
   }
 
-  /** Returns what beacons say about the feed. */
+  /** Returns the feed role that this node announces in its beacons. */
   Message.Beacon.Feeding feeding() {
     if (limits.metered() && !ofFeed) {
       return listening.begins() ? Message.Beacon.Feeding.BEGINS : Message.Beacon.Feeding.NEEDS;
@@ -222,7 +237,7 @@ public final class LinkSession {
     return onSlowLine() ? SlowLine.DELAY_MILLIS : 0;
   }
 
-  /** Returns the same for a request and its answer. */
+  /** Returns the extra time that a request and its answer may take on this link. */
   long roundTripLagMillis() {
     return 2 * lagMillis();
   }
@@ -230,12 +245,14 @@ public final class LinkSession {
   public void linkUp(LinkLimits newLimits, long nowMono) {
     up = true;
     if (limits.onAir() && newLimits.onAir()) {
-      share.follow(newLimits, nowMono); // a loose plug must not bring a new burst each time
+      // Keep the airtime budget, so that a flapping connection does not get a new burst each time.
+      share.follow(newLimits, nowMono);
     } else {
       share = new LinkShare(newLimits, nowMono);
     }
     limits = newLimits;
-    share.spread(context.random(), SMALL_GROUP, nowMono); // all may start when power returns
+    // Add jitter, because all nodes may start together after a power cut.
+    share.spread(context.random(), SMALL_GROUP, nowMono);
     packer = new Packer(context.codec(), limits.frameBytesMax());
 
     fragments = new Fragments(Math.max(FRAGMENT_MILLIS, backoffMaxMillis()));
@@ -245,7 +262,7 @@ public final class LinkSession {
     senders.forEach(sender -> sender.linkUp(nowMono));
   }
 
-  /** Follows a new share of the channel, or the congestion of a slow line. */
+  /** Applies new limits after the channel share or the congestion of a slow line has changed. */
   void paced(LinkLimits paced, long nowMono) {
     limits = paced;
     share.follow(paced, nowMono);
@@ -271,9 +288,9 @@ public final class LinkSession {
   }
 
   /**
-   * Plans the beacon, the HEAD and the tail after a change that digests cover.
+   * Plans the beacon, the HEAD and the tail after a change of the digests.
    *
-   * @param overLink whether it came over this link, so that the peers there received it too
+   * @param overLink whether the change arrived on this link, so that its peers have received it too
    * @param signed false if a head signature is likely to follow
    */
   void changed(boolean overLink, boolean signed, long nowMono) {
@@ -297,7 +314,7 @@ public final class LinkSession {
     tail.changed(overLink || isBusy(nowMono), nowMono);
   }
 
-  /** Notes a beacon of this node: whoever answers it reconciles with this node. */
+  /** Records a beacon sent by this node, so that range summaries that answer it are recognised. */
   void began(Message.Stamp stamp) {
     live.began(stamp.counter());
     heads.began(stamp.counter());
@@ -322,8 +339,9 @@ public final class LinkSession {
   }
 
   /**
-   * Sends what is due, the most urgent first. If the share of a channel is too small for all,
-   * duties take turns, one frame each: otherwise one that is always due would hold the others back.
+   * Sends what is due, the most urgent first. If the share of a channel is too small for all, the
+   * senders take turns, one frame each: otherwise one that is always due would hold the others
+   * back.
    *
    * @param storing whether answers could be stored; if not, nothing is requested
    */
@@ -343,7 +361,8 @@ public final class LinkSession {
 
   private void takeTurns(long nowMono, boolean storing) {
     if (limits.onAir() && status.dueMono() <= nowMono && maySpeak(nowMono)) {
-      status.perform(nowMono); // a round of turns may take longer than peers wait
+      // Send the status first, because a full round of turns may exceed the peers' timeout.
+      status.perform(nowMono);
     }
     int idle = 0;
     while (idle < senders.size() && maySpeak(nowMono)) {
@@ -356,7 +375,7 @@ public final class LinkSession {
         idle++;
       }
     }
-    // Nothing left to send: restart the rotation at the most urgent duty.
+    // Nothing left to send: restart the rotation at the most urgent sender.
     turn = idle == senders.size() ? 0 : turn;
   }
 
@@ -364,7 +383,10 @@ public final class LinkSession {
     return dueMono(sender) <= nowMono && (storing || !fetches(sender));
   }
 
-  /** In a large group, repairs wait until the node has read what the others have sent. */
+  /**
+   * Returns when a sender is due. In a large group, reconciliation waits until the node has read
+   * its queued frames (X-53).
+   */
   private long dueMono(MessageSender sender) {
     if (isCongested() && sender != beacon && sender != listening) {
       return MessageSender.NEVER;
@@ -433,7 +455,7 @@ public final class LinkSession {
 
   /**
    * Sends a beacon, without the parts that do not fit a frame. In a folder the next one may replace
-   * it before anybody has read it, so one with reports on far nodes is sent like new entries too.
+   * it before anybody has read it, so one with relayed reports is sent like new entries too.
    */
   void sendBeacon(Message.Beacon beacon, boolean signed, long nowMono) {
     int bytesMax = limits.frameBytesMax();
@@ -450,7 +472,7 @@ public final class LinkSession {
   }
 
   /**
-   * Returns the number of peers that waits allow for (X-56). When a server fails, many members
+   * Returns the number of peers assumed for backoffs (X-56). When a server fails, many members
    * reconnect together, and none of them has heard the others yet.
    */
   int groupSize() {
@@ -459,8 +481,8 @@ public final class LinkSession {
   }
 
   /**
-   * Returns whether a large group is in a burst of entries (X-55). No two members hold the same
-   * then, so no report would replace another, and what a member lacks is on its way.
+   * Returns whether a large group is in a burst of entries (X-55). All members then differ, so no
+   * report would be suppressed, and missing entries are still in flight.
    */
   boolean isBusy(long nowMono) {
     return !small()
@@ -484,23 +506,26 @@ public final class LinkSession {
   }
 
   /**
-   * Returns a random wait for a member of a large group, few of which draw an early one. Source: as
-   * above.
+   * Returns a random backoff for a large group, distributed so that few members draw a short one.
+   * Source: RFC 5401 section 5.2.
    */
   long spreadMillis(long maxMillis) {
     return RepairBackoff.millis(context.random(), maxMillis, RepairBackoff.group(groupSize()));
   }
 
-  /** Returns the wait after a timer that ends for all members of a large group together. */
+  /**
+   * Returns the jitter to add to a timer that expires on all members of a large group together
+   * (X-57).
+   */
   long staggerMillis() {
     return small() || limits.radio() ? 0 : backoffMillis();
   }
 
   /**
-   * Returns whether a message keeps its planned time when another reason for it arrives (X-54). The
-   * earliest of many random waits is early for every member, so none would replace another's.
+   * Returns whether a scheduled message keeps its time when it is triggered again (X-54). Taking
+   * the minimum of many backoffs would make every member send early, so none would be suppressed.
    *
-   * @param latestMono the latest time that a new wait could give
+   * @param latestMono the latest time that a new backoff could yield
    */
   boolean keepsWait(long plannedMono, long latestMono) {
     return !small() && !limits.radio() && plannedMono <= latestMono;
@@ -586,7 +611,7 @@ public final class LinkSession {
         && crowding.isBurst(CROWDING_WAITS * backoffMaxMillis(), nowMono);
   }
 
-  /** Whether a metered link may not have brought what others wrote before a time. */
+  /** Whether a metered link may have missed entries that peers wrote before the given time. */
   boolean mayBeDeaf(long mono, long nowMono) {
     return limits.metered() && !listening.heardUpTo(mono, nowMono);
   }

@@ -7,29 +7,34 @@ import java.util.Optional;
 /**
  * Decides what a metered link receives.
  *
- * <p>Normally only the feed. If no node sends one, because all others are of an earlier release or
- * have metered links too, the retained tails bring new entries, and from time to time the node
- * listens to everything until it has caught up. On a slow line that costs nothing it keeps
- * listening, because all tails could fill the line for hours. One thread.
+ * <p>The link normally receives only the feed. If no node sends one, because all others are of an
+ * earlier release or have metered links too, the retained tails bring new entries, and from time to
+ * time the node listens to everything until it has caught up. On a slow line that costs nothing it
+ * keeps listening, because all tails could fill the line for hours. Not thread-safe.
  */
 final class ListeningSender implements MessageSender {
-  /** A node that sends the feed answers a new member within about 2 s, a slow line later. */
+  /**
+   * Timeout for a feed to appear. Its sender answers a new member within about 2 s, or later on a
+   * slow line.
+   */
   static final long FEED_MILLIS = 15_000;
 
-  /** Wait for the answer to a beacon with news. */
+  /** Timeout for the feed's answer to an urgent beacon. */
   static final long ANSWER_MILLIS = 4_000;
 
-  /** The feed comes over a connection that loses nothing, so its next message is hardly late. */
+  /** Grace period for an overdue feed message. It is short because the connection is reliable. */
   private static final long LATE_MILLIS = 20_000;
 
-  /** Time without new entries after which the node has caught up, once a member holds the same. */
+  /**
+   * Time without new entries after which the node has caught up, once a member is in sync with it.
+   */
   static final long CAUGHT_UP_MILLIS = 5_000;
 
-  /** Time to listen to everything if no member ever holds the same. */
+  /** Maximum time to stay subscribed to everything while waiting for a member to be in sync. */
   static final long ALL_MILLIS_MAX = 120_000;
 
   private final LinkSession link;
-  // while the link is up
+  // State of the current connection.
   private Listening listening = Listening.FEED;
   private long sinceMono;
   private boolean agreed;
@@ -51,11 +56,12 @@ final class ListeningSender implements MessageSender {
     boolean metered = link.limits.metered() && !link.isFeed();
     dueMono = metered ? nowMono + FEED_MILLIS + link.lagMillis() : NEVER;
     if (metered) {
-      link.context.host().listen(link.name, listening); // revokes what the last connection was told
+      // Reset the subscriptions of the previous connection.
+      link.context.host().listen(link.name, listening);
     }
   }
 
-  /** Whether nothing of a feed has come since the link came up. */
+  /** Whether no feed message has arrived since the link came up. */
   boolean begins() {
     return !fed;
   }
@@ -71,10 +77,10 @@ final class ListeningSender implements MessageSender {
   }
 
   /**
-   * Notes a message of the feed.
+   * Records a feed message, and switches to receiving only the feed.
    *
-   * @param pauseMillis time until the next one, as far as the message says; otherwise 0
-   * @return whether the link heard others until now
+   * @param pauseMillis the time until the next feed message, if announced; otherwise 0
+   * @return whether the link was receiving more than the feed until now
    */
   boolean fed(long pauseMillis, long nowMono) {
     boolean turns = listening != Listening.FEED;
@@ -95,7 +101,10 @@ final class ListeningSender implements MessageSender {
     ahead = Optional.of(member);
   }
 
-  /** Notes that a member holds the same. A metered one may lack the same entries as this node. */
+  /**
+   * Records that a member is in sync with this node. A metered member may simply lack the same
+   * entries.
+   */
   void agreed(Author member, boolean metered, long nowMono) {
 
     ahead = ahead.filter(other -> metered && !other.equals(member));
@@ -124,7 +133,8 @@ final class ListeningSender implements MessageSender {
   }
 
   /**
-   * Whether what others wrote before a time has arrived or was announced. A feed may have ended.
+   * Whether everything that peers wrote before the given time has arrived or been announced.
+   * Silence is not enough, because the feed may have ended.
    */
   boolean heardUpTo(long mono, long nowMono) {
 
@@ -170,7 +180,7 @@ final class ListeningSender implements MessageSender {
     }
   }
 
-  /** Returns the time between two looks at everything where no node sends a feed. */
+  /** Returns the interval at which the link subscribes to everything if there is no feed. */
   long pauseMillis() {
     return link.context.settings().healthMaxAgeMillis() / 2;
   }
@@ -184,7 +194,7 @@ final class ListeningSender implements MessageSender {
       link.context.host().listen(link.name, to);
       if (alone) {
         leftFeedMono = nowMono;
-        // What the broker retains is now all that others may get of this node.
+        // Without a feed, peers may receive only this node's retained messages.
         link.head.now(nowMono);
         link.tail.now(nowMono);
       }

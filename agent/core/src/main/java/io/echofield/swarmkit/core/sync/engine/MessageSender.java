@@ -1,10 +1,13 @@
 package io.echofield.swarmkit.core.sync.engine;
 
-/** One kind of message that a node sends on one link. One thread; monotonic milliseconds. */
+/**
+ * Schedules and sends one kind of message on one link. Not thread-safe. Times are monotonic
+ * milliseconds.
+ */
 public interface MessageSender {
   long NEVER = Long.MAX_VALUE;
 
-  /** Starts again: the link came up. */
+  /** Resets the sender after the link has come up. */
   void linkUp(long nowMono);
 
   /** Returns when there is something to send, or {@link #NEVER}. */

@@ -23,46 +23,59 @@ import java.util.stream.Stream;
  * Sends new entries over one link immediately, and replays the pending ones if a new peer may lack
  * them.
  *
- * <p>A cursor into the order of arrival, without copies. An entry is delivered once a peer that is
- * reachable on the link confirms it. One thread; times are monotonic milliseconds.
+ * <p>The outbox is a cursor into the ledger's arrival order and holds no copies. An entry is
+ * delivered once a peer that is reachable on the link confirms it. Not thread-safe; times are
+ * monotonic milliseconds.
  */
 final class Outbox implements MessageSender {
   private static final long REPLAY_DELAY_MILLIS = 1_000;
 
-  /** Time until peers on the same LAN have answered; those that read a folder later have not. */
+  /**
+   * Delay before the first replay, within which LAN peers have answered. Peers that read a folder
+   * later have not.
+   */
   private static final long MEETING_MILLIS = 5_000;
 
   /**
-   * Time for a reconciliation: longer than a slow peer works on one answer, so that its progress
-   * shows.
+   * Time allowed for reconciliation before a replay. It is longer than a slow peer needs for one
+   * answer, so that its progress is visible.
    */
   private static final long COMPARING_MILLIS = 10_000;
 
   private static final long REFUSED_PAUSE_MILLIS = 1_000;
 
-  /** Within this time a slow link has room for a frame again. */
+  /** Maximum backoff after a refused frame. By then even a slow link has room again. */
   private static final long REFUSED_PAUSE_MILLIS_MAX = 60_000;
 
-  /** A longer replay takes hours on the air, and peers may have most of it: they reconcile. */
+  /**
+   * Maximum number of entries replayed by radio. A longer replay would take hours, and peers may
+   * have most of it, so they reconcile instead.
+   */
   private static final long AIR_REPLAY_ENTRIES_MAX = 256;
 
-  /** Pause on a busy slow line. It stays below the delay that claims allow for a feed (C-16). */
+  /**
+   * Time for batching entries on a busy slow line. It stays below the delay that claims allow for a
+   * feed (C-16).
+   */
   private static final long GATHER_MILLIS = 3_000;
 
   private static final int PAGE_ENTRIES = 512;
 
-  /** Entries that are examined at most, which takes the node's thread some milliseconds. */
+  /**
+   * Maximum number of entries examined for a listing of pending entries, which takes a few
+   * milliseconds.
+   */
   private static final int LOOK_ENTRIES_MAX = 5_120;
 
-  /** Entries that one event reads to send them; the next event goes on. */
+  /** Maximum number of entries read for sending per event. The next event continues. */
   private static final int SLICE_ENTRIES = 2 * PAGE_ENTRIES;
 
-  /**
-   * Entries sent within this time are not sent again because of a request: they are on their way.
-   */
+  /** Time for which a sent entry is considered in flight, and is not resent on request. */
   private static final long ON_ITS_WAY_MILLIS = 2_000;
 
-  /** Batches of which the time is remembered; older ones count as sent long ago. */
+  /**
+   * Maximum number of sent batches that are tracked. Older ones are no longer considered in flight.
+   */
   private static final int HANDED_MAX = 64;
 
   /** Entries that were sent at one time, by arrival number. */
@@ -73,11 +86,11 @@ final class Outbox implements MessageSender {
   }
 
   private final LinkSession link;
-  // durable: an arrival number
+  // The arrival number up to which all entries are delivered. Persisted.
   private long cursor;
-  // over all sessions of this process
+  // Whether reconciliation replaces the replay. Survives a reconnect.
   private boolean resync;
-  // while the link is up
+  // State of the current connection.
   private long sent;
   private SeqRanges answered = SeqRanges.NONE;
   private long replayMono = NEVER;
@@ -86,7 +99,7 @@ final class Outbox implements MessageSender {
   private long pausedUntilMono;
   private long pauseMillis = REFUSED_PAUSE_MILLIS;
   private long burstMono = -NEVER / 2;
-  // the arrival after which the burst begins
+  // The arrival number after which the current burst starts.
   private long burstFrom;
   private int burstBytes;
   private int burstBytesMax;
@@ -108,7 +121,8 @@ final class Outbox implements MessageSender {
       replayMono = nowMono + MEETING_MILLIS + link.lagMillis();
     }
     if (!link.small() && backlog() <= SLICE_ENTRIES) {
-      // All members lack what was lost with the connection, and each of them would request it.
+      // Resend immediately: all members lack the entries lost with the connection, and each would
+      // request them.
       sent = cursor;
     }
     pausedUntilMono = nowMono;
@@ -231,7 +245,7 @@ final class Outbox implements MessageSender {
   void peerJoined(long nowMono) {
     forgetHandedOver();
     if (link.isFeed()) {
-      return; // reconciliation is enough, and a replay would cost every reader
+      return; // Reconciliation is enough, and a replay would cost every feed reader traffic.
     }
     replayMono =
         link.limits.radio()
@@ -278,7 +292,9 @@ final class Outbox implements MessageSender {
     return sent < link.context.ledger().arrivals();
   }
 
-  /** Returns whether any of these did not come over this link, and so must be sent. */
+  /**
+   * Returns whether any unprocessed entry came from elsewhere than this link, and so must be sent.
+   */
   boolean hasUnsent() {
     return afterLearned(sent) < link.context.ledger().arrivals();
   }
@@ -359,7 +375,8 @@ final class Outbox implements MessageSender {
   }
 
   /**
-   * Returns whether a batch has room for one more entry; on the air, if one frame holds them all.
+   * Returns whether a batch has room for one more entry; on a radio that reports airtime, the batch
+   * must fit in one frame.
    */
   private boolean fits(List<StoredEntry> batch, StoredEntry next, boolean byBytes) {
     if (!link.limits.onAir()) {
@@ -370,7 +387,7 @@ final class Outbox implements MessageSender {
     return units.size() == 1;
   }
 
-  /** Notes an entry that an answer sent on the air, so that the outbox leaves it out. */
+  /** Records an entry that was sent by radio in an answer, so that the outbox skips it. */
   void answered(StoredEntry stored) {
     answered = answered.plus(stored.arrival()).above(sent);
   }
@@ -400,7 +417,7 @@ final class Outbox implements MessageSender {
     return burstBytesMax - burstBytes;
   }
 
-  /** Lets the next burst be larger: the link accepted all of this one. */
+  /** Resets the backoff and doubles the burst size after the link has accepted an entire burst. */
   private void taken() {
     pauseMillis = REFUSED_PAUSE_MILLIS;
     burstBytesMax = Math.min(2 * burstBytesMax, link.limits.burstBytes());
@@ -411,7 +428,8 @@ final class Outbox implements MessageSender {
    * it is still live.
    */
   private boolean due(StoredEntry stored) {
-    // A gap in its own log would cost more to find than to fill.
+    // Send all of this node's own entries, because a gap in its log costs more airtime to find than
+    // to avoid.
     boolean own = link.limits.onAir() && stored.entry().author().equals(link.context.self());
 
     return !link.learnedHere.contains(stored.arrival())
@@ -424,19 +442,20 @@ final class Outbox implements MessageSender {
     return stored
         .entry()
         .key()
-        .filter(key -> !key.equals(TaskKey.ROSTER)) // its entries stay live
+        .filter(key -> !key.equals(TaskKey.ROSTER)) // Roster entries always stay live.
         .map(key -> reader.live(key).stream().anyMatch(e -> e.arrival() == stored.arrival()))
         .orElse(true);
   }
 
   /**
    * Returns the arrival number up to which every entry came over this link or is confirmed by a
-   * peer reachable there. If there is more to read than one event may, it plans the next look.
+   * peer reachable there. Schedules a follow-up if more than one page must be read.
    */
   private long deliveredUpTo(long nowMono) {
     confirmMono = NEVER;
     long to = afterLearned(cursor);
-    // In a large cell most calls end at the first entry, and a page would be read in vain.
+    // Check one entry first. In a large cell most calls end there, and reading a page would be
+    // wasted.
     if (!page(to, 1).stream().allMatch(this::delivered)) {
       return to;
     }
@@ -451,7 +470,10 @@ final class Outbox implements MessageSender {
     return to;
   }
 
-  /** Skips the entries that came over this link and follow an arrival: they need no reading. */
+  /**
+   * Advances an arrival number past the consecutive entries that were received on this link,
+   * without reading them.
+   */
   private long afterLearned(long arrival) {
     return link.learnedHere.runAfter(arrival, link.context.ledger().arrivals());
   }

@@ -16,20 +16,22 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What peers requested or were found to lack on one link, and no member has sent yet: ranges of
- * logs, entries by ID, head signatures. All of it is stored here. One thread.
+ * The log ranges, entries and head signatures that peers on one link requested or are known to
+ * lack, and that no member has sent yet. Includes only what this node stores. Not thread-safe.
  */
 public final class PendingAnswers {
-  /** Ranges still to be sent; when full, further ones are dropped and requested again. */
+  /** Maximum number of queued ranges. Further ones are dropped, and peers request them again. */
   public static final int RANGES_MAX = 256;
 
-  /** Entries still to be sent by ID; when full, further ones are dropped and requested again. */
+  /**
+   * Maximum number of entries queued by ID. Further ones are dropped, and peers request them again.
+   */
   static final int ITEMS_MAX = 8_192;
 
-  /** Branches that are looked for beside a run of entries that was sent. */
+  /** Maximum number of forked entries searched for in addition to a run of sent entries. */
   private static final int BRANCHES_MAX = 256;
 
-  /** Most entries that one short ID can mean. */
+  /** Maximum number of entries that are matched by one ID prefix. */
   private static final int SAME_PREFIX_MAX = 16;
 
   private final SyncContext context;
@@ -64,7 +66,7 @@ public final class PendingAnswers {
     return List.copyOf(items.keySet());
   }
 
-  /** Returns the first entry of which only the rest is wanted. */
+  /** Returns the first entry of which only the remaining fragments are requested. */
   Optional<EntryId> firstRest() {
     return items.keySet().stream().filter(this::isRest).findFirst();
   }
@@ -101,11 +103,11 @@ public final class PendingAnswers {
     return signatures;
   }
 
-  /** Adds what this node holds of a request. */
+  /** Queues the parts of a request that this node can answer. */
   public void asked(Message.Want want) {
     for (Message.Want.LogRange range : want.logs()) {
       if (range.from() <= context.ledger().floor().mark(range.log()).seq()) {
-        // The peer may lack the floor, and entries by ID are sent first (O-5).
+        // Queue the floor by ID, so that it is sent first: the peer may lack it (O-5).
         context.ledger().floors().newestHead().ifPresent(head -> add(head.id(), 0));
       }
       // A range beyond the last stored entry would never be finished.
@@ -190,7 +192,10 @@ public final class PendingAnswers {
     }
   }
 
-  /** Keeps the other branches of a run by their IDs: they were not sent with it. */
+  /**
+   * Queues by ID the forked entries that share sequence numbers with a sent run, since they were
+   * not part of it.
+   */
   private void keepBranches(List<Entry> sent, long from, long to) {
     LogId log = sent.get(0).log();
     SortedSet<EntryId> ids = new TreeSet<>();

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * lacks, and those that the peer lacks.
  *
  * <p>Depends only on the peer's summary and on what is stored here. Any node can answer any
- * summary, and after a loss the next beacon starts again. One thread.
+ * summary, and after a loss the next beacon starts again. Not thread-safe.
  */
 public final class RangesAnswer {
   /** A range with at most this many records is listed instead of split. */
@@ -30,28 +30,34 @@ public final class RangesAnswer {
   static final int LAN_FANOUT = 8;
   static final int RADIO_FANOUT = 4;
 
-  /** Ranges in the first summary by radio, the newest ones: as many as fit a frame of 200 bytes. */
+  /**
+   * Maximum number of ranges in the first summary on a radio link: as many of the newest as fit in
+   * a 200-byte frame.
+   */
   static final int RADIO_OPENING_RANGES_MAX = 10;
 
-  /** Records from which the first summary on a LAN splits its old end finely too. */
+  /**
+   * Minimum number of records at which the first summary on a LAN also subdivides its oldest
+   * ranges.
+   */
   static final int FINE_MIN = 4_096;
 
-  /** Entries sent in answer to one summary; the next one brings more. */
+  /** Maximum number of entries sent in answer to one summary. The next summary brings more. */
   static final int PUSHES_MAX = 4_096;
 
-  /** Whole IDs in one range: three of them fit a frame of 200 bytes. */
+  /** Maximum number of full IDs per range. Three fit in a 200-byte frame. */
   private static final int WHOLE_IDS_MAX = 3;
 
   /** A part of the key space: lower bound inclusive, upper exclusive, empty at its ends. */
   record Span(Bytes lower, Bytes upper) {}
 
-  // fixed
+  // Set at construction.
   private final SyncContext context;
   private final Space space;
   private final FingerprintTree own;
   private final long salt;
   private final int fanout;
-  // the answer
+  // The answer being built.
   private final List<Range> ranges = new ArrayList<>();
   private final SortedSet<Bytes> wants = new TreeSet<>();
   private final SortedSet<EntryId> pushes = new TreeSet<>();
@@ -99,7 +105,7 @@ public final class RangesAnswer {
     return silent ? List.of() : ranges;
   }
 
-  /** Returns the beginnings of IDs that the peer lists and this node lacks. */
+  /** Returns the ID prefixes that the peer lists and this node lacks. */
   List<Bytes> wants() {
     return new ArrayList<>(wants);
   }
@@ -109,7 +115,7 @@ public final class RangesAnswer {
     return pushes;
   }
 
-  /** Returns the parts of HEADS of which the peer needs every log. */
+  /** Returns the key ranges of the HEADS space whose logs must all be reported to the peer. */
   List<Span> reports() {
     return reports;
   }
@@ -128,7 +134,8 @@ public final class RangesAnswer {
   }
 
   /**
-   * Splits the oldest parts too, 1/2 in 8, 1/4 in 4 and 1/8 in 2, which saves a message each way.
+   * Also splits the oldest ranges (the oldest half into 8 parts, the next quarter into 4, the next
+   * eighth into 2), which saves a round trip.
    */
   private List<Bytes> fine(List<Bytes> recent) {
     List<Bytes> bounds = new ArrayList<>();
@@ -183,7 +190,7 @@ public final class RangesAnswer {
     }
   }
 
-  /** Adds whole IDs, few in a range, so that each range fits the smallest frame. */
+  /** Lists a range by full IDs, split so that each part fits in the smallest frame. */
   private void listWholeIds(Bytes lower, Bytes upper, long count) {
     Bytes from = lower;
     for (long index = WHOLE_IDS_MAX; index < count; index += WHOLE_IDS_MAX) {
@@ -252,7 +259,7 @@ public final class RangesAnswer {
       loser
           .entry()
           .key()
-          .filter(key -> !key.equals(TaskKey.ROSTER)) // none of its entries supersedes another
+          .filter(key -> !key.equals(TaskKey.ROSTER)) // Roster entries never supersede each other.
           .ifPresent(
               key -> context.ledger().reader().live(key).forEach(live -> push(live.entry().id())));
     }

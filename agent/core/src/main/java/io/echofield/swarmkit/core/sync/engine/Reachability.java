@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tells which members are reachable over which link, and how long silence is usual there. One
- * thread.
+ * Reports which members are reachable on which link, and the timeouts of each link. Not
+ * thread-safe.
  */
 public record Reachability(SessionTable links, SyncSettings settings) {
 
@@ -43,7 +43,7 @@ public record Reachability(SessionTable links, SyncSettings settings) {
     return link != null && link.hears(member, nowMono);
   }
 
-  /** Returns the cheapest way to a member that is reachable on a link; empty if there is none. */
+  /** Returns the cheapest hop to a member that is reachable on a link; empty if there is none. */
   public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable, long nowMono) {
     return links
         .up()
@@ -53,7 +53,7 @@ public record Reachability(SessionTable links, SyncSettings settings) {
         .min(Comparator.comparing(Hop::cost));
   }
 
-  /** Returns the way to a member on one link, reachable or not; empty if the link is not up. */
+  /** Returns the hop to a member on one link, reachable or not; empty if the link is not up. */
   public Optional<Hop> hopTo(LinkName name, Author member, long nowMono) {
     return links.ifUp(name).map(link -> link.hopTo(member, nowMono));
   }
@@ -86,8 +86,8 @@ public record Reachability(SessionTable links, SyncSettings settings) {
   }
 
   /**
-   * Returns how long this node may hear nothing of a peer on a link: it does not listen, or peers
-   * report seldom.
+   * Returns how long a peer's messages may normally be absent on a link, because this node is not
+   * subscribed or peers report rarely.
    */
   public long deafMillis(LinkName name) {
     LinkSession link = links.get(name);
@@ -100,7 +100,7 @@ public record Reachability(SessionTable links, SyncSettings settings) {
   /**
    * Returns the shortest time between two health documents on a link.
    *
-   * @param news whether the newest one says something new
+   * @param news whether the newest document has a significant change
    */
   public long documentMillis(LinkName name, boolean news) {
     LinkSession link = links.get(name);

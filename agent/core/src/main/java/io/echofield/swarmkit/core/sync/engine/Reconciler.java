@@ -21,56 +21,69 @@ import java.util.Set;
  * Reconciles one space with the peers on a link, by RANGES messages: starts when a beacon keeps
  * differing, and answers the summaries of peers.
  *
- * <p>Nothing depends on an answer: after a loss the next beacon starts again. One thread; times are
- * monotonic milliseconds.
+ * <p>Nothing depends on an answer: after a loss the next beacon starts again. Not thread-safe;
+ * times are monotonic milliseconds.
  */
 final class Reconciler implements MessageSender {
-  /** Frames of one answer on a LAN; the next beacon starts again with what does not fit. */
+  /**
+   * Maximum number of frames per answer on a LAN. The next beacon restarts reconciliation for the
+   * rest.
+   */
   private static final int LAN_FRAMES_MAX = 4;
 
-  /** The same by radio. */
+  /** Maximum number of frames per answer on a radio link. */
   private static final int RADIO_FRAMES_MAX = 2;
 
-  /** Ranges in one frame; readers refuse more than twice as many. */
+  /** Maximum number of ranges per frame; readers refuse more than twice as many. */
   private static final int FRAME_RANGES_MAX = 2_048;
 
-  /** Reconciliations remembered as this node's own, because of its beacon or its answer. */
+  /** Maximum number of remembered salts of reconciliations that this node started or joined. */
   private static final int SPOKEN_MAX = 64;
 
-  /** Beacons of other members remembered by their salt, which the answers to them have too. */
+  /**
+   * Maximum number of remembered salts of other members' beacons. Answers to a beacon carry its
+   * salt.
+   */
   private static final int OTHERS_MAX = 1_024;
 
-  /** A difference may disappear without a reconciliation while entries are on their way. */
+  /**
+   * Time without new entries before reconciliation starts, since entries in flight may resolve the
+   * difference.
+   */
   private static final long QUIET_MILLIS = 300;
 
   private static final long PATIENCE_MILLIS = 1_500;
   private static final long PATIENCE_JITTER_MILLIS = 250;
   private static final long BUILDING_MILLIS = 20;
 
-  /** Longest wait for a moment without new entries. */
+  /** Maximum time to wait for a quiet period before reconciling anyway. */
   private static final long QUIET_WAIT_MILLIS_MAX = 5_000;
 
-  /** The same as a multiple of that moment, if that is longer. */
+  /**
+   * Maximum wait for a quiet period as a multiple of that period. Applies if it exceeds {@link
+   * #QUIET_WAIT_MILLIS_MAX}.
+   */
   private static final long QUIET_TIMES_MAX = 6;
 
   /**
-   * By radio a reconciliation holds others back for at most this many times the longest random
-   * wait.
+   * Maximum time for which a radio reconciliation blocks new ones, as a multiple of the maximum
+   * backoff.
    */
   private static final long TALK_WAITS_MAX = 10;
 
   /**
-   * On the air a backlog lasts for hours; this long after the last comparison the next may begin.
+   * Maximum time after the last comparison for which radio traffic blocks a new reconciliation. A
+   * radio backlog can last for hours.
    */
   private static final long AIR_TALK_MILLIS_MAX = 3_600_000;
 
   /** A beacon that differs from what this node holds. */
   private record Differing(Author sender, long salt, Digests.Digest digest) {}
 
-  // fixed
+  // Set at construction.
   private final LinkSession link;
   private final Space space;
-  // while the link is up
+  // State of the current connection.
   private final Set<Long> begun = BoundedMap.recent(SPOKEN_MAX);
   private final Set<Long> joined = BoundedMap.recent(SPOKEN_MAX);
   private final Set<Long> others = BoundedMap.recent(OTHERS_MAX);
@@ -80,12 +93,12 @@ final class Reconciler implements MessageSender {
   private final Deque<List<Range>> outgoing = new ArrayDeque<>();
   private long outgoingSalt;
   private long sendMono = NEVER;
-  // the last and the first message of the current reconciliation
+  // The times of the last and the first message of the current reconciliation.
   private long talkMono = -NEVER / 2;
   private long talkFromMono = -NEVER / 2;
-  // the last RANGES or equal digest
+  // The time of the last RANGES message or equal digest.
   private long comparedMono;
-  // came before the index was built; a later one takes its place
+  // The latest summary that arrived before the index was built.
   private Optional<Message.Ranges> unread = Optional.empty();
   private long readMono = NEVER;
 
@@ -122,8 +135,8 @@ final class Reconciler implements MessageSender {
 
   /**
    * Returns whether a summary with this salt is for this node. Beacons of several members can have
-   * the same counter. In a large group only the sole one counts as meant, or many would answer
-   * together.
+   * the same counter. In a large group a shared salt is not treated as this node's, or many members
+   * would answer together.
    */
   private boolean mine(long salt) {
     return joined.contains(salt)
@@ -148,8 +161,7 @@ final class Reconciler implements MessageSender {
   }
 
   /**
-   * Plans a reconciliation with a member that holds something else, unless the difference
-   * disappears.
+   * Plans a reconciliation with a member whose digest differs, unless the difference disappears.
    */
   void differs(Author sender, Message.Beacon beacon, long nowMono) {
     if (space == Space.LIVE && (beacon.liveOnly() || link.context.settings().liveOnly())) {
@@ -181,7 +193,10 @@ final class Reconciler implements MessageSender {
     return entries > LiveIndex.ENTRIES_MAX;
   }
 
-  /** Random, so that two nodes that hear each other do not both start. */
+  /**
+   * Returns the delay before starting a reconciliation. It is random, so that two nodes do not both
+   * start one.
+   */
   private long patienceMillis() {
     return link.limits.radio()
         ? 0
@@ -190,8 +205,8 @@ final class Reconciler implements MessageSender {
 
   /**
    * Returns whether a reconciliation is under way by radio. Then entries that differ are arriving,
-   * and the next beacon shows the rest. Never for long: where new entries arrive all the time, the
-   * next one must start meanwhile.
+   * and the next beacon shows the rest. This state times out, so that a steady stream of entries
+   * cannot block the next reconciliation.
    */
   boolean talking(long nowMono) {
     long waitMillis = link.backoffMaxMillis();
@@ -206,7 +221,7 @@ final class Reconciler implements MessageSender {
         && nowMono - talkFromMono < TALK_WAITS_MAX * waitMillis;
   }
 
-  /** Notes a message of a reconciliation, or entries. */
+  /** Records reconciliation traffic or the arrival of entries. */
   void talks(long nowMono) {
     if (nowMono - talkMono >= link.backoffMaxMillis()) {
       talkFromMono = nowMono;
@@ -214,7 +229,7 @@ final class Reconciler implements MessageSender {
     talkMono = nowMono;
   }
 
-  /** Takes the summary of a peer. */
+  /** Handles a peer's range summary. */
   void heard(Message.Ranges theirs, long nowMono) {
     if (!allowed() || link.isCrowded(nowMono)) {
       giveUp();
@@ -308,7 +323,8 @@ final class Reconciler implements MessageSender {
   }
 
   /**
-   * Drops a comparison; the next beacon that differs starts another, of HEADS if LIVE is too large.
+   * Abandons the reconciliation. The next differing beacon starts a new one, on HEADS if LIVE is
+   * too large.
    */
   private void giveUp() {
     forget();
@@ -316,7 +332,7 @@ final class Reconciler implements MessageSender {
     readMono = NEVER;
   }
 
-  /** Returns whether the index of the space is built; if not, orders it. */
+  /** Returns whether the index of the space is built; if not, requests that it be built. */
   private boolean ready() {
     if (space == Space.HEADS) {
       return true;
@@ -336,9 +352,10 @@ final class Reconciler implements MessageSender {
   }
 
   /**
-   * Splits a summary into frames, each of which skips the ranges of those before. If they are more
-   * than one answer may have, sends the newest ones or, as often, any consecutive ones: old
-   * differences that cannot be settled then neither hold back the others nor wait for ever.
+   * Splits a summary into frames, each of which skips the ranges of those before. If there are too
+   * many for one answer, picks either the newest frames or a random run of them, with equal
+   * probability: old differences that cannot be settled then neither hold back the others nor wait
+   * for ever.
    */
   private List<List<Range>> frames(List<Range> ranges) {
     int room = link.limits.frameBytesMax() - link.context.codec().rangesOverheadBytes();

@@ -16,25 +16,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reports logs of which a peer holds less than this node, and parts of HEADS that differ by their
- * fingerprint. The peers then request what they lack.
+ * Sends HEADS messages for the logs in which a peer is behind this node, and for key ranges whose
+ * fingerprints differ. The peers then request what they lack.
  *
- * <p>One thread; times are monotonic milliseconds.
+ * <p>Not thread-safe; times are monotonic milliseconds.
  */
 final class ReportSender implements MessageSender {
   /** Largest size of one item in a frame. */
   static final int ITEM_BYTES = 70;
 
-  /** Bytes of HEADS beside the items: stamp, bounds of up to 10 bytes, list tag. */
+  /** Size of a HEADS message excluding its items: stamp, bounds of up to 10 bytes, list tag. */
   private static final int HEADS_BYTES = 44;
 
-  /** Logs still to be reported; the next reconciliation finds further ones again. */
+  /** Maximum number of logs queued for reporting. The next reconciliation finds the rest. */
   static final int LOGS_MAX = 4_096;
 
-  /** Parts still to be reported; the next reconciliation finds further ones again. */
+  /** Maximum number of key ranges queued for reporting. The next reconciliation finds the rest. */
   static final int SPANS_MAX = 64;
 
-  /** Frames in a row on one link; the next reconciliation brings the rest. */
+  /** Maximum number of frames per report. The next reconciliation covers the rest. */
   static final int FRAMES_MAX = 8;
 
   /** Shortest time until the same state of a log is reported again. */
@@ -74,7 +74,9 @@ final class ReportSender implements MessageSender {
     boolean ofAll = heads.lower().isEmpty() && heads.upper().isEmpty();
     if ((heads.partial() && !link.small() && !link.limits.radio())
         || (ofAll && link.isBusy(nowMono))) {
-      return; // what its sender lacks is nearly always on its way; else RANGES find it
+      // The entries that the sender lacks are almost always in flight. If not, RANGES messages find
+      // them.
+      return;
     }
     List<LogId> more = logsAheadOf(heads);
     if (!more.isEmpty() && link.head.namesAll()) {
@@ -123,7 +125,7 @@ final class ReportSender implements MessageSender {
     }
   }
 
-  /** Reports a part that differs and is small, or of which the peer holds nothing. */
+  /** Queues a key range that is small and differs, or in which the peer holds nothing. */
   void report(RangesAnswer.Span span, long nowMono) {
     if (spans.size() < SPANS_MAX && !spans.contains(span)) {
       spans.add(span);
@@ -138,7 +140,7 @@ final class ReportSender implements MessageSender {
     }
   }
 
-  /** Drops what another member reported as fully. */
+  /** Removes from the queue everything that another member has reported at least as completely. */
   void overheard(Message.Heads heads, long nowMono) {
     for (Message.Heads.Item item : heads.items()) {
       if (logs.contains(item.log()) && !more(link.context.ledger().log(item.log()), item)) {
@@ -155,8 +157,8 @@ final class ReportSender implements MessageSender {
   }
 
   /**
-   * Removes from the beginning of each part what a message reports; returns whether any part
-   * changed.
+   * Trims from the start of each queued key range what a message has reported. Returns whether any
+   * range changed.
    */
   private boolean trim(Message.Heads heads) {
     List<RangesAnswer.Span> left = new ArrayList<>();
@@ -231,7 +233,7 @@ final class ReportSender implements MessageSender {
     }
   }
 
-  /** Sends one frame of a part; what does not fit becomes a part of its own. */
+  /** Sends one frame of a key range, and requeues the remainder. */
   private void reportPart(RangesAnswer.Span span, int perFrame, long nowMono) {
     List<LogState> states = link.context.heads().logs(span.lower(), span.upper());
     Bytes upper = span.upper();

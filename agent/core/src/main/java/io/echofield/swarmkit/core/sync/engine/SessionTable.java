@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The sessions of all links of a node, in the order of names. One thread. */
+/** The sessions of all links of a node, in the order of names. Not thread-safe. */
 final class SessionTable {
   private final SortedMap<LinkName, LinkSession> links = new TreeMap<>();
 
@@ -19,7 +19,7 @@ final class SessionTable {
     links.remove(name);
   }
 
-  /** Returns null for a link that is not configured. */
+  /** Returns a link's session, or null if the link is not configured. */
   LinkSession get(LinkName name) {
     return links.get(name);
   }

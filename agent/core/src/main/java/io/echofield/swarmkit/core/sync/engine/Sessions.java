@@ -6,20 +6,20 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Counts the stamps that order this node's messages: a session, and a counter within it.
+ * Generates the stamps that order this node's messages: a session, and a counter within it.
  *
  * <p>If another process with the same key uses as high a session, a higher one begins. Two
  * duplicate nodes must not raise each other's session without end, so the number of these steps is
- * bounded. One thread.
+ * bounded. Not thread-safe.
  */
 public final class Sessions {
   /**
-   * Sessions begun within {@link #LEAP_PAUSE_MILLIS} because of another process; the next one
-   * waits.
+   * Maximum number of session increases caused by another process per {@link #LEAP_PAUSE_MILLIS}.
+   * Further ones wait.
    */
   public static final int LEAPS_MAX = 3;
 
-  /** Period for {@link #LEAPS_MAX}. */
+  /** Rate-limit window for {@link #LEAPS_MAX}. */
   public static final long LEAP_PAUSE_MILLIS = 600_000;
 
   private final SyncHost host;
@@ -65,13 +65,16 @@ public final class Sessions {
   }
 
   /**
-   * Allows a new session immediately, or peers would take a duplicate's shutdown for this node's.
+   * Resets the rate limit, so that a new session can start immediately. Otherwise peers would
+   * mistake a duplicate's shutdown for this node's.
    */
   void endPause() {
     leapsMono.clear();
   }
 
-  /** Begins a session above that of another process, if one is needed and the pause is over. */
+  /**
+   * Begins a session above that of another process, if one is needed and the rate limit allows it.
+   */
   void leap(long nowMono) {
     if (otherProcess.session() < session) {
       return;

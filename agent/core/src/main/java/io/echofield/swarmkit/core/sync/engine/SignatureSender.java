@@ -8,17 +8,21 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Forwards new head signatures, only the newest of each log. One thread. */
+/** Forwards new head signatures, only the newest of each log. Not thread-safe. */
 final class SignatureSender implements MessageSender {
-  /** Logs whose signature waits; HEADS report the others, and peers request theirs. */
+  /**
+   * Maximum number of logs with a queued signature. Peers learn of the others from HEADS messages
+   * and request them.
+   */
   static final int LOGS_MAX = 1_024;
 
-  /** Longest time that a signature waits on the air until the outbox is empty. */
+  /** Maximum time for which a signature waits for the outbox to empty on a radio link. */
   private static final long AFTER_ENTRIES_MILLIS_MAX = 1_800_000;
 
   private final LinkSession link;
   private final NavigableSet<LogId> logs = new TreeSet<>();
-  // logs take turns: one that is signed all the time would hold others back
+  // The log served last. Logs are served round-robin, so that a frequently signed one cannot starve
+  // the others.
   private Optional<LogId> last = Optional.empty();
   private long dueMono = NEVER;
 
@@ -40,7 +44,7 @@ final class SignatureSender implements MessageSender {
     }
   }
 
-  /** Sends the signatures that were gathered for a slow line, before a digest makes peers ask. */
+  /** Sends the signatures batched for a slow line, before a digest causes peers to request them. */
   void flush(long nowMono) {
     while (link.servesSlowLine() && !logs.isEmpty()) {
       perform(nowMono);
@@ -54,7 +58,8 @@ final class SignatureSender implements MessageSender {
 
   @Override
   public long dueMono() {
-    // On the air a signature costs as much as the entries, and the next one replaces it.
+    // By radio, wait for the outbox: a signature costs as much as the entries, and the next one
+    // replaces it.
     boolean early = link.limits.onAir() && link.outbox.hasNews();
     if (logs.isEmpty()) {
       return NEVER;

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
 
 /**
- * Sends health and leases by radio, on a timer of its own and whatever other members send. One
- * thread.
+ * Sends the status beacon, with health and leases, on a radio link. It has its own timer and is
+ * never suppressed. Not thread-safe.
  */
 final class StatusSender implements MessageSender {
   /** Time between two statuses without a change; leases must last four times as long. */
@@ -14,7 +14,10 @@ final class StatusSender implements MessageSender {
   /** Shortest time between two statuses after a change. */
   static final long CHANGE_MILLIS = 60_000;
 
-  /** Time for which a new process waits for its first health report: the next status is far. */
+  /**
+   * How long the first status waits for the first health report, since the next status comes much
+   * later.
+   */
   static final long FIRST_HEALTH_MILLIS = 10_000;
 
   private final LinkSession link;
@@ -62,7 +65,7 @@ final class StatusSender implements MessageSender {
     boolean signed = status.goodbye() || !status.leases().isEmpty();
     link.sendBeacon(status, signed, nowMono);
     lastMono = nowMono;
-    // On the air, nodes that start together would otherwise collide again and again.
+    // Add jitter, or radio nodes that start together would keep colliding.
     long early = link.limits.onAir() ? link.context.random().nextLong(CHANGE_MILLIS) : 0;
     dueMono = nowMono + STATUS_MILLIS - early;
   }

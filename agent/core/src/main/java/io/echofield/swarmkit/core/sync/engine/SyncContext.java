@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.core.sync.peers.ConfirmedEntries;
 import java.util.random.RandomGenerator;
 
-/** The parts that all links of a node share. One thread. */
+/** The collaborators that all links of a node share. Not thread-safe. */
 public record SyncContext(
     Author self,
     SwarmHash hash,
@@ -26,7 +26,7 @@ public record SyncContext(
     Sessions sessions,
     ConfirmedEntries confirmed) {
 
-  /** Returns the same parts with another host. */
+  /** Returns a copy with a different host. */
   SyncContext with(SyncHost other) {
     return new SyncContext(
         self, hash, ledger, heads, codec, random, settings, other, sessions, confirmed);

@@ -36,8 +36,9 @@ import java.util.random.RandomGenerator;
  *
  * <p>Any message may be lost: the next beacon shows the difference, and the nodes reconcile and
  * request what is missing. New entries go to every other link immediately; a replay, which costs
- * more, waits for reconciliation. The duties of each {@link LinkSession} decide for their link;
- * this class handles what concerns all links. One thread; all times are monotonic milliseconds.
+ * more, waits for reconciliation. The message senders of each {@link LinkSession} decide for their
+ * link; this class handles what concerns all links. Not thread-safe; all times are monotonic
+ * milliseconds.
  */
 public final class SyncEngine {
   /**
@@ -51,12 +52,12 @@ public final class SyncEngine {
 
   private static final long OWN_REPAIR_MILLIS = 10_000;
 
-  // fixed
+  // Set at construction.
   private final SyncContext context;
   private final Announcements announcements;
   private final Reachability reachability;
 
-  // while the process lives
+  // In-memory state.
   private final SessionTable links = new SessionTable();
 
   /** Links of which the store has a cursor, but which this process does not have. */
@@ -123,7 +124,7 @@ public final class SyncEngine {
     followRequests(before, nowMono);
   }
 
-  /** Like {@link #storing}, for a node that still writes but has no room for what it lacks. */
+  /** Like {@link #storing}, for a node that is writable but at a resource limit. */
   public void requesting(boolean wanted, long nowMono) {
     boolean before = requests();
     requesting = wanted;
@@ -150,14 +151,14 @@ public final class SyncEngine {
     open(name);
   }
 
-  /** Notes that the node has this link, so that entries which were pending there still are. */
+  /** Marks a link as in use by this process, so that its pending entries are counted again. */
   public void added(LinkName name) {
     gone.remove(name);
   }
 
   /**
-   * Lets a new link begin where the others are, so that a metered one does not replay the whole
-   * ledger. Reconciliation finds what its peers lack.
+   * Starts a fallback link at the highest cursor of the other links, so that a metered one does not
+   * replay the whole ledger. Reconciliation finds what its peers lack.
    */
   public void standIn(LinkName name) {
     long cursor = links.values().stream().mapToLong(link -> link.outbox.cursor()).max().orElse(0);
@@ -193,12 +194,12 @@ public final class SyncEngine {
     links.get(name).linkDown();
   }
 
-  /** Follows a new share of the channel of a link that is up. */
+  /** Applies a new channel share to a link that is up. */
   public void paced(LinkName name, LinkLimits limits, long nowMono) {
     links.ifUp(name).ifPresent(link -> link.paced(limits, nowMono));
   }
 
-  /** Makes the pauses between periodic messages on a metered link so many times as long. */
+  /** Sets the multiplier for the intervals of periodic messages on a metered link. */
   public void slow(LinkName name, int times) {
     configure(name);
     links.get(name).slower = times;
@@ -217,7 +218,7 @@ public final class SyncEngine {
   /**
    * Announces a merged entry.
    *
-   * @param from the link it came over, empty for this node's own
+   * @param from the link on which the entry arrived; empty for this node's own
    */
   public void merged(StoredEntry stored, Optional<LinkName> from, long nowMono) {
     Entry entry = stored.entry();
@@ -267,13 +268,13 @@ public final class SyncEngine {
     changed(Optional.empty(), true, nowMono);
   }
 
-  /** Returns the time since something last changed that digests cover. */
+  /** Returns the time since the digests last changed. */
   public long quietMillis(long nowMono) {
     return nowMono - changedMono;
   }
 
   /**
-   * Schedules the announcements after a change that digests cover.
+   * Schedules the announcements after a change of the digests.
    *
    * @param from the link over which the change came, empty for this node's own
    * @param signed false if a head signature is likely to follow
@@ -289,8 +290,7 @@ public final class SyncEngine {
   }
 
   /**
-   * Notes what the maker of an imported file held when it wrote the file. Its entries have been
-   * merged.
+   * Records which entries the exporter of a bundle held. Call after merging the bundle's entries.
    *
    * @param link the link whose transport holds the file; empty if there is none
    */
@@ -300,7 +300,7 @@ public final class SyncEngine {
         name -> {
           configure(name);
           LinkSession session = links.get(name);
-          // A file has no time of arrival: its maker never becomes silent.
+          // A bundle has no meaningful arrival time, so its exporter never times out.
           session.peers.reached(maker, 0, Long.MAX_VALUE, nowMono);
           session.peers.holdings(maker).show(heads, context.ledger());
           session.outbox.confirmed(nowMono);
@@ -319,8 +319,8 @@ public final class SyncEngine {
    * message.
    *
    * @param channel BEACON or HEAD
-   * @param otherProcess another process with this node's key made it and signed it: if its session
-   *     is as high as this node's, a higher one begins, now or after a pause
+   * @param otherProcess whether another process signed the frame with this node's key. If its
+   *     session is at least this node's, a higher one starts, subject to a rate limit.
    */
   public void ownHeard(
       LinkName name, Channel channel, Message.Stamp stamp, boolean otherProcess, long nowMono) {
@@ -359,7 +359,7 @@ public final class SyncEngine {
     return context.sessions().session();
   }
 
-  /** Returns the newest stamp given. */
+  /** Returns the most recently issued stamp. */
   public Message.Stamp stamp() {
     return context.sessions().stamp();
   }
@@ -375,7 +375,7 @@ public final class SyncEngine {
     }
   }
 
-  /** When {@link #pump} has something to do next. */
+  /** Returns when {@link #pump} has something to do next. */
   public long wakeMono(long nowMono) {
     boolean building =
         context.ledger().liveIndex().wanted() && !context.ledger().liveIndex().ready();
@@ -394,7 +394,7 @@ public final class SyncEngine {
     return links.up().anyMatch(link -> link.isBusy(nowMono));
   }
 
-  /** Notes how many frames have arrived behind the event at hand. */
+  /** Sets the number of received frames that are queued behind the current event. */
   public void unreadFrames(int frames) {
     links.values().forEach(link -> link.unreadFrames = frames);
   }
@@ -415,7 +415,7 @@ public final class SyncEngine {
     return views;
   }
 
-  /** Returns all links, up or not, as decisions about any-node tasks need them. */
+  /** Returns a view of every link, up or not, for claiming any-node tasks. */
   public List<ClaimLink> claimLinks() {
     return links.values().stream().map(link -> link.forClaims).toList();
   }

@@ -18,35 +18,46 @@ import java.util.TreeMap;
 /**
  * Decides which tails of other nodes a link receives (X-51).
  *
- * <p>Normally none: reachable peers send exactly the missing entries. If none does, the node reads
- * the tail of each node whose HEAD lists them, the small segments with the newest entries first.
- * {@link ListeningSender} decides for metered links. One thread; times are monotonic milliseconds.
+ * <p>Normally it receives none, because reachable peers send exactly the missing entries. If none
+ * does, the node reads the tail of each node whose HEAD lists them, the small segments with the
+ * newest entries first. {@link ListeningSender} decides for metered links. Not thread-safe; times
+ * are monotonic milliseconds.
  */
 final class TailFetcher implements MessageSender {
-  /** Nodes that are remembered on one link; further ones are ignored. */
+  /** Maximum number of nodes tracked per link. Further ones are ignored. */
   private static final int WRITERS_MAX = 4_096;
 
-  /** Time for a request and its answer while no peer is known to be reachable. */
+  /**
+   * Delay before reading a tail while no peer is known to be reachable: enough for one request and
+   * its answer.
+   */
   private static final long ALONE_MILLIS = 1_000;
 
-  /** Time for two requests and their answers. */
+  /**
+   * Delay before reading a tail while peers are reachable: enough for two requests and their
+   * answers.
+   */
   private static final long ANSWER_MILLIS = 5_000;
 
   /** Time for one small segment to arrive. */
   private static final long STEP_MILLIS = 500;
 
   /**
-   * Further wait for a node that did not write the missing entries: their author's tail is first.
+   * Extra delay for the tail of a node that only forwarded the missing entries, so that their
+   * author's tail is read first.
    */
   private static final long FORWARDER_MILLIS = 4 * STEP_MILLIS;
 
-  /** With so many missing entries the whole tail is worth its bytes, and spares peers an answer. */
+  /**
+   * Number of missing entries at which the entire tail is read immediately, which saves peers from
+   * answering.
+   */
   private static final long MANY_ENTRIES = 512;
 
   /** Time for a whole tail to arrive if no HEAD shows what to expect. */
   private static final long WHOLE_MILLIS = 15_000;
 
-  /** Tails without such a HEAD that are read at a time. */
+  /** Maximum number of tails read concurrently although no HEAD lists missing entries in them. */
   private static final int UNLISTED_MAX = TailFilter.FILTERS_MAX - 1;
 
   /** A node that does not say when its next beacon comes is expected within this many intervals. */
@@ -56,15 +67,16 @@ final class TailFetcher implements MessageSender {
   private static final int UNREAD = -1;
   private static final int WHOLE = TailRing.SMALL_SLOTS.size();
 
-  /** The progress with the tail of one node. */
+  /** The progress of reading one node's tail. */
   private static final class Tail {
     final TailWriter writer;
     int step = UNREAD;
     long stepMono;
-    // of its last beacon or HEAD
+    // When the node's last beacon or HEAD arrived.
     long heardMono;
     long patienceMillis;
-    // listed entries that are missing, since when none has arrived, and whose logs are its own
+    // The number of listed entries that are missing, when the wait for them started, and the node's
+    // author ID.
     long missing;
     long missingMono;
     Optional<Author> author = Optional.empty();
@@ -80,9 +92,9 @@ final class TailFetcher implements MessageSender {
   }
 
   private final LinkSession link;
-  // while the process lives
+  // State that survives a reconnect.
   private final SortedMap<NodeId, Tail> tails = new TreeMap<>();
-  // while the link is up
+  // State of the current connection.
   private List<TailFilter> filters = List.of();
   private int stepOfAll = UNREAD;
   private long dueMono = NEVER;
@@ -140,7 +152,7 @@ final class TailFetcher implements MessageSender {
 
   void head(NodeId name, Author sender, Message.Heads heads, boolean live, long nowMono) {
     if (link.context.settings().liveOnly()) {
-      return; // it never has all entries of a log
+      return; // A live-only node never holds all entries of a log.
     }
     heard(name, nowMono)
         .ifPresent(
@@ -213,7 +225,7 @@ final class TailFetcher implements MessageSender {
     } else if (tail.writer.hasLeft()) {
       return tail.heardMono + ALONE_MILLIS;
     }
-    // If it is reachable, reconciliation brings all that it has.
+    // If the writer is reachable, reconciliation delivers all of its entries.
     long interval = link.context.settings().beaconMillis();
     long silence = Math.max(SILENT_INTERVALS * interval, tail.patienceMillis);
     return tail.heardMono + (alone ? interval + ALONE_MILLIS : silence);
@@ -232,7 +244,7 @@ final class TailFetcher implements MessageSender {
     for (Tail tail : tails.values()) {
       if (nextMono(tail) <= nowMono) {
         if (tail.missing == 0 && unlisted++ >= UNLISTED_MAX) {
-          continue; // the end of another one is planned
+          continue; // Retry when one of the current reads ends, which is already scheduled.
         }
         tail.step = tail.missing > 0 ? tail.step + 1 : WHOLE;
         tail.stepMono = nowMono;
@@ -242,7 +254,8 @@ final class TailFetcher implements MessageSender {
     List<TailFilter> wanted = wanted();
     if (stepOfAll == WHOLE && !link.small()) {
       wanted = mostUseful();
-      dueMono = Math.min(dueMono, nowMono + WHOLE_MILLIS); // the group may become small
+      // Check again later, because the group may become small.
+      dueMono = Math.min(dueMono, nowMono + WHOLE_MILLIS);
     }
     if (!wanted.equals(filters)) {
       filters = wanted;
@@ -262,7 +275,10 @@ final class TailFetcher implements MessageSender {
     tail.step = tail.step == WHOLE && tail.writer.mayHideMissing() ? WHOLE : UNREAD;
   }
 
-  /** Names each node, or none if they are too many. Then it stays so until all are finished. */
+  /**
+   * Returns one filter per tail being read, or a single wildcard filter if there are too many. The
+   * wildcard then stays until all are finished.
+   */
   private List<TailFilter> wanted() {
     List<TailFilter> named = new ArrayList<>();
     int furthest = UNREAD;
@@ -279,12 +295,13 @@ final class TailFetcher implements MessageSender {
   }
 
   /**
-   * Names a few whole tails: those of a whole large group are mostly old entries, and live messages
-   * would wait behind them. Peers send what is not in the tail of its author.
+   * Returns filters for the few most useful tails. Reading all tails of a large group would bring
+   * mostly old entries and delay live messages. Peers send whatever is not in its author's tail.
    */
   private List<TailFilter> mostUseful() {
     Comparator<NodeId> order =
-        Comparator.comparing((NodeId name) -> tails.get(name).missing > 0) // others end by time
+        // Tails without listed entries come first, since reading them ends after a timeout.
+        Comparator.comparing((NodeId name) -> tails.get(name).missing > 0)
             .thenComparing(name -> !filters.contains(filter(Optional.of(name), WHOLE)))
             .thenComparingLong(name -> -tails.get(name).authored());
     return tails.entrySet().stream()

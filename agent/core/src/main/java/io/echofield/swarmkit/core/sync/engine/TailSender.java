@@ -8,39 +8,39 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Renews the retained tail of a link. One thread.
+ * Renews the retained tail of a link. Not thread-safe.
  *
- * <p>The tail is for nodes that come when no other node is there. Each reachable peer receives
+ * <p>The tail is for nodes that connect while no other node is online. Each reachable peer receives
  * every segment that is renewed, though it has the entries or gets them anyway. While there are
  * peers, the tail is therefore renewed only when changes pause, now and then if they never do, and
  * when the node stops.
  */
 final class TailSender implements MessageSender {
-  /** Wait after a change that did not come over this link, if no other follows. */
+  /** Debounce delay after a change that did not arrive on this link. */
   private static final long CHANGE_MILLIS = 2_000;
 
-  /** Longest such wait while changes continue and there are peers. */
+  /** Maximum debounce delay while changes from elsewhere continue and peers are reachable. */
   private static final long CHANGE_MILLIS_MAX = 10_000;
 
-  /** Wait after a change that came over this link, if no other follows. */
+  /** Debounce delay after a change that arrived on this link. */
   private static final long HEARD_MILLIS = 10_000;
 
-  /** Longest such wait while changes continue. */
+  /** Maximum debounce delay while changes keep arriving on this link. */
   private static final long HEARD_MILLIS_MAX = 120_000;
 
-  /** Entries that one event packs and compresses, about; the next event goes on. */
+  /** Approximate number of entries packed and compressed per event. The next event continues. */
   private static final int SLICE_ENTRIES = 768;
 
   private final LinkSession link;
-  // while the process lives: entries that came over this link, by arrival number
+  // Arrival numbers of the entries received on this link. Survives a reconnect.
   private SeqRanges heard = SeqRanges.NONE;
   private TailRing ring;
   private int ringFrameBytes;
-  // while the link is up
+  // State of the current connection.
   private final Deque<TailRing.Segment> unsent = new ArrayDeque<>();
   private long sliceMono = NEVER;
 
-  /** The node may stop after this event. */
+  /** Whether the tail must be sent within this event, because the node may stop afterwards. */
   private boolean urgent;
 
   private long dueMono = NEVER;
@@ -76,7 +76,8 @@ final class TailSender implements MessageSender {
   /**
    * Renews the tail later: stored or pending entries changed, or a peer is new.
    *
-   * @param heardHere because of a message on this link, which shows that there is a peer
+   * @param heardHere whether a message on this link caused the change, which shows that a peer is
+   *     present
    */
   void changed(boolean heardHere, long nowMono) {
     if (heardHere) {

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 
 /**
  * What the beacons and HEADs of one node show about its tail: whether it may have entries that are
- * missing here. One thread.
+ * missing here. Not thread-safe.
  */
 final class TailWriter {
-  /** Logs of which missing entries are remembered; further ones are ignored. */
+  /** Maximum number of logs whose missing entries are tracked. Further ones are ignored. */
   private static final int LOGS_MAX = 4 * HeadSender.LOGS_MAX;
 
   private static final Message.Stamp NONE = new Message.Stamp(0, 0);
@@ -25,7 +25,10 @@ final class TailWriter {
   private boolean listsAll;
   private boolean left;
 
-  /** Whether its ledger was equal, or its whole tail was read, and it has shown no change since. */
+  /**
+   * Whether the writer's ledger equalled this node's, or its entire tail was read, and it has
+   * announced no change since.
+   */
   private boolean covered;
 
   TailWriter(Ledger ledger) {
@@ -54,17 +57,20 @@ final class TailWriter {
     }
   }
 
-  /** A lower session is news too: the node may have lost its store. */
+  /**
+   * Whether a stamp is new. A lower session also qualifies, because the node may have lost its
+   * store.
+   */
   private static boolean isNews(Message.Stamp stamp, Message.Stamp known) {
     return stamp.session() != known.session() || stamp.counter() > known.counter();
   }
 
-  /** Whether it has sent its shutdown notice. */
+  /** Whether the writer has sent its shutdown notice. */
   boolean hasLeft() {
     return left;
   }
 
-  /** Whether its HEADs have listed entries that are still missing here. */
+  /** Whether the writer's HEADs have listed entries that are still missing here. */
   boolean showsMissing() {
     missing.values().removeIf(item -> !isMissing(item));
     return !missing.isEmpty();
@@ -87,14 +93,14 @@ final class TailWriter {
   }
 
   /**
-   * Whether its tail may have missing entries that no HEAD lists: there is no HEAD, it is partial,
-   * or it is older than the shutdown notice, as in earlier releases.
+   * Whether the writer's tail may have missing entries that no HEAD lists: there is no HEAD, it is
+   * partial, or it is older than the shutdown notice, as in earlier releases.
    */
   boolean mayHideMissing() {
     return !covered && (!listsAll || (left && beacon.compareTo(head) > 0));
   }
 
-  /** Notes that its whole tail has been read. */
+  /** Records that the writer's entire tail has been read. */
   void read() {
     covered = true;
   }

@@ -8,19 +8,19 @@ import io.echofield.swarmkit.core.sync.Message;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The requests that go into one WANT, as far as its frame has room. One thread. */
+/** The requests that go into one WANT, as far as its frame has room. Not thread-safe. */
 public final class WantContent {
-  /** Ranges in one WANT; further ones wait for the next. */
+  /** Maximum number of ranges per WANT; further ones wait for the next. */
   public static final int RANGES_MAX = 32;
 
-  /** Head signatures in one WANT; further ones wait for the next. */
+  /** Maximum number of head signatures per WANT; further ones wait for the next. */
   static final int SIGNATURES_MAX = 256;
 
   private static final int RANGE_BYTES = 31;
   private static final int SIGNATURE_BYTES = 15;
   private static final int ITEM_BYTES = 15;
 
-  /** Ranges of logs that have room in each request beside fragments and IDs. */
+  /** Number of log ranges for which each request reserves space, next to fragments and IDs. */
   private static final int LOGS_RANGES_MIN = 2;
 
   private final List<Message.Want.LogRange> ranges = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class WantContent {
   private long entriesLeft = Long.MAX_VALUE;
   private long gapEntries;
 
-  /** {@code room}: bytes of the frame for requests. */
+  /** Creates an empty request with {@code room} bytes of capacity. */
   WantContent(int room) {
     this.room = room;
   }
@@ -63,7 +63,10 @@ public final class WantContent {
     return rangesLeft() <= 0 || entriesLeft <= 0 || signatures.size() >= SIGNATURES_MAX;
   }
 
-  /** Returns the bytes for fragments and IDs if a branch and a gap of a log must have room too. */
+  /**
+   * Returns the bytes available for fragments and IDs, after reserving space for one fork and one
+   * gap if any log is wanted.
+   */
   int roomBesideLogs(boolean anyLog) {
     return room - (anyLog ? LOGS_RANGES_MIN * RANGE_BYTES : 0);
   }
@@ -92,7 +95,7 @@ public final class WantContent {
     return requested;
   }
 
-  /** Returns how many entries of gaps it requests. */
+  /** Returns the number of entries requested to fill gaps. */
   long gapEntries() {
     return gapEntries;
   }
@@ -107,7 +110,7 @@ public final class WantContent {
     room -= itemBytes(item.id());
   }
 
-  /** Returns how many entries fit into so many bytes if they are requested by short IDs. */
+  /** Returns how many requests by ID prefix fit in the given number of bytes. */
   static int itemsIn(int bytes) {
     return bytes / ITEM_BYTES;
   }

@@ -10,18 +10,18 @@ import io.echofield.swarmkit.core.sync.SlowLine;
 import java.util.List;
 
 /**
- * Requests what this node lacks by the messages of one link: parts of logs, head signatures,
- * entries by the beginning of their IDs, and missing fragments.
+ * Requests whatever the messages on one link show this node to be missing: log ranges, head
+ * signatures, entries by ID prefix, and fragments.
  *
  * <p>The first request follows soon after the message, the next one when an answer has ended and
- * something is still missing. While nobody answers, the pauses grow. One thread; times are
- * monotonic milliseconds.
+ * something is still missing. Unanswered requests are retried with a backoff. Not thread-safe;
+ * times are monotonic milliseconds.
  */
 public final class WantPlan implements MessageSender {
   private static final long JITTER_MILLIS = 50;
   private static final long NEXT_PART_MILLIS = 20;
 
-  /** Bytes of a WANT beside its requests: the stamp. */
+  /** Size of a WANT message excluding its requests, which is the size of the stamp. */
   private static final int WANT_BYTES = 16;
 
   private static final long QUIET_MILLIS = 300;
@@ -34,29 +34,36 @@ public final class WantPlan implements MessageSender {
 
   private static final long SLOW_MILLIS_MAX = 10_000;
 
-  /** An answer on a LAN ends where the next entry would exceed its limit. */
+  /**
+   * Maximum size of an encoded entry. An answer on a LAN that is this close to its limit has ended.
+   */
   private static final int LAST_ENTRY_BYTES_MAX = Entry.BYTES_MAX + 8;
 
   private static final long PAUSE_MILLIS = 2_000;
 
-  /** Entries in one request on a slow line. New tasks wait behind the answer. */
+  /**
+   * Maximum number of entries per request on a slow line, because new tasks queue behind the
+   * answer.
+   */
   private static final int SLOW_LINE_ENTRIES_MAX = 48;
 
   private final LinkSession link;
-  // what is wanted
+  // The missing data to request.
   private final WantedLogs logs;
   private final WantedIds ids = new WantedIds();
-  // when
+  // When the next request is due.
   private long dueMono = NEVER;
-  // all requests were unanswered: wait until a peer shows it again, news arrives or a peer is new
+  // Whether requesting is suspended because all requests went unanswered. It resumes when a peer
+  // lists the data again, new entries arrive or a peer joins.
   private boolean resting;
   private boolean awaiting;
-  // once per request, or a member that requests all the time would hold this node back for ever
+  // Whether the next request has been postponed. That happens only once, or a member that keeps
+  // requesting would block this node for ever.
   private boolean postponed;
   private long askedMono = -NEVER / 2;
   private int answeredBytes;
   private long awaitedEntries;
-  // of the answer that is arriving: its newest frame, and the longest pause between two
+  // The time of the current answer's latest frame, and the longest gap between its frames.
   private long progressMono = -NEVER;
   private long slowestMillis;
 
@@ -66,13 +73,13 @@ public final class WantPlan implements MessageSender {
   }
 
   /**
-   * Notes what is missing here of a log that a peer holds.
+   * Records which parts of a peer's log this node lacks.
    *
    * @param live false for a retained message: the link may deliver the missing entries next, so the
    *     request waits until nothing more arrives
    */
   public void heard(Message.Heads.Item item, boolean live, long nowMono) {
-    // What a peer showed earlier may be lost for good, for example by a restore.
+    // Entries that a peer listed earlier may be permanently lost, for example after a restore.
     if (logs.lacks(item) && (!resting || logs.showsMore(item))) {
       boolean news = logs.add(item);
       long againMono = Math.max(askedMono + pauseMillis(), logs.nextMono(item.log()));
@@ -91,7 +98,7 @@ public final class WantPlan implements MessageSender {
   private void wish(boolean news, long fromMono, long againMono) {
     resting &= !news;
     if (resting) {
-      // A peer still shows it: request it once more, after the pause that is due.
+      // A peer still lists the data, so request it once more after the backoff.
       dueMono = Math.min(dueMono, Math.max(fromMono, againMono));
     } else if (dueMono == NEVER
         || (news && !link.keepsWait(dueMono, fromMono + link.backoffMaxMillis()))) {
@@ -118,15 +125,15 @@ public final class WantPlan implements MessageSender {
     hurry(nowMono);
   }
 
-  /** {@link WantedLogs#missingEntries}. */
+  /** See {@link WantedLogs#missingEntries}. */
   long missingEntries(boolean answerable) {
     return logs.missingEntries(answerable);
   }
 
   /**
-   * Notes entries that came over this link, some of them new: an answer if any is wanted.
+   * Records entries that arrived on this link, at least one of them new.
    *
-   * @return whether they answer a request
+   * @return whether the entries answer a request
    */
   boolean progress(List<Entry> entries, long nowMono) {
     resting &= nowMono - askedMono > pauseMillis();
@@ -172,10 +179,10 @@ public final class WantPlan implements MessageSender {
     return link.limits.radio() ? link.backoffMaxMillis() : QUIET_MILLIS;
   }
 
-  /** Returns the shortest pause before the same is requested again. */
+  /** Returns the minimum interval before a request is repeated. */
   private long pauseMillis() {
     if (link.limits.onAir()) {
-      return link.backoffMaxMillis(); // minutes already
+      return link.backoffMaxMillis(); // A single radio backoff already lasts minutes.
     }
     // In a large group the answer itself may wait for the longest random time.
     if (link.limits.radio()) {
@@ -249,7 +256,10 @@ public final class WantPlan implements MessageSender {
     return want;
   }
 
-  /** Requests a floor before other entries: until it is here, what it forgets looks like gaps. */
+  /**
+   * Requests the missing parts of a floor first. Until it is complete, the entries that it prunes
+   * look like gaps.
+   */
   private void askFloors(WantContent want) {
     Ledger ledger = link.context.ledger();
     for (ArrivingFloors.Parts parts : ledger.floors().awaitedParts()) {
@@ -266,7 +276,8 @@ public final class WantPlan implements MessageSender {
   }
 
   private void plan(boolean asked, long nowMono) {
-    // A peer that holds it shows it as long as digests differ, and that ends the rest.
+    // Suspending is safe: a peer that holds the data lists it while the digests differ, which
+    // resumes the requests.
     resting = logs.allVain() && ids.allVain(WantedLogs.VAIN_MAX);
     if (nothingWanted() || resting) {
       dueMono = NEVER;

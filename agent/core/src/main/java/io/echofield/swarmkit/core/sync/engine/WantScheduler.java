@@ -13,14 +13,14 @@ import java.util.TreeMap;
  * Decides which log to request next, from which entry on, and when again. Entries that nobody can
  * send must not hold others back, and are requested less and less often.
  *
- * <p>Logs take turns in a circle. If only a part of a log fits a request, its next turn continues
- * there. Each request of all of a log after which nothing of it arrives counts as {@link #vain}.
- * One thread; times are monotonic milliseconds.
+ * <p>Logs are served round-robin. If only part of a log fits in a request, its next turn continues
+ * from there. A complete pass over a log that brings no entry counts towards {@link #vain}. Not
+ * thread-safe. Times are monotonic milliseconds.
  */
 final class WantScheduler {
   private static final int DOUBLINGS_MAX = 5;
 
-  /** The place of every log that was not requested yet; never changed. */
+  /** Shared state for all logs that have not been requested yet. Never modified. */
   private static final Place UNASKED = new Place();
 
   private final NavigableMap<LogId, Place> places = new TreeMap<>();
@@ -36,7 +36,7 @@ final class WantScheduler {
     private long nextMono = -MessageSender.NEVER;
   }
 
-  /** Returns all that is wanted, beginning after the log that had its turn last. */
+  /** Returns the wanted logs in round-robin order, starting after the one served last. */
   <T> List<Map.Entry<LogId, T>> inTurn(NavigableMap<LogId, T> wanted) {
     List<Map.Entry<LogId, T>> turn = new ArrayList<>();
     if (last.isPresent()) {
@@ -57,17 +57,17 @@ final class WantScheduler {
     last = Optional.of(log);
   }
 
-  /** Keeps only these logs. */
+  /** Discards the state of all logs except the given ones. */
   void retain(Collection<LogId> wanted) {
     places.keySet().retainAll(wanted);
   }
 
-  /** Returns the sequence number from which on gaps of a log are requested. */
+  /** Returns the sequence number at which the next request for a log's gaps starts. */
   long gapsFrom(LogId log) {
     return peek(log).gapsFrom;
   }
 
-  /** Continues with the gaps from this sequence number on. */
+  /** Sets the sequence number at which the next request for a log's gaps starts. */
   void gapsGoOnFrom(LogId log, long seq) {
     place(log).gapsFrom = seq;
   }
@@ -78,14 +78,17 @@ final class WantScheduler {
     place(log).allGaps = true;
   }
 
-  /** Returns the sequence number below which branches are requested; empty: from the newest on. */
+  /**
+   * Returns the sequence number below which forks are requested next; empty to start at the newest
+   * entry.
+   */
   Optional<Long> branchesBelow(LogId log) {
     return Optional.of(peek(log).branchesBelow).filter(seq -> seq > 0);
   }
 
   /**
-   * Notes that branches were requested down to a sequence number. The next request continues below
-   * it, and after 1 at the top.
+   * Records that forks were requested down to a sequence number. The next request continues below
+   * it, wrapping from 1 to the newest entry.
    */
   void branchesAskedFrom(LogId log, long seq) {
     place(log).branchesBelow = seq > 1 ? seq : 0;
@@ -103,8 +106,8 @@ final class WantScheduler {
   }
 
   /**
-   * Notes a request. The next part of the log may follow after the pause; all of it is requested
-   * again after a pause that doubles each time.
+   * Records a request. The log's next part is due after the given pause; repeating the entire log
+   * uses an exponential backoff.
    */
   void asked(LogId log, long nowMono, long pauseMillis) {
     Place place = place(log);
@@ -118,22 +121,27 @@ final class WantScheduler {
     }
   }
 
-  /** Returns how often all of a log was requested since something of it arrived. */
+  /**
+   * Returns the number of complete request passes over a log since one of its entries last arrived.
+   */
   int vain(LogId log) {
     return peek(log).vain;
   }
 
-  /** Returns whether each of these logs was requested so often without an answer. */
+  /**
+   * Returns whether each of these logs was requested at least {@code times} times without an
+   * answer.
+   */
   boolean allVain(Collection<LogId> wanted, int times) {
     return wanted.stream().allMatch(log -> vain(log) >= times);
   }
 
-  /** Resets the pauses of a log: something of it arrived, or a peer showed more of it. */
+  /** Resets a log's backoff, because one of its entries arrived or a peer listed more of it. */
   void news(LogId log) {
     Optional.ofNullable(places.get(log)).ifPresent(WantScheduler::reset);
   }
 
-  /** Resets the pauses of all logs: a new peer may have any of them. */
+  /** Resets the backoff of all logs: a new peer may have any of them. */
   void newsOfAll() {
     places.values().forEach(WantScheduler::reset);
   }
@@ -152,7 +160,10 @@ final class WantScheduler {
     }
   }
 
-  /** Returns when the first of these logs may be requested; long ago if one never was. */
+  /**
+   * Returns when the first of these logs may be requested; a time in the past if one has never been
+   * requested.
+   */
   long nextMono(Collection<LogId> wanted) {
     long next = MessageSender.NEVER;
     for (LogId log : wanted) {
@@ -165,7 +176,7 @@ final class WantScheduler {
     return places.computeIfAbsent(log, key -> new Place());
   }
 
-  /** Returns the place of a log only to read it. */
+  /** Returns a log's request state without creating it. The result must not be modified. */
   private Place peek(LogId log) {
     return places.getOrDefault(log, UNASKED);
   }

@@ -9,18 +9,18 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Entries to request by the beginning of their IDs, in turns. An ID that nobody answers holds no
- * other back and is dropped after a few requests; the next reconciliation that lists it adds it
- * again. One thread.
+ * Entries to request by ID prefix, round-robin. An ID that nobody answers holds no other back and
+ * is dropped after a few requests; the next reconciliation that lists it adds it again. Not
+ * thread-safe.
  */
 final class WantedIds {
-  /** IDs wanted at once; the next reconciliation lists the others again. */
+  /** Maximum number of tracked IDs. The next reconciliation lists the rest again. */
   static final int IDS_MAX = 4_096;
 
-  /** IDs in one WANT; further ones wait for the next. */
+  /** Maximum number of IDs per WANT; further ones wait for the next. */
   static final int ASKED_MAX = 1_000;
 
-  /** Requests after which an ID is taken for one that nobody can send. */
+  /** Number of unanswered requests after which an ID is dropped. */
   static final int REQUESTS_MAX = 4;
 
   /** IDs with the number of requests so far. */
@@ -41,7 +41,7 @@ final class WantedIds {
     return ids.isEmpty();
   }
 
-  /** Returns whether one of them is the beginning of this ID. */
+  /** Returns whether any wanted prefix matches the given ID. */
   boolean wants(Bytes id) {
     Bytes wanted = ids.floorKey(id);
     return wanted != null && id.startsWith(wanted);
@@ -52,7 +52,7 @@ final class WantedIds {
     ids.entrySet().removeIf(id -> id.getValue() >= REQUESTS_MAX || held.test(id.getKey()));
   }
 
-  /** Returns the next IDs to request, in at most so many bytes, and counts them as requested. */
+  /** Returns the next IDs to request, within the byte limit, and counts them as requested. */
   List<Bytes> next(int bytes) {
     List<Bytes> turn = new ArrayList<>(ids.tailMap(last, false).keySet());
     turn.addAll(ids.headMap(last, true).keySet());
@@ -72,7 +72,7 @@ final class WantedIds {
     return asked;
   }
 
-  /** Returns whether each was requested so often. */
+  /** Returns whether every ID has been requested at least {@code times} times. */
   boolean allVain(int times) {
     return ids.values().stream().allMatch(requests -> requests >= times);
   }

@@ -13,33 +13,36 @@ import java.util.TreeMap;
 
 /**
  * The logs of which peers on one link hold more than this node, and the parts of them to request
- * next: gaps, forks and head signatures. One thread; times are monotonic milliseconds.
+ * next: gaps, forks and head signatures. Not thread-safe; times are monotonic milliseconds.
  */
 final class WantedLogs {
   /**
-   * Logs wanted at once. When full, the one requested last makes room: the next HEADS message that
-   * names it adds it again.
+   * Maximum number of tracked logs. At the limit, the most recently requested log is evicted; the
+   * next HEADS message that lists it adds it again.
    */
   static final int TARGETS_MAX = 4_096;
 
   /**
-   * Sequence numbers requested at once if some branch of a fork is missing, but not known where:
-   * the newest first, older ones in the next request.
+   * Number of sequence numbers requested at a time when searching for a missing fork. The search
+   * starts at the newest entries.
    */
   static final int BRANCH_SEQS = 256;
 
-  /** The same by radio: as many as one answer has room for. */
+  /**
+   * Size of the fork search window on a radio or slow line: as many entries as fit in one radio
+   * answer.
+   */
   static final int RADIO_BRANCH_SEQS = AnswerPlan.RADIO_FRAMES_MAX;
 
   private static final int BRANCH_HALVINGS_MAX = 8;
 
   /**
-   * Most missing entries with which the signature over them is requested too. With more than one
-   * answer holds it would arrive too early, and again with the last answer.
+   * Maximum number of missing entries for which the head signature is requested along with them.
+   * For a gap larger than one answer, it would arrive too early and be sent again.
    */
   static final int SIGNED_GAP_MAX = 1_024;
 
-  /** Unanswered requests after which nobody is expected to fill a gap. */
+  /** Number of unanswered requests after which no peer is expected to fill a gap. */
   static final int VAIN_MAX = 3;
 
   private final LinkSession link;
@@ -51,9 +54,10 @@ final class WantedLogs {
   }
 
   /**
-   * The most that any peer has shown of a log.
+   * The highest values that any peer has reported for a log.
    *
-   * @param sum of the last peer that showed both the highest number and the highest count
+   * @param sum the ID sum from the last peer that reported both the highest sequence number and the
+   *     highest count
    */
   private record Target(long maxSeq, long count, long signedSeq, IdSum sum) {
     static final Target NOTHING = new Target(0, 0, 0, IdSum.ZERO);
@@ -67,7 +71,10 @@ final class WantedLogs {
           most ? item.sum() : sum);
     }
 
-    /** Returns whether more is missing than an earlier target showed, beside what has arrived. */
+    /**
+     * Returns whether this target reveals more missing data than an earlier one, given the log's
+     * current state.
+     */
     boolean lacksMore(Target before, LogState state) {
       return gap(state) > before.gap(state)
           || Math.max(state.count(), count) > Math.max(state.count(), before.count)
@@ -93,7 +100,7 @@ final class WantedLogs {
     }
   }
 
-  /** Returns whether something of a log is missing here, by this item and those before. */
+  /** Returns whether this node lacks part of a log, according to this item and earlier ones. */
   boolean lacks(Message.Heads.Item item) {
     return !target(item.log()).or(item).reached(state(item.log()));
   }
@@ -141,7 +148,8 @@ final class WantedLogs {
   /**
    * Returns how many announced entries are missing.
    *
-   * @param answerable whether a peer is reachable, so that nobody has what was requested in vain
+   * @param answerable whether a peer is reachable, in which case logs with repeatedly unanswered
+   *     requests are excluded
    */
   long missingEntries(boolean answerable) {
     long missing = 0;
@@ -177,7 +185,7 @@ final class WantedLogs {
     turns.answerComes();
   }
 
-  /** A new peer may have any of it. */
+  /** Resets all backoffs, because a new peer may have any of the wanted logs. */
   void hurry() {
     turns.newsOfAll();
   }
@@ -187,7 +195,10 @@ final class WantedLogs {
     return turns.allVain(targets.keySet(), VAIN_MAX);
   }
 
-  /** Returns when the first log may be requested again; long ago if one never was. */
+  /**
+   * Returns when the first log may be requested again; a time in the past if one has never been
+   * requested.
+   */
   long nextMono() {
     return turns.nextMono(targets.keySet());
   }
@@ -207,7 +218,7 @@ final class WantedLogs {
     boolean first = true;
     for (Map.Entry<LogId, Target> wanted : turns.inTurn(targets)) {
       LogId log = wanted.getKey();
-      // One request serves all that is due within half a pause.
+      // Include every log that is due within half a retry interval, to save requests.
       if (!turns.isDue(log, nowMono + pauseMillis / 2)) {
         continue;
       }
@@ -224,9 +235,9 @@ final class WantedLogs {
     }
   }
 
-  /** Adds one log; returns whether all gaps that were left fitted. */
+  /** Adds one log to a request. Returns whether all its remaining gaps fitted. */
   private boolean request(Target target, LogState state, WantContent want) {
-    // Branches first: a gap that nobody can fill would take their room every time.
+    // Request forks first, or a gap that no peer can fill would always use up the space.
     boolean first = turns.branchesBelow(state.log()).isEmpty();
     boolean branches = requestBranches(target, state, want);
     List<SeqRanges.Range> gaps = want.gaps(state.log(), gaps(target, state, want.rangesLeft()));
@@ -246,7 +257,7 @@ final class WantedLogs {
     return all;
   }
 
-  /** Returns the gaps whose turn it is, from the first on if none follows the last request. */
+  /** Returns the next gaps to request, wrapping to the first gap after the last. */
   private List<SeqRanges.Range> gaps(Target target, LogState state, int max) {
     long from = turns.gapsFrom(state.log());
     if (state.held().missing(from, target.maxSeq(), 1).isEmpty()) {
@@ -256,15 +267,17 @@ final class WantedLogs {
   }
 
   /**
-   * Returns whether a branch may have a signature of its own that proves something here, even if it
-   * covers no more entries.
+   * Returns whether a fork may have its own signature that would verify entries here, even if it
+   * covers no additional ones.
    */
   private boolean mayProve(Target target, LogState state) {
     boolean own = state.log().author().equals(link.context.self());
     return target.signedSeq() > (own ? 0 : state.provenSeq());
   }
 
-  /** Requests a window of a log in which a branch is missing; returns whether one is. */
+  /**
+   * Requests the next search window of a log if a fork is missing. Returns whether one is missing.
+   */
   private boolean requestBranches(Target target, LogState state, WantContent want) {
     boolean missing = branchMissing(target, state);
     if (!missing) {
@@ -285,12 +298,14 @@ final class WantedLogs {
   }
 
   /**
-   * Returns the next window, which goes down from the highest number held here to 1 and begins
-   * again: a branch has the same numbers as entries held here, and higher ones may be invented.
+   * Returns the next window to search for forks. Windows move from the highest local sequence
+   * number down to 1, then wrap: a fork shares its numbers with local entries, and higher numbers
+   * may be forged.
    */
   private Message.Want.LogRange nextBranches(Target target, LogState state) {
     long to = turns.branchesBelow(state.log()).orElse(state.maxSeq() + 1) - 1;
-    // If an answer has room for only a part of the window, it would bring the same part again.
+    // Shrink the window after unanswered requests, or a truncated answer would keep bringing the
+    // same part.
     int halvings = Math.min(BRANCH_HALVINGS_MAX, branchVain(target, state));
     long seqs =
         Math.max(
@@ -302,7 +317,10 @@ final class WantedLogs {
     return new Message.Want.LogRange(state.log(), from, to);
   }
 
-  /** Returns how many requests for branches were unanswered: with gaps they begin later. */
+  /**
+   * Returns the number of unanswered fork requests. If the log has gaps, the first requests were
+   * only for those.
+   */
   private int branchVain(Target target, LogState state) {
     int before = target.gap(state) > 0 ? VAIN_MAX : 0;
     return Math.max(0, turns.vain(state.log()) - before);

@@ -1,2 +1,2 @@
-/** Decides what a node sends on each link, and when: one duty for each kind of message. */
+/** Decides what a node sends on each link, and when: one sender for each kind of message. */
 package io.echofield.swarmkit.core.sync.engine;

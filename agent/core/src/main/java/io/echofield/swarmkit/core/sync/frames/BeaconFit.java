@@ -10,17 +10,17 @@ import java.util.Optional;
 
 /**
  * Makes a beacon fit a frame. Digests come first, then leases, the state of health, readings, and
- * last the name, the version and the profile. Far nodes have room, see {@link LinkLimits#farNodes}.
- * Pure.
+ * last the name, the version and the profile. Relayed reports always fit, see {@link
+ * LinkLimits#farNodes}. Has no side effects.
  */
 public final class BeaconFit {
-  /** Most leases in a beacon. */
+  /** Maximum number of leases per beacon. */
   static final int LEASES_MAX = 64;
 
   /** Largest size of one lease. */
   private static final int LEASE_BYTES = 15;
 
-  /** Everything else in a signed beacon with the state of health, with the largest counters. */
+  /** Maximum size of a signed beacon with a health state, excluding its leases. */
   private static final int REST_BYTES = 150;
 
   private static final int SIGNATURE_BYTES = 66;

@@ -18,22 +18,24 @@ import java.util.Optional;
  *
  * <p>Fragments arrive in any order, repeatedly, in any length and from several senders. Nothing
  * here is verified: the caller checks the hash of the whole entry, and before it adds a fragment,
- * whether the entry is stored already. One thread; times are monotonic milliseconds.
+ * whether the entry is stored already. Not thread-safe; times are monotonic milliseconds.
  */
 public final class Fragments {
-  /** Entries being reassembled; a further one replaces the least recently updated. */
+  /**
+   * Maximum number of entries being reassembled. A further one evicts the least recently updated.
+   */
   static final int PARTIALS_MAX = 16;
 
-  /** Requests for the rest of an entry until it is dropped. */
+  /** Maximum number of requests for an entry's missing fragments before the entry is dropped. */
   static final int REQUESTS_MAX = 8;
 
-  // fixed
+  // Set at construction.
   private final long waitMillis;
 
-  // in the order of the newest piece
+  // Ordered from least to most recently updated.
   private final Map<Key, Partial> partials = new LinkedHashMap<>();
 
-  // since the start
+  // Number of conflicting fragments refused so far.
   private long refused;
 
   private record Key(Bytes id, int total) {}
@@ -83,7 +85,8 @@ public final class Fragments {
    * Adds a fragment; returns the whole entry, and forgets it, once there is no gap. Refuses and
    * counts a fragment that contradicts an earlier one.
    *
-   * @param frag within its total, and that within {@link Entry#BYTES_MAX}; the codec checks both
+   * @param frag a fragment that lies within its total size, which is at most {@link
+   *     Entry#BYTES_MAX}; the codec checks both
    */
   public Optional<Bytes> take(Message.Frag frag, long nowMono) {
     Key key = new Key(frag.id(), frag.total());
@@ -114,7 +117,7 @@ public final class Fragments {
    * missing byte, and starts their pause again. Forgets those that were requested {@link
    * #REQUESTS_MAX} times.
    *
-   * @param max of them; the others remain due
+   * @param max the maximum number of items to return; the others remain due
    */
   public List<Message.Want.Item> missing(int max, long nowMono) {
     List<Message.Want.Item> missing = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Packs entries into as few frames as fit the link: runs of one log as DELTA, other entries as
- * ENTRIES, and entries larger than a frame as fragments. Pure.
+ * ENTRIES, and entries larger than a frame as fragments. Has no side effects.
  */
 public record Packer(FrameCodec codec, int frameBytesMax) {
   /** Shortest run for a DELTA frame; a shorter one is smaller in a shared ENTRIES frame. */
@@ -61,7 +61,7 @@ public record Packer(FrameCodec codec, int frameBytesMax) {
     return codec.entryBytes(entry.entry().canonical().size());
   }
 
-  /** Returns the same for several entries. */
+  /** Returns the maximum number of bytes that these entries add to a frame. */
   public int costBytes(List<Entry> entries) {
     int bytes = 0;
     for (Entry entry : entries) {

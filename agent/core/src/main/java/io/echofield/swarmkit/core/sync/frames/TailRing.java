@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * nodes that are never online together.
  *
  * <p>A segment can only be replaced as a whole. So the newest few entries wait in two small
- * segments, in slots that the window needs last, before they move into the ring. One thread.
+ * segments, in slots that the window needs last, before they move into the ring. Not thread-safe.
  */
 public final class TailRing {
   static final int SEGMENT_BYTES_MAX = 48 * 1_024;
@@ -36,36 +36,45 @@ public final class TailRing {
   /** The slots of the small segments, the one with the newest entries first. */
   public static final List<Integer> SMALL_SLOTS = List.of(15, 14);
 
-  /** Their sizes. Each is a seventh of the next, which writes an entry about 11 times in all. */
+  /**
+   * The maximum sizes of the small segments. Each is a seventh of the next larger one, so an entry
+   * is written about 11 times in total.
+   */
   private static final List<Integer> SMALL_BYTES_MAX = List.of(1_024, 7 * 1_024);
 
-  /** With more entries from the time without a connection, the ring starts again. */
+  /**
+   * Maximum number of entries added while disconnected for which the ring is resumed rather than
+   * rebuilt.
+   */
   private static final long RESUMED_ENTRIES_MAX = 64;
 
-  /** Arrivals that a segment spans at most; it limits the search for its entries. */
+  /** Maximum range of arrival numbers in one segment, which bounds the search for its entries. */
   private static final long SPAN_MAX = 4_096;
 
   /**
-   * Of more new entries than this, the ring gets only so many: it would soon overwrite the rest.
+   * Maximum number of new entries added to the ring per refresh. Older ones would be overwritten
+   * soon anyway.
    */
   private static final long NEW_ENTRIES_MAX = 2_560;
 
-  /** After so many entries, a call leaves the rest of the backlog window to the next one. */
+  /**
+   * Number of entries after which a refresh leaves the rest of the backlog window to the next call.
+   */
   private static final int SLICE_ENTRIES = 1_024;
 
   private final Packer packer;
   private final int segmentBytesMax;
-  // the newest ring
+  // State of the ring of newest entries.
   private final ArrayDeque<Long> slotStarts = new ArrayDeque<>();
   private int slot;
   private long slotFrom;
   private long newestTo;
   private long connectedFrom;
-  // the ring's open segment: its last entry, and up to which entry each slot has it
+  // The last arrival number in the ring's open segment, and how far each slot covers that segment.
   private long openLast;
   private long slotTo;
   private final long[] smallTo = new long[SMALL_SLOTS.size()];
-  // the backlog window
+  // State of the window over the oldest pending entries.
   private long backlogFrom = -1;
   private long backlogTo = -1;
   private long lastSegmentFrom;
@@ -140,7 +149,10 @@ public final class TailRing {
     return slotFrom;
   }
 
-  /** A reader starts a task as soon as it arrives, so such entries must be in the same segment. */
+  /**
+   * Whether an entry cancels or edits a task. A reader starts a task as soon as it arrives, so such
+   * entries must share a segment with the task's creation.
+   */
   private static boolean revises(StoredEntry stored) {
     return stored.entry().body() instanceof Body.Cancel
         || stored.entry().body() instanceof Body.Edit;
@@ -268,7 +280,7 @@ public final class TailRing {
    * Entries for one segment.
    *
    * @param to arrival number up to which the segment has all entries that belong there
-   * @param full whether it ends there because no more fit
+   * @param full whether the segment ends because no more entries fit
    */
   private record Filled(List<StoredEntry> entries, long to, boolean full) {
     long last() {

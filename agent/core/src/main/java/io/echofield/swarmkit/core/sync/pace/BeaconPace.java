@@ -1,43 +1,47 @@
 package io.echofield.swarmkit.core.sync.pace;
 
 /**
- * Decides how long a node pauses between its periodic beacons where there is enough time. Pure.
+ * Computes the interval between periodic beacons on a link with ample bandwidth. Has no side
+ * effects.
  *
- * <p>The pause grows with the number of members, so that all together send about as many beacons a
- * minute in a large swarm as in a small one.
+ * <p>The interval grows with the number of members, so that all together send about as many beacons
+ * a minute in a large swarm as in a small one.
  */
 public final class BeaconPace {
-  /** Part of the pause for each member: 17 beacons a minute in all. */
+  /** Beacon interval per member, which gives 17 beacons a minute in total. */
   static final long MEMBER_MILLIS = 3_600;
 
   /**
-   * Nodes of earlier releases do not know the pause. Some of their decisions count a member as
-   * unreachable after four usual pauses.
+   * Maximum interval, in configured intervals, if an earlier release is present. Those do not read
+   * the announced interval, and may consider a member unreachable after four.
    */
   private static final double EARLIER_PAUSES = 3.6;
 
-  /** The pause is this many times as long while nothing changes. */
+  /** Multiplier for the beacon interval while nothing changes. */
   private static final int CALM_TIMES = 5;
 
-  /** But at most this many intervals. */
+  /** Maximum idle interval, as a multiple of the configured interval. */
   private static final int CALM_INTERVALS_MAX = 17;
 
-  /** And this share of the maximum age, so that every second beacon is a complete one. */
+  /**
+   * Maximum idle interval as a fraction of the maximum report age, chosen so that every second
+   * beacon is a full one.
+   */
   private static final double CALM_AGES_MAX = 17 / 90.0;
 
-  /** Beacons within the age at which a member counts as silent. */
+  /** Minimum number of beacons within the time after which a member is considered silent. */
   private static final int SIGNS_A_MAX_AGE = 3;
 
   private BeaconPace() {}
 
   /**
-   * Returns the pause in milliseconds.
+   * Returns the beacon interval in milliseconds.
    *
    * @param usualMillis the configured interval, which is the shortest pause
    * @param maxAgeMillis age at which a member counts as silent
    * @param members number of nodes on the link, with this one
-   * @param earlier whether a node of an earlier release is among them
-   * @param calm whether the node's last beacons had no news
+   * @param earlier whether any of the nodes runs an earlier release
+   * @param calm whether the node's recent beacons contained no changes
    */
   public static long millis(
       long usualMillis, long maxAgeMillis, int members, boolean earlier, boolean calm) {

@@ -3,12 +3,15 @@ package io.echofield.swarmkit.core.sync.pace;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Notices many arrivals in a short time. One thread; times are monotonic milliseconds. */
+/** Notices many arrivals in a short time. Not thread-safe; times are monotonic milliseconds. */
 public final class BurstDetector {
   private final int arrivalsMin;
   private final Deque<Long> newestMono = new ArrayDeque<>();
 
-  /** {@code arrivalsMin}: how many make a burst, 1 or more. */
+  /**
+   * Creates a detector for bursts of at least {@code arrivalsMin} arrivals, which must be 1 or
+   * more.
+   */
   public BurstDetector(int arrivalsMin) {
     this.arrivalsMin = arrivalsMin;
   }
@@ -21,7 +24,7 @@ public final class BurstDetector {
     }
   }
 
-  /** Returns whether enough of them came within this time. */
+  /** Returns whether enough arrivals for a burst occurred within the window. */
   public boolean isBurst(long windowMillis, long nowMono) {
     return newestMono.size() == arrivalsMin && nowMono - newestMono.getFirst() < windowMillis;
   }

@@ -1,20 +1,21 @@
 package io.echofield.swarmkit.core.sync.pace;
 
 /**
- * Limits how much of a channel this node uses: a bucket of bytes that fills at a steady rate.
+ * Limits how much of a channel this node uses: a token bucket of bytes that fills at a steady rate.
  *
  * <p>In any period the limit is the bucket's size, what the rate adds in that period, and one
- * frame. A frame larger than the bucket waits until the bucket is full and leaves a debt. One
- * thread; times are monotonic milliseconds and never go back.
+ * frame. A frame larger than the bucket waits until the bucket is full and leaves a debt. Not
+ * thread-safe; times are monotonic milliseconds and never go back.
  */
 public final class ChannelShare {
   private static final long MILLIS_A_SECOND = 1_000;
 
-  // 0: unlimited
+  // The refill rate; 0 means unlimited.
   private long bytesPerSecond;
   private final long burst;
 
-  // thousandths of a byte, so that every millisecond counts; negative: a debt
+  // The balance in thousandths of a byte, so that every millisecond adds to it. Negative after an
+  // overdraft.
   private long left;
   private long leftMono;
 
@@ -22,7 +23,7 @@ public final class ChannelShare {
    * Creates a full bucket.
    *
    * @param bytesPerSecond 1 to 2^31 - 1
-   * @param burstBytes most bytes after a long silence, at least 1
+   * @param burstBytes the capacity of the bucket, at least 1
    * @throws IllegalArgumentException if outside these ranges
    */
   public ChannelShare(int bytesPerSecond, int burstBytes, long nowMono) {
@@ -50,8 +51,8 @@ public final class ChannelShare {
   }
 
   /**
-   * Returns when a frame of so many bytes may be sent if none goes before: {@code nowMono} or
-   * later.
+   * Returns the earliest time, {@code nowMono} or later, at which the next frame of the given size
+   * may be sent.
    */
   public long whenAllowed(int bytes, long nowMono) {
     if (bytesPerSecond == 0) {
@@ -62,7 +63,7 @@ public final class ChannelShare {
     return lacking <= 0 ? nowMono : nowMono + (lacking + bytesPerSecond - 1) / bytesPerSecond;
   }
 
-  /** Notes a frame that was sent; one that was not allowed leaves a debt. */
+  /** Charges a sent frame to the bucket, whose balance may become negative. */
   public void take(int bytes, long nowMono) {
     if (bytesPerSecond > 0) {
       fill(nowMono);

@@ -2,10 +2,11 @@ package io.echofield.swarmkit.core.sync.pace;
 
 /**
  * Estimates whether frames are sent faster than the slowest supported line carries them. The sender
- * of a feed cannot see the queues of its readers. One thread; times are monotonic milliseconds.
+ * of a feed cannot see the queues of its readers. Not thread-safe; times are monotonic
+ * milliseconds.
  */
 public final class LineLoad {
-  /** How long digests, HEADs and head signatures are gathered on a busy line. */
+  /** How long digests, HEADs and head signatures are batched on a busy line. */
   public static final long REPORT_MILLIS = 30_000;
 
   private static final int BYTES_PER_SECOND = 150;
@@ -13,10 +14,15 @@ public final class LineLoad {
   /** The headers and acknowledgements of MQTT, TLS and TCP for one frame. */
   private static final int OVERHEAD_BYTES = 200;
 
-  /** The frames of a single task stay below this. */
+  /**
+   * Estimated queue delay above which the line is busy. The frames of a single task stay below it.
+   */
   private static final long QUEUE_MILLIS = 15_000;
 
-  /** The line may be faster, so the estimate must not outlast a burst by much. */
+  /**
+   * Upper limit for the estimated queue delay. The line may be faster than assumed, so the estimate
+   * must not outlast a burst by much.
+   */
   private static final long QUEUE_MILLIS_MAX = 60_000;
 
   private long emptyMono = Long.MIN_VALUE / 2;
@@ -27,7 +33,7 @@ public final class LineLoad {
   }
 
   /**
-   * Returns the end of a pause in which messages are gathered; it ends early if the line has room.
+   * Returns until when to batch messages: the given time, or earlier if the line has room by then.
    */
   public long pauseEndMono(long latestMono) {
     return Math.min(latestMono, emptyMono - QUEUE_MILLIS);

@@ -5,11 +5,11 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import java.util.random.RandomGenerator;
 
 /**
- * Tells when a node may send on a link, by the link's limits: in bytes, or in time on the air.
+ * Rate limiter for one link, measured in bytes or in airtime.
  *
- * <p>On the air a pause follows each frame, whichever member sent it (R-6). So all members together
- * keep to one peak, however many they are. One thread; times are monotonic milliseconds and never
- * go back.
+ * <p>On a radio link, a pause follows each frame, whichever member sent it (R-6). So all members
+ * together keep to one peak, however many they are. Not thread-safe; times are monotonic
+ * milliseconds and never go back.
  */
 public final class LinkShare {
   /** Longest time in which frames of peers hold this node back; a peer may have a higher peak. */
@@ -32,7 +32,7 @@ public final class LinkShare {
             : ChannelShare.unlimited();
   }
 
-  /** Follows a new pace of the same link. What was sent before still counts. */
+  /** Applies new limits to the link. Traffic already sent remains charged. */
   public void follow(LinkLimits paced, long nowMono) {
     limits = paced;
     bucket.fillAt(rate(), nowMono);
@@ -44,7 +44,7 @@ public final class LinkShare {
         pauseEndMono + spreadMillis, bucket.whenAllowed(cost(limits.frameBytesMax()), nowMono));
   }
 
-  /** Notes a frame that was sent; one that was not allowed leaves a debt. */
+  /** Charges a sent frame to the budget, which may become negative. */
   public void take(int bytes, long nowMono) {
     bucket.take(cost(bytes), nowMono);
     if (limits.air().isPresent()) {
@@ -53,7 +53,7 @@ public final class LinkShare {
     }
   }
 
-  /** Notes a frame that a peer sent on the air. */
+  /** Extends the pause for a frame that a peer sent by radio. */
   public void heard(int bytes, long nowMono) {
     if (!limits.onAir()) {
       return;
@@ -65,7 +65,7 @@ public final class LinkShare {
     pauseEndMono = Math.min(Math.max(pauseEndMono, nowMono) + pauseMillis, yieldEndMono);
   }
 
-  /** Prolongs the pause at random, by up to a frame and its relay for each member. */
+  /** Adds random jitter to the pause, up to the airtime of one frame and its relay per member. */
   public void spread(RandomGenerator random, int peers, long nowMono) {
     if (limits.onAir()) {
       pauseEndMono = Math.max(pauseEndMono, nowMono);
@@ -79,7 +79,7 @@ public final class LinkShare {
     pauseEndMono = Long.MIN_VALUE;
   }
 
-  /** Returns the time in which the share pays for so many whole frames. */
+  /** Returns how long it takes to earn the budget for the given number of full frames. */
   public long millisFor(long frames) {
     return frames * 1_000 * cost(limits.frameBytesMax()) / Math.max(1, rate());
   }

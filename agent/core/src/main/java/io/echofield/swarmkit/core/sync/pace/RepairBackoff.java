@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
  * that nearly always all others hear one answer before they send theirs.
  *
  * <p>Truncated exponential random times: few members draw an early one, most a late one. Source:
- * RFC 5401 section 5.2. Pure.
+ * RFC 5401 section 5.2. Has no side effects.
  */
 public final class RepairBackoff {
   /** Largest group size that is distinguished, in members; a power of ten. */
@@ -22,10 +22,9 @@ public final class RepairBackoff {
   /**
    * Returns a random time of 0 to {@code maxMillis}.
    *
-   * @param maxMillis 0 or more; with 20 times what a frame needs to reach all, 1.6 of 1,000 members
-   *     answer on average (RepairBackoffTest)
-   * @param groupSize members that could answer, 1 to {@link #GROUP_MAX}; rather too many than too
-   *     few
+   * @param maxMillis the maximum backoff, 0 or more. At 20 times a frame's delivery time, an
+   *     average of 1.6 out of 1,000 members answer (RepairBackoffTest).
+   * @param groupSize members that could answer, 1 to {@link #GROUP_MAX}; overestimate if in doubt
    * @throws IllegalArgumentException if outside these ranges
    */
   public static long millis(RandomGenerator random, long maxMillis, int groupSize) {

@@ -8,17 +8,17 @@ import java.util.random.RandomGenerator;
  *
  * <p>Intervals double from the shortest to the longest while nothing is inconsistent. In each, the
  * digest is due at a random time of the second half; it is dropped if at least {@code k} consistent
- * ones came since the interval began. Source: RFC 6206 section 4.2. One thread; times are monotonic
- * milliseconds; call {@link #fire} when {@link #dueMono} is reached.
+ * ones came since the interval began. Source: RFC 6206 section 4.2. Not thread-safe; times are
+ * monotonic milliseconds; call {@link #fire} when {@link #dueMono} is reached.
  */
 public final class Trickle {
-  // fixed
+  // Set at construction.
   private final RandomGenerator random;
   private final long shortestMillis;
   private final long longestMillis;
   private final int k;
 
-  // of the current interval
+  // State of the current interval.
   private long intervalMillis;
   private long endMono;
   private long sendMono;
@@ -29,8 +29,9 @@ public final class Trickle {
    * Begins the first interval, the shortest one.
    *
    * @param shortestMillis length of the shortest interval (Imin), at least 2
-   * @param doublings from the shortest to the longest interval (Imax), 0 to 32
-   * @param k consistent digests that replace this node's own, at least 1
+   * @param doublings the number of doublings from the shortest to the longest interval (Imax), 0 to
+   *     32
+   * @param k the number of consistent digests that suppress this node's own, at least 1
    * @throws IllegalArgumentException if outside these ranges
    */
   public Trickle(RandomGenerator random, long shortestMillis, int doublings, int k, long nowMono) {
@@ -54,7 +55,10 @@ public final class Trickle {
     heard = Math.min(k, heard + 1);
   }
 
-  /** Begins the shortest interval, unless this is one: something differs. */
+  /**
+   * Handles an inconsistency by restarting with the shortest interval, unless that is already the
+   * current one.
+   */
   public void inconsistent(long nowMono) {
     if (intervalMillis > shortestMillis) {
       begin(shortestMillis, nowMono);

@@ -1,2 +1,2 @@
-/** When to speak on a link that others use too. */
+/** Rate limits and backoffs for sending on shared links. */
 package io.echofield.swarmkit.core.sync.pace;

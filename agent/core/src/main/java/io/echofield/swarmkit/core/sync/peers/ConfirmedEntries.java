@@ -8,14 +8,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Entries that each member has confirmed since this process started, over any link or by a file: an
- * export for it need not have them. One thread.
+ * Entries that each member has confirmed since this process started, over any link or in a bundle.
+ * An export for that member can omit them. Not thread-safe.
  */
 public final class ConfirmedEntries {
-  /** Members of which the newest agreement is remembered; further ones are ignored. */
+  /**
+   * Maximum number of members whose last matching digest is remembered. Further ones are ignored.
+   */
   static final int MEMBERS_MAX = 4_096;
 
-  /** Makers of imported files of which the heads are remembered; further ones are ignored. */
+  /**
+   * Maximum number of bundle exporters whose log heads are remembered. Further ones are ignored.
+   */
   static final int MAKERS_MAX = 64;
 
   private final SortedMap<Author, Long> agreed = new TreeMap<>();

@@ -15,14 +15,14 @@ import java.util.TreeMap;
  * The entries that one reachable peer has confirmed.
  *
  * <p>An entry is confirmed only if the peer's count and ID sum equal this node's own over the same
- * prefix of the log. One thread.
+ * prefix of the log. Not thread-safe.
  */
 public final class PeerHoldings {
   private static final int PAGE_SEQS = 512;
 
   /**
-   * Entries beyond those a peer reports that are read to check its sum. A peer that lags further
-   * has confirmed nothing yet.
+   * Maximum number of entries beyond a peer's head that are read to verify its sum. A peer that
+   * lags further has confirmed nothing yet.
    */
   static final int BEYOND_MAX = 4_096;
 
@@ -51,7 +51,10 @@ public final class PeerHoldings {
     return true;
   }
 
-  /** Notes what the peer holds of logs that this node has too: no other entries can be pending. */
+  /**
+   * Records a peer's heads for the logs that this node also has. Entries of other logs cannot be
+   * pending.
+   */
   public void show(Message.Heads heads, Ledger ledger) {
     for (Message.Heads.Item item : heads.items()) {
       if (ledger.log(item.log()).count() > 0) {
@@ -60,7 +63,7 @@ public final class PeerHoldings {
     }
   }
 
-  /** Forgets everything: nothing is pending that it could confirm. */
+  /** Clears all records. Call when no pending entry is left to confirm. */
   public void clear() {
     shown.clear();
     verdicts.clear();

@@ -15,27 +15,34 @@ import java.util.TreeMap;
 
 /**
  * The members from which live messages arrive on one link, and the entries that each has confirmed.
- * One thread.
+ * Not thread-safe.
  */
 public final class ReachablePeers {
-  /** Members remembered on one link; further ones are ignored. */
+  /** Maximum number of members tracked per link. Further ones are ignored. */
   static final int PEERS_MAX = 16_384;
 
-  /** Requests of one member that are remembered, so that a repeated frame gets no second answer. */
+  /** Number of requests remembered per member, so that a repeated frame gets no second answer. */
   private static final int REQUESTS_MAX = 8;
 
   /** Shortest time between two searches for silent members. */
   private static final long FORGET_MILLIS = 60_000;
 
-  /** A member that does not say when its next beacon comes is expected within this many pauses. */
+  /**
+   * A member that does not say when its next beacon comes is expected within this many beacon
+   * intervals.
+   */
   private static final int PAUSES = 4;
 
-  /** With default settings every member sends a beacon within this time. */
+  /**
+   * How long the peer count is remembered after the link breaks. With default settings every member
+   * sends a beacon within this time.
+   */
   private static final long RECALL_MILLIS = 300_000;
 
   private final SortedMap<Author, Peer> heard = new TreeMap<>();
 
-  // how many of them are of an earlier release, read the feed, send it, and are on a slow line
+  // The numbers of peers that run an earlier release, read the feed, send the feed, and are on a
+  // slow line.
   private int earlier;
   private int hungry;
   private int sending;
@@ -43,7 +50,7 @@ public final class ReachablePeers {
 
   private long forgotMono = Long.MIN_VALUE / 2;
 
-  // how many there were when the link broke, and until when that counts
+  // The peer count when the link broke, and when that value expires.
   private int recalled;
   private long recalledUntilMono;
 
@@ -99,7 +106,10 @@ public final class ReachablePeers {
     return peer.manner.filter(manner -> manner.feeding().reads()).isPresent();
   }
 
-  /** 0: the member does not say when its next beacon comes; -1: it has sent none yet. */
+  /**
+   * Returns the beacon interval that a member announced; 0 if its beacons announce none, -1 if it
+   * has sent no beacon.
+   */
   private static long promisedMillis(Peer peer) {
     return peer.manner.map(manner -> manner.nextSeconds() * 1_000L).orElse(-1L);
   }
@@ -109,12 +119,12 @@ public final class ReachablePeers {
     return heard.values().stream().mapToLong(ReachablePeers::promisedMillis).min().orElse(0);
   }
 
-  /** Whether a member is of an earlier release, which does not know how often others send. */
+  /** Whether any member runs an earlier release, which ignores announced beacon intervals. */
   public boolean anyEarlier() {
     return earlier > 0;
   }
 
-  /** Whether a member reads only the feed. */
+  /** Whether any member reads only the feed. */
   public boolean anyNeedsFeed() {
     return hungry > 0;
   }
@@ -129,7 +139,7 @@ public final class ReachablePeers {
     return peer != null && peer.manner.filter(manner -> manner.has(trait)).isPresent();
   }
 
-  /** Returns what a member has received of this node; nothing if it is not reachable. */
+  /** Returns a member's receipts for this node's entries; empty if it is not reachable. */
   public Receipts receipts(Author member) {
     Peer peer = heard.get(member);
     return peer != null ? peer.receipts : new Receipts();
@@ -163,7 +173,7 @@ public final class ReachablePeers {
   /**
    * Returns whether a member has been silent no longer than normal.
    *
-   * @param usualMillis time between two beacons of members that do not say theirs
+   * @param usualMillis the beacon interval assumed for members that announce none
    */
   public boolean hears(Author member, long usualMillis, long nowMono) {
     Peer peer = heard.get(member);
@@ -175,7 +185,7 @@ public final class ReachablePeers {
     return nowMono - peer.heardMono <= longest;
   }
 
-  /** Returns whether a request is none of the latest of its sender. */
+  /** Returns whether a request is not a repeat of one of its sender's recent requests. */
   public boolean isNewRequest(Author asker, Message.Stamp stamp) {
     Peer peer = heard.get(asker);
     return peer == null || !peer.requests.contains(stamp);
@@ -195,13 +205,15 @@ public final class ReachablePeers {
   /** What a live message shows about its sender. */
   public enum Meeting {
     KNOWN,
-    /** Its process restarted: everything that was on its way to it is lost. */
+    /** The sender has restarted, so all messages in flight to it are lost. */
     RESTARTED,
-    /** Never heard here, or silent for longer than the maximum age. */
+    /** The sender is new on this link, or was silent for longer than the maximum age. */
     NEW
   }
 
-  /** Notes a live message; {@code session}: of its stamp. */
+  /**
+   * Records a live message and classifies its sender. {@code session} is from the message's stamp.
+   */
   public Meeting reached(Author sender, long session, long maxAgeMillis, long nowMono) {
     Peer peer = heard.get(sender);
     if (peer == null && heard.size() >= PEERS_MAX) {
@@ -215,7 +227,8 @@ public final class ReachablePeers {
     }
     if (meeting != Meeting.KNOWN) {
       Optional<Message.Beacon.Manner> manner =
-          peer == null ? Optional.empty() : peer.manner; // until its next beacon
+          // Keep the peer's link usage until its next beacon.
+          peer == null ? Optional.empty() : peer.manner;
       peer = new Peer();
       peer.manner = manner;
       peer.session = session;
@@ -230,7 +243,10 @@ public final class ReachablePeers {
     return meeting;
   }
 
-  /** Forgets members that were silent for longer than this, within a minute. */
+  /**
+   * Removes the members that have been silent for longer than the maximum age. Scans at most once a
+   * minute.
+   */
   public void forget(long maxAgeMillis, long nowMono) {
     recalled = nowMono < recalledUntilMono ? recalled : 0;
     if (nowMono - forgotMono >= FORGET_MILLIS) {
@@ -260,7 +276,7 @@ public final class ReachablePeers {
     return peer != null && peer.heardMono >= sinceMono;
   }
 
-  /** Whether this member is the only one. */
+  /** Whether the given member is the only reachable one. */
   public boolean isOnly(Author member) {
     return heard.size() == 1 && heard.containsKey(member);
   }
@@ -274,7 +290,7 @@ public final class ReachablePeers {
     return recalled;
   }
 
-  /** Forgets all members, but for a while not their number. */
+  /** Removes all members, but remembers their number for a while. */
   public void clear() {
     if (count() > 0 && count() >= recalled) {
       recalled = count();

@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Shows which own entries one peer had received at a moment of which this node has everything
- * (C-17). The peer then either wrote a competing step that is known here, or knows this node's. One
- * thread.
+ * Tracks which of this node's entries one peer has received (C-17). A receipt applies only once
+ * this node has everything that the peer held at that moment. The peer has then either written a
+ * competing step that this node knows, or has seen this node's step. Not thread-safe.
  */
 public final class Receipts {
   /** The oldest report with entries that are missing here, and the newest report. */
@@ -23,14 +23,14 @@ public final class Receipts {
   private final SortedMap<LogId, Long> received = new TreeMap<>();
   private long agreedArrivals;
 
-  /** Takes a HEAD of the peer. */
+  /** Records a HEAD message from the peer. */
   public void reported(List<Message.Heads.Item> items, Author self, Ledger ledger) {
     settle(self, ledger, false);
     oldest = oldest.isEmpty() ? items : oldest;
     newest = items;
   }
 
-  /** Notes that the peer holds the same LIVE set as this node, which has this many entries. */
+  /** Records that the peer's live set equalled this node's at the given arrival number. */
   public void agreed(long arrivals) {
     agreedArrivals = arrivals;
   }
@@ -59,7 +59,7 @@ public final class Receipts {
   private boolean take(List<Message.Heads.Item> items, Author self, Ledger ledger, boolean behind) {
     for (Message.Heads.Item item : items) {
       LogState here = ledger.log(item.log());
-      // A later entry that has overtaken one of the report must not stand in for it.
+      // Do not count entries beyond the reported head, which could mask a missing earlier one.
       long later = here.held().countTo(here.maxSeq()) - here.held().countTo(item.maxSeq());
       if (!behind && (here.maxSeq() < item.maxSeq() || here.count() - later < item.count())) {
         return false;
