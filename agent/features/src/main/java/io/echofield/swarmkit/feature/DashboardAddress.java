@@ -9,13 +9,13 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The address under which people open this node's dashboard. */
+/** The URL at which users open this node's dashboard. */
 public final class DashboardAddress {
-  /** Empty if it is not set; else without a slash at its end. */
+  /** The dashboard's URL without a trailing slash; empty if it is not set. */
   public static final Setting<String> SETTING =
       Setting.string("http.url", "", DashboardAddress::read);
 
-  /** Without a user, a query or a key: alerts carry it to other people's servers. */
+  /** Matches a URL without user, query or key, because alerts send it to third-party servers. */
   private static final Pattern FORM =
       Pattern.compile(
           "https?://([A-Za-z0-9.-]{1,120}|\\[[0-9A-Fa-f:]{2,45}])(:[0-9]{1,5})?(/[\\w.~/-]{0,80})?");

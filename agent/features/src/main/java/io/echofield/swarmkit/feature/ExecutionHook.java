@@ -10,7 +10,7 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import java.util.Optional;
 
-/** Lets a feature take part in health checks and actions. Asked again when the settings change. */
+/** Lets a feature take part in health checks and actions. Called again when the settings change. */
 public interface ExecutionHook {
   /** Returns the check to run in place of one that the configuration names. */
   default HealthCheck check(String name, HealthCheck check) {
@@ -27,30 +27,32 @@ public interface ExecutionHook {
     return handler(action, handler);
   }
 
-  /** Returns what runs checks and actions in place of {@code jobs}. */
+  /** Returns the runner of checks and actions to use in place of {@code jobs}. */
   default Jobs jobs(Jobs jobs) {
     return jobs;
   }
 
   /**
    * Returns why an order, or a task for an unknown action, must wait for a shared script; empty if
-   * it need not. Asked only on a node that accepts such scripts. The node's thread.
+   * it need not. Called only on a node that accepts such scripts. Call on the driver thread.
    */
   default Optional<String> scriptAwaited(TaskView task, Optional<Action> order) {
     return Optional.empty();
   }
 
-  /** Returns why a command cannot start with its input; empty if it can. The node's thread. */
+  /**
+   * Returns why a command cannot start with its input; empty if it can. Call on the driver thread.
+   */
   default Optional<ExecutionGate.Verdict> inputMissing(TaskView command) {
     return Optional.empty();
   }
 
-  /** See {@link ExecutionGate#inputFolder}. The node's thread. */
+  /** See {@link ExecutionGate#inputFolder}. Confined to the driver thread. */
   default Optional<String> inputFolder(ActionName action) {
     return Optional.empty();
   }
 
-  /** Returns why no action may start now; empty if they may. The node's thread. */
+  /** Returns why no action may start now; empty if they may. Call on the driver thread. */
   default Optional<String> pause() {
     return Optional.empty();
   }

@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a feature gets of its node. Any thread. */
+/** The node's services and settings that are available to a feature. Thread-safe. */
 public interface FeatureContext {
-  /** Work on a timer. */
+  /** A task that a timer runs. */
   interface Work {
     void run() throws Exception;
   }
@@ -24,18 +24,20 @@ public interface FeatureContext {
   /** Returns the first level of the swarm's topics. */
   String topicRoot();
 
-  /** Returns the swarm's name for people; empty if the swarm is open. */
+  /** Returns the swarm's display name; empty if the swarm is open. */
   Optional<String> swarmTitle();
 
   SwarmId swarmId();
 
-  /** Returns what signs with the node's key. */
+  /** Returns the signer for the node's key. */
   Signer signer();
 
   /** Returns the data folder. A feature names its own files in it. */
   Path dataDir();
 
-  /** Returns false if a command has opened the store of a stopped node: nothing runs then. */
+  /**
+   * Whether the node is running. False if a command has only opened the store of a stopped node.
+   */
   boolean isLive();
 
   /** Returns the value of a setting that a {@link FeatureModule} declares. */
@@ -47,10 +49,13 @@ public interface FeatureContext {
   /** Returns {@code sync.max_age}. */
   long maxAgeMillis();
 
-  /** Returns the way to the core, for queries and commands. Not in a hook's constructor. */
+  /**
+   * Returns the driver, which runs queries and commands on the core. Must not be called from a
+   * hook's constructor.
+   */
   NodeDriver driver();
 
-  /** Returns a client that asks the node and waits for its answers. */
+  /** Returns a blocking client for the node. */
   default NodeClient client() {
     return new NodeClient(driver());
   }
@@ -60,14 +65,17 @@ public interface FeatureContext {
     return new Records(client());
   }
 
-  /** Returns the core's calls, such as {@code overview}. Not in a hook's constructor. */
+  /**
+   * Returns the core's API calls, such as {@code overview}. Must not be called from a hook's
+   * constructor.
+   */
   AgentApi api();
 
   /**
-   * Repeats work on a thread with this name until the node stops; does nothing unless the node
-   * runs. An exception is logged, and the next run takes place all the same.
+   * Runs a task periodically on a thread with the given name until the node stops. Does nothing
+   * unless the node is running. An exception is logged and does not cancel later runs.
    *
-   * @param pause from the end of one run to the start of the next
+   * @param pause the delay from the end of one run to the start of the next
    */
   void every(String name, Duration firstDelay, Duration pause, Work work);
 }

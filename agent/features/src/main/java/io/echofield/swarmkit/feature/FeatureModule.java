@@ -13,7 +13,7 @@ import java.util.List;
  * <p>An agent has one instance of each module for all its nodes.
  */
 public abstract class FeatureModule extends AbstractModule {
-  /** Returns the keys that it adds to the configuration file. */
+  /** Returns the keys that this module adds to the configuration file. */
   public List<Setting<?>> settings() {
     return List.of();
   }
@@ -22,7 +22,7 @@ public abstract class FeatureModule extends AbstractModule {
    * Adds handlers to the agent's HTTP server. They outlast a node, so that browsers and streams
    * stay connected while the agent changes its swarm.
    *
-   * @return ends the serving
+   * @return an action that stops serving
    * @throws CallRefusal if the agent must not start; nothing of this module listens then
    */
   public Runnable serve(HttpContext http) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The features of one node, in the order in which they start. Any thread. */
+/** The features of one node, in the order in which they start. Thread-safe. */
 public final class FeatureSet {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureSet.class);
 
@@ -27,7 +27,10 @@ public final class FeatureSet {
   private final RecordTypes records;
   private final SortedMap<String, Call> calls = new TreeMap<>();
 
-  /** Throws {@link IllegalStateException} if two calls or record types have the same name. */
+  /**
+   * Creates the set. Throws {@link IllegalStateException} if two calls or record types have the
+   * same name.
+   */
   public FeatureSet(Collection<Feature> features) {
     this.features = List.copyOf(features);
     this.records =
@@ -41,7 +44,7 @@ public final class FeatureSet {
     }
   }
 
-  /** Starts all. If one throws, the caller stops and closes all. */
+  /** Starts all features. If one throws, the caller must stop and close all of them. */
   public void start() {
     features.forEach(Feature::start);
   }
@@ -72,7 +75,8 @@ public final class FeatureSet {
   }
 
   /**
-   * See {@link Feature#addition}. Throws {@link IllegalStateException} if two add the same field.
+   * Returns the fields that all features add to a response; see {@link Feature#addition}. Throws
+   * {@link IllegalStateException} if two add the same field.
    */
   public Row additions(Record answer) {
     Row all = new Row();
@@ -97,18 +101,19 @@ public final class FeatureSet {
     return records;
   }
 
-  /** Stops all, the last one first. */
+  /** Stops all features in reverse order. */
   public void stop() {
     end(Feature::stop);
   }
 
-  /** Closes all, the last one first. */
+  /** Closes all features in reverse order. */
   public void close() {
     end(Feature::close);
   }
 
   /**
-   * A failure of one must not keep the node from sending its shutdown notice and closing its store.
+   * Applies a shutdown step to all features in reverse order. Failures are only logged, so that the
+   * node still sends its shutdown notice and closes its store.
    */
   private void end(Consumer<Feature> step) {
     for (int i = features.size() - 1; i >= 0; i--) {

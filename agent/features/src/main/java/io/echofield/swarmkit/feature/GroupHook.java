@@ -13,7 +13,7 @@ import java.util.Optional;
  * Tells groups when a machine is ready for an order, and when its success is confirmed. By default
  * a machine is always ready, and a verified result confirms it.
  *
- * <p>Methods that take the core run on the node's thread.
+ * <p>Methods that take the core run on the driver thread.
  */
 public interface GroupHook {
   /** Whether this hook is for a group with this order. At most one hook may be. */
@@ -91,7 +91,9 @@ public interface GroupHook {
     Optional<String> describe(SwarmNode core, TaskView task, Stage stage);
   }
 
-  /** Returns the describer for one answer. Any thread but the node's. */
+  /**
+   * Returns the describer for one answer. Thread-safe, but must not be called on the driver thread.
+   */
   default Describer describer() {
     return (core, task, stage) -> Optional.empty();
   }

@@ -9,15 +9,18 @@ import io.echofield.swarmkit.wire.HistoryWire;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Finds the way to a node, for messages that travel beside the ledger. The node's thread. */
+/**
+ * Finds the route to a node, for messages that are not ledger entries. Confined to the driver
+ * thread.
+ */
 public final class Hops {
   private Hops() {}
 
   /**
-   * Returns the first step: directly, or through the member that reports the node. Empty if it is
-   * not reachable.
+   * Returns the first hop to the target: direct, or through the member that reports it. Empty if
+   * the target is not reachable.
    *
-   * @param direct returns the way to a member on one of this node's links
+   * @param direct returns the hop to a member on one of this node's links
    */
   public static Optional<Hop> first(
       Author target, SwarmNode node, Function<Author, Optional<Hop>> direct) {

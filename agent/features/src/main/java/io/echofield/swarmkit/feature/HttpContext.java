@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * What a feature gets of the agent's HTTP server.
+ * The parts of the agent's HTTP server that are available to a feature.
  *
- * @param url of the server on this machine, such as {@code http://127.0.0.1:8080}
+ * @param url the server's local URL, such as {@code http://127.0.0.1:8080}
  * @param calls all calls of the agent
- * @param driver of the node that runs now
+ * @param driver supplies the driver of the current node
  * @param remote where {@code http.page} serves other machines; empty if it is not set
  */
 public record HttpContext(
@@ -29,10 +29,10 @@ public record HttpContext(
     SettingValues settings,
     Optional<Remote> remote) {
   /**
-   * An address for other machines.
+   * A listen address that other machines can reach.
    *
    * @param text the address as it is configured
-   * @param tls empty on loopback, behind a proxy
+   * @param tls the TLS context; empty for a loopback address behind a proxy
    * @param urls returns the URLs under which other machines reach a port; none without TLS
    */
   public record Remote(

@@ -18,12 +18,12 @@ public record Manifest(long size, Bytes hashes) {
   private static final int PIECE_BYTES_MIN = 128 * 1_024;
   private static final int PIECES_MAX = 1_024;
 
-  /** What can be read at any place. */
+  /** Content that supports random access. */
   public interface Content {
     /**
      * Returns exactly these bytes.
      *
-     * @throws EOFException if it is shorter
+     * @throws EOFException if the content ends before the requested range does
      */
     Bytes read(long offset, int length) throws IOException;
   }
@@ -68,12 +68,12 @@ public record Manifest(long size, Bytes hashes) {
     return Bytes.copyOf(digest.digest());
   }
 
-  /** Returns the end of the piece that has this byte. */
+  /** Returns the end of the piece that contains the offset. */
   public long pieceEnd(long offset) {
     return Math.min(size, (offset / pieceBytes(size) + 1) * pieceBytes(size));
   }
 
-  /** Whether the piece that has this byte has this hash. */
+  /** Whether the piece that contains the offset has the given hash. */
   public boolean matches(long offset, byte[] hash) {
     int at = HASH_BYTES * (int) (offset / pieceBytes(size));
     return hashes.slice(at, at + HASH_BYTES).equals(Bytes.copyOf(hash));
@@ -92,7 +92,7 @@ public record Manifest(long size, Bytes hashes) {
     return matches(offset, digest.digest());
   }
 
-  /** Hashes a file while it passes. */
+  /** Hashes a file as it is streamed. */
   public static final class Builder {
     private final Manifest shape;
     private final MessageDigest piece = SwarmHash.sha256();
@@ -111,7 +111,7 @@ public record Manifest(long size, Bytes hashes) {
       return shape.size - offset;
     }
 
-    /** Takes the next bytes, at most {@link #missing}. */
+    /** Adds the next bytes, at most {@link #missing}. */
     public void add(Bytes bytes) {
       for (int at = 0; at < bytes.size(); ) {
         long end = shape.pieceEnd(offset);

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs work when it is planned, on a thread that exists only until then. Any thread. */
+/** Runs a task on request after a delay. Its thread exits when no run is scheduled. Thread-safe. */
 public final class OnDemandTimer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OnDemandTimer.class);
   private static final long FAILED_MILLIS = 10_000;
@@ -21,13 +21,16 @@ public final class OnDemandTimer implements AutoCloseable {
   private final FeatureContext.Work work;
   private final ScheduledThreadPoolExecutor thread;
 
-  // guarded by this
+  // Guarded by this.
   private Optional<ScheduledFuture<?>> next = Optional.empty();
 
-  // the timer's thread
+  // Confined to the timer thread.
   private String lastFailure = "";
 
-  /** An exception of the work is logged, and the work is repeated after 10 s. */
+  /**
+   * Creates a timer. If the task throws, the exception is logged and the task is retried after 10
+   * s.
+   */
   public OnDemandTimer(String name, FeatureContext.Work work) {
     this.name = name;
     this.work = work;
@@ -39,7 +42,7 @@ public final class OnDemandTimer implements AutoCloseable {
     thread.setRemoveOnCancelPolicy(true);
   }
 
-  /** Lets a run begin after this time, unless an earlier one is planned. Never blocks. */
+  /** Schedules a run after the given delay, unless an earlier one is scheduled. Never blocks. */
   public synchronized void plan(long millis) {
     if (next.filter(run -> run.getDelay(TimeUnit.MILLISECONDS) <= millis).isEmpty()) {
       next.ifPresent(run -> run.cancel(false));
@@ -48,7 +51,8 @@ public final class OnDemandTimer implements AutoCloseable {
   }
 
   /**
-   * Returns a hook that plans a run after this time whenever entries arrive and a condition holds.
+   * Returns a hook that schedules a run after the given delay whenever entries arrive and the
+   * condition holds.
    */
   public AfterCommitHook onEntries(long millis, BooleanSupplier condition) {
     AtomicLong noticed = new AtomicLong(-1);

@@ -25,16 +25,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A folder that stays the same whatever happens to its path. No method follows a symbolic link in
- * it.
+ * An open directory handle that refers to the same directory whatever happens to its path. No
+ * method follows a symbolic link in it.
  */
 public final class OpenFolder implements Closeable {
-  /** The disk check warns at 10 %. */
+  /** Percentage of the disk that transfers leave free. The disk check warns at 10 %. */
   private static final int RESERVE_PERCENT = 15;
 
   private static final long RESERVE_BYTES_MAX = 2_000_000_000;
 
-  /** Logs must also arrive on a disk that is nearly full. */
+  /**
+   * Size up to which a file is exempt from the usual reserve, so that logs still arrive on a nearly
+   * full disk.
+   */
   private static final long SMALL_BYTES_MAX = 1_000_000;
 
   private final Path path;
@@ -45,7 +48,7 @@ public final class OpenFolder implements Closeable {
     this.stream = stream;
   }
 
-  @SuppressWarnings("StreamResourceLeak") // the result closes it
+  @SuppressWarnings("StreamResourceLeak") // The returned object closes the stream.
   public static OpenFolder at(Path path) throws IOException {
     DirectoryStream<Path> stream = Files.newDirectoryStream(path);
     if (stream instanceof SecureDirectoryStream<Path> secure) {
@@ -55,7 +58,7 @@ public final class OpenFolder implements Closeable {
     throw new IOException("this system cannot open folders safely");
   }
 
-  /** {@code creates}: whether a missing folder is created. */
+  /** Opens a subfolder. If {@code creates} is set, a missing one is created. */
   public OpenFolder below(String name, boolean creates) throws IOException {
     if (creates && attributes(name).isEmpty()) {
       AtomicFile.createFolders(path.resolve(name));
@@ -73,12 +76,12 @@ public final class OpenFolder implements Closeable {
     return path;
   }
 
-  /** Returns what identifies the folder on its machine. */
+  /** Returns the folder's file key (device and inode). */
   public Object fileKey() throws IOException {
     return stream.getFileAttributeView(PosixFileAttributeView.class).readAttributes().fileKey();
   }
 
-  /** Returns what identifies a file, also through a link; empty if this process cannot see it. */
+  /** Returns a file's key, following symbolic links; empty if this process cannot see it. */
   public static Optional<Object> fileKey(Path path) {
     try {
       return Optional.ofNullable(Files.readAttributes(path, BasicFileAttributes.class).fileKey());
@@ -87,7 +90,7 @@ public final class OpenFolder implements Closeable {
     }
   }
 
-  /** Returns what is in it. Call it only once. */
+  /** Returns the folder's entries. May be called only once. */
   public Iterable<Path> entries() {
     return stream;
   }
@@ -142,7 +145,7 @@ public final class OpenFolder implements Closeable {
     return new IOException(path.resolve(name) + " does not exist");
   }
 
-  /** Renames a file atomically and durably, in place of any other. */
+  /** Renames a file atomically and durably, replacing any existing target. */
   public void rename(String from, String to) throws IOException {
     move(from, this, to);
     FolderSync.force(path);
@@ -164,9 +167,7 @@ public final class OpenFolder implements Closeable {
     }
   }
 
-  /**
-   * Throws with the reason unless the disk keeps its reserve after so many further bytes of a file.
-   */
+  /** Throws if writing the {@code missing} bytes of a file would use the disk's reserve. */
   public static void requireRoom(Path folder, long size, long missing) throws IOException {
     long free = folder.toFile().getUsableSpace();
 

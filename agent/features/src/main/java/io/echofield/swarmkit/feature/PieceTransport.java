@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /**
  * Moves data that belongs to no task, with the packets, windows and limits of transfers.
- * Thread-safe, but must not be called on the node's thread.
+ * Thread-safe, but must not be called on the driver thread.
  */
 public interface PieceTransport {
   /** Maximum size of a note. */

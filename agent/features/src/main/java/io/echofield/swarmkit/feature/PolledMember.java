@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A member in an answer about a poll. */
 public record PolledMember(String node, boolean reachable) {
-  /** Describes members, in the order of their names. Call it on the node's thread. */
+  /** Describes members, in the order of their names. Call it on the driver thread. */
   public static List<PolledMember> of(SwarmNode core, List<Author> members) {
     long now = System.currentTimeMillis();
     return members.stream()

@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells other features what the shared settings say about scripts. Any thread but the node's. */
+/**
+ * Gives other features access to the scripts in the shared settings. Must not be called on the
+ * driver thread.
+ */
 public interface ScriptTexts {
   /**
-   * Returns for each machine the newest text of a script: none if it is not shared with it, and
-   * several if that depends on labels that are unknown here.
+   * Returns the latest text of a script for each machine. The set is empty if the script is not
+   * shared with that machine, and has several texts if the choice depends on labels that this node
+   * does not know.
    */
   Map<Author, Set<String>> of(ActionName script, List<Author> machines);
 }

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link FeatureContext#every}. Any thread. */
+/** Implements {@link FeatureContext#every}. Thread-safe. */
 public final class Timers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
 
-  /** One for each timer, so that one that waits for a slow disk delays no other. */
+  /** One executor per timer, so that a timer blocked on a slow disk does not delay the others. */
   private final List<ScheduledExecutorService> threads = new ArrayList<>();
 
   private boolean closed;
@@ -45,7 +45,10 @@ public final class Timers implements AutoCloseable {
     return closed;
   }
 
-  /** Catches what an executor would answer by silently cancelling all further runs. */
+  /**
+   * Runs a periodic task and logs its exceptions, which would otherwise make the executor silently
+   * cancel all further runs.
+   */
   private final class Repeated implements Runnable {
     private final String name;
     private final FeatureContext.Work work;
@@ -62,7 +65,7 @@ public final class Timers implements AutoCloseable {
         work.run();
         lastFailure = "";
       } catch (Exception | LinkageError e) {
-        // The same failure every few seconds would fill the log.
+        // Log a repeated failure only once, or it would fill the log.
         if (!isClosed() && !e.toString().equals(lastFailure)) {
           LOG.warn("timer={} state=failed reason=\"{}\"", name, e.toString(), e);
         }

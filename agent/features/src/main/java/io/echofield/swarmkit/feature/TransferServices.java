@@ -19,7 +19,7 @@ public interface TransferServices {
   /** Returns the transport, and creates it at the first call. */
   PieceTransport transport();
 
-  /** Returns the route to a member, if it is reachable. Must be called on the node's thread. */
+  /** Returns the route to a member, if it is reachable. Must be called on the driver thread. */
   Optional<PacketRoute> route(Author member, SwarmNode core);
 
   /**

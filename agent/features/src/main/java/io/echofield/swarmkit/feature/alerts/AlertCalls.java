@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Tells where alerts go, and tests whether they arrive. */
+/** Handles the API calls that list and test the alert destinations. */
 record AlertCalls(
     FeatureContext node,
     AlertDispatcher dispatcher,
@@ -24,7 +24,7 @@ record AlertCalls(
   private static final String TEST_TEXT =
       "This is a test. Messages about silent machines arrive here.";
 
-  /** Answers {@code notices.list}. */
+  /** Handles {@code notices.list}. */
   Map<String, Object> list(Arguments arguments) {
     List<Map<String, Object>> rows = dispatcher.rows();
     rows.forEach(row -> advise(row, "notices.to"));
@@ -49,7 +49,10 @@ record AlertCalls(
     }
   }
 
-  /** Answers {@code notices.test}: sends a message to each destination, and the alive call. */
+  /**
+   * Handles {@code notices.test}: sends a message to each destination, and a heartbeat to the dead
+   * man's switch.
+   */
   Map<String, Object> test(Arguments arguments) {
     String name = node.name().text();
     if (!node.isLive()) {

@@ -2,11 +2,14 @@ package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.notice.Alert;
 
-/** Alerts that share a rate limit and a queue at each destination, the most important first. */
+/**
+ * A category of alerts that share a rate limit and a queue at each destination. Declared in order
+ * of priority.
+ */
 enum AlertClass {
   /** Alerts about a machine that is missing, needs help or is back. */
   INCIDENTS,
-  /** Texts of rules and tasks, repairs, and tests. */
+  /** Notifications from rules and tasks, repair reports, and test alerts. */
   OTHERS;
 
   static AlertClass of(Alert alert) {

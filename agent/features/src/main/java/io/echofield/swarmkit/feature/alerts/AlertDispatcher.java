@@ -39,18 +39,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends alerts to their destinations, and queues on disk those that cannot be delivered yet. Each
- * call has a thread of its own, so a slow destination blocks nothing else. Any thread.
+ * call has a thread of its own, so a slow destination blocks nothing else. Thread-safe.
  */
 public final class AlertDispatcher implements AlertSink, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AlertDispatcher.class);
 
-  /** An alert that was queued longer says when it was written. */
+  /** Queueing delay after which an alert's text includes its creation time. */
   private static final Duration SOON = Duration.ofMinutes(2);
 
-  /** How long an action waits for the answer; the call continues without it. */
+  /** Maximum time that an action waits for delivery. The delivery continues after the timeout. */
   private static final long ACTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
-  /** The same for a person who tests the destinations. */
+  /** Maximum time that {@code notices test} waits for the destinations. */
   private static final long TEST_MINUTES_MAX = 2;
 
   private static final long CLOSE_MILLIS_MAX = 3_000;
@@ -58,7 +58,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   /** One message, and the alerts that it delivers. */
   private record Message(List<Entry> entries, Alert alert) {}
 
-  // fixed
+  // Set at construction.
   private final AlertSenders senders;
   private final List<Destination> everybody;
 
@@ -85,7 +85,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
    * Creates a dispatcher.
    *
    * @param everybody the default destinations
-   * @param folder for the queued alerts
+   * @param folder the directory that stores the queued alerts
    */
   public AlertDispatcher(
       AlertSenders senders, List<Destination> everybody, Path folder, InstantSource clock) {
@@ -114,7 +114,8 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     this.queue =
         new AlertQueue(
             new JsonListFile(folder.resolve("waiting.json")),
-            // Alerts for an address that was removed since went to the others.
+            // Drop alerts for a default destination that has been removed; the other destinations
+            // got them.
             letter -> !letter.action().isEmpty() || everybody.contains(letter.to()));
   }
 
@@ -180,7 +181,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     return offer;
   }
 
-  /** Returns the result; empty if it takes longer. */
+  /** Waits for the future and returns its result; empty on timeout or interrupt. */
   static <T> Optional<T> result(Future<T> future, long waitNanos) {
     try {
       return Optional.of(future.get(waitNanos, TimeUnit.NANOSECONDS));
@@ -205,7 +206,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     dispatch();
   }
 
-  /** Starts a call on each idle route with queued notices. */
+  /** Starts a delivery on each idle route that has queued alerts. */
   private void dispatch() {
     Map<Route, List<Entry>> calls = new LinkedHashMap<>();
     synchronized (this) {
@@ -306,7 +307,10 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
         .forEach(worker -> start(() -> worker.look(DestinationWorker.deadline())));
   }
 
-  /** Returns since when a default destination is reachable; empty if none is, or if unknown. */
+  /**
+   * Returns the time since which a default destination has been reachable; empty if none is known
+   * to be.
+   */
   public OptionalLong openSinceNanos() {
     return everywhere().stream()
         .map(DestinationWorker::openNanos)
@@ -337,7 +341,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   }
 
   /**
-   * Sends an alert to each destination at once and returns the answers.
+   * Sends an alert to all destinations in parallel and returns the answers.
    *
    * @return a row for each destination: {@code to}, {@code accepted} and {@code answer}
    */
@@ -371,8 +375,8 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
 
   /**
    * Returns a row for each destination: {@code to}; {@code waiting}, how many are queued; {@code
-   * fault}, why the last one was not accepted; {@code refuses}, whether that lasts until a person
-   * corrects something; {@code needs_you}, whether a person should look now. Never waits for a
+   * fault}, why the last one was not accepted; {@code refuses}, whether that lasts until a user
+   * corrects something; {@code needs_you}, whether a user should look now. Never waits for a
    * destination.
    */
   public List<Map<String, Object>> rows() {

@@ -4,16 +4,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What alerts add to the answers of the core.
+ * The fields that the alerts feature adds to core API responses.
  *
- * @param notices in {@code status} and {@code overview}
- * @param silentAfterS in {@code link.show}: when a machine on that link is missed
+ * @param notices the destinations, shown in {@code status} and {@code overview}
+ * @param silentAfterS seconds of silence after which a machine on the link is reported; shown in
+ *     {@code link.show}
  */
 public record AlertFields(Optional<Destinations> notices, Optional<Long> silentAfterS) {
   /**
    * Where alerts go.
    *
-   * @param next the command that helps if they go to nobody
+   * @param next the command to suggest if no destination is configured
    */
   public record Destinations(String text, Optional<String> next, List<String> to, long waiting) {}
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * What alerts need of a node, besides the settings of {@link AlertsModule}.
+ * The configuration and services that alerts need, besides the settings of {@link AlertsModule}.
  *
  * @param to {@code notices.to}
  * @param alive {@code notices.alive}

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.problem.ProblemKind;
 
-/** Why alerts or heartbeats do not leave this node. */
+/** Problems that prevent this node from sending alerts or heartbeats. */
 enum AlertProblem implements ProblemKind {
   NOTICES_WAIT,
   NOTICES_REFUSED,

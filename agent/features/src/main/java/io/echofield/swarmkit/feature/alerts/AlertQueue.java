@@ -11,23 +11,31 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** The alerts that are not delivered yet, oldest first. One thread at a time. */
+/** The alerts that are not delivered yet, oldest first. Not thread-safe. */
 final class AlertQueue {
-  /** With more alerts than this for one route and quota, the oldest are dropped. */
+  /** Maximum number of alerts per route and alert class. Beyond it, the oldest are dropped. */
   private static final int LETTERS_MAX = 200;
 
-  /** More alerts than this become a summary. */
+  /**
+   * Maximum number of delayed alerts that are sent individually. More are combined into a summary.
+   */
   private static final int SINGLY_MAX = 5;
 
-  /** Alerts queued for longer become a summary. */
+  /** Age after which queued alerts are combined into a summary. */
   private static final Duration LONG = Duration.ofDays(7);
 
   /** The queued copies of one alert. */
   static final class Offer {
-    /** True once a destination has accepted one; false if none did and none is being tried. */
+    /**
+     * Completes with true once a destination accepts a copy, or with false if none did and no
+     * attempt is in progress.
+     */
     final CompletableFuture<Boolean> accepted = new CompletableFuture<>();
 
-    /** Whether the queue is responsible for them; until then their author retries. */
+    /**
+     * Whether the queue stores and retries the copies. Until then, the caller is responsible for
+     * retries.
+     */
     private boolean kept;
 
     private Offer(boolean kept) {
@@ -35,7 +43,7 @@ final class AlertQueue {
     }
   }
 
-  /** An alert in the queue. Two alerts may be equal, two entries are not. */
+  /** An alert in the queue. Entries are compared by identity, because two alerts may be equal. */
   static final class Entry {
     final QueuedAlert letter;
     private final Offer offer;
@@ -45,7 +53,7 @@ final class AlertQueue {
       this.offer = offer;
     }
 
-    /** Whether its author still waits for the first result. */
+    /** Whether the caller is still waiting for the result of the first attempt. */
     boolean isFresh() {
       return !offer.accepted.isDone();
     }
@@ -54,7 +62,7 @@ final class AlertQueue {
   private final JsonListFile file;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Restores the wanted alerts of an earlier process. */
+  /** Creates a queue with the alerts stored in the file that match {@code wanted}. */
   AlertQueue(JsonListFile file, Predicate<QueuedAlert> wanted) {
     this.file = file;
     Offer earlier = new Offer(true);
@@ -69,7 +77,7 @@ final class AlertQueue {
   /**
    * Adds the copies of one alert.
    *
-   * @param kept whether they stay even if no destination accepts one
+   * @param kept whether the copies stay queued even if no destination accepts one
    */
   Offer add(List<QueuedAlert> letters, boolean kept) {
     Offer offer = new Offer(kept);
@@ -99,7 +107,10 @@ final class AlertQueue {
     return of(route).stream().filter(each -> AlertClass.of(each.letter.alert()) == quota).toList();
   }
 
-  /** Returns how many alerts are queued that their authors do not count themselves. */
+  /**
+   * Returns the number of persistent alerts queued for a route. Callers count the others
+   * themselves.
+   */
   long waiting(Route route) {
     return of(route).stream().filter(each -> each.offer.kept).count();
   }
@@ -137,7 +148,9 @@ final class AlertQueue {
     sent.forEach(each -> each.offer.accepted.complete(true));
   }
 
-  /** Ends the offers that have no alert on one of these routes, where calls are in flight. */
+  /**
+   * Fails each pending offer that has no copy on a busy route, that is, no delivery in progress.
+   */
   void giveUp(Set<Route> busy) {
     for (Offer offer : entries.stream().filter(Entry::isFresh).map(each -> each.offer).toList()) {
       if (entries.stream()

@@ -26,7 +26,10 @@ import java.util.function.Function;
  * simulator runs the decisions that depend on them.
  */
 final class AlertRecords {
-  /** One walk of the index finds what all of them need. */
+  /**
+   * The record types for alerts. The first type retains the records of all four, so that the index
+   * is scanned only once.
+   */
   static final List<RecordType<?>> TYPES =
       List.of(
           type(
@@ -60,7 +63,10 @@ final class AlertRecords {
         .keeping(client -> List.of());
   }
 
-  /** Open and recent incidents, unsent alerts, and the newest announcement on each subject. */
+  /**
+   * Returns the records that retention must keep: open and recent incidents, unsent alerts, and the
+   * latest announcement on each subject.
+   */
   private static Set<TaskKey> needed(NodeClient client) {
     // A new index reads all records, and marks those that no longer apply.
     AlertIndex index = new AlertIndex();

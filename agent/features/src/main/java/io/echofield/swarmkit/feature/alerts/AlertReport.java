@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Explains in sentences where notices go, and what blocks them. Pure. */
+/** Describes where alerts are sent and what blocks their delivery. Has no side effects. */
 public final class AlertReport {
-  /** Typed on the node that sends; the dashboard and {@code status} show it as the next step. */
+  /**
+   * The test command, to be run on the sending node. The dashboard and {@code status} show it as
+   * the next step.
+   */
   private static final String TEST = ": echofield notices test";
 
   private AlertReport() {}
@@ -18,7 +21,7 @@ public final class AlertReport {
   /**
    * Returns where notices go: {@code notices go to ntfy at ntfy.example.org, 2 wait}.
    *
-   * @param rows those of {@link AlertDispatcher#rows}
+   * @param rows the result of {@link AlertDispatcher#rows}
    * @param senders other nodes that send alerts for this node's swarm
    */
   public static String text(List<Map<String, Object>> rows, Senders senders) {

@@ -46,15 +46,18 @@ public final class AlertService implements AutoCloseable {
   private static final long CLOSE_MILLIS_MAX = 3_000;
   private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  /** A slower destination's result is collected at the next poll. */
+  /** Maximum wait for a delivery. A slower destination's result is collected at the next poll. */
   private static final long TELL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
-  /** More alerts than this, or any that waited longer than a week, become one message. */
+  /**
+   * Maximum number of alerts sent individually. More, or several of which one is over a week old,
+   * are combined into a summary.
+   */
   private static final int SINGLY_MAX = 5;
 
   private static final Duration LONG = Duration.ofDays(7);
 
-  // fixed
+  // Set at construction.
   private final boolean comesAndGoes;
   private final FeatureContext context;
   private final String node;
@@ -70,10 +73,12 @@ public final class AlertService implements AutoCloseable {
   private final RuleAlertService rules;
   private final ScheduledExecutorService thread = Daemons.timer("notices");
 
-  /** When each message was tried first. */
+  /** Time of the first delivery attempt, by alert key. */
   private final Map<String, Instant> tried = new HashMap<>();
 
-  /** Empty once everything is declared. */
+  /**
+   * Finds the records that this node must still publish about itself; empty once all are written.
+   */
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
   /** The message in flight; no other one starts before its result is known. */
@@ -159,7 +164,8 @@ public final class AlertService implements AutoCloseable {
   }
 
   private AlertPlan look(SwarmNode swarmNode, OptionalLong openNanos) {
-    // Not the time of the node's last event, which advances in jumps that look like stalls.
+    // Read the clocks directly: the time of the node's last event advances in jumps that look like
+    // stalls.
     Now now = clocks.get();
     long nanos = System.nanoTime();
     long mono = now.monoMillis();
@@ -241,7 +247,7 @@ public final class AlertService implements AutoCloseable {
         node,
         cut + number,
         alert.number(),
-        // The same at each retry, so that services recognise duplicates.
+        // Use the same time for each retry, so that services recognise duplicates.
         tried.computeIfAbsent(alert.key(), key -> now),
         alert.stage() == DueAlert.Stage.BEGUN,
         DashboardAddress.link(context, machines));
@@ -275,7 +281,7 @@ public final class AlertService implements AutoCloseable {
             .allMatch(each -> each.phase() == Phase.CALM || !each.trouble().orElse(true));
   }
 
-  /** Whether a poll of the swarm succeeded recently. Any thread. */
+  /** Whether a poll of the swarm succeeded recently. Thread-safe. */
   public boolean isWorking() {
     return System.nanoTime() - workedNanos < WORKING_NANOS;
   }
@@ -291,7 +297,9 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  /** Lets a message in flight be recorded, so that no node resends it. */
+  /**
+   * Stops the service. A message in flight gets time to be recorded, so that no node resends it.
+   */
   @Override
   public void close() {
     dispatcher.close();

@@ -12,13 +12,13 @@ import java.util.Locale;
 
 /** Formats times for display, by this machine's clock: {@code 02:10}, {@code Mon 02:10}. */
 record AlertTimes(ZoneId zone) {
-  /** A time of last night needs no day. */
+  /** Age below which a time is shown without its day. */
   private static final Duration RECENT = Duration.ofHours(20);
 
   private static final DateTimeFormatter HOUR =
       DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
 
-  /** Leaves room for the number of alerts that do not fit. */
+  /** Maximum length of a summary, leaving room for the count of omitted alerts. */
   private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 14;
 
   AlertTimes() {
@@ -38,7 +38,7 @@ record AlertTimes(ZoneId zone) {
     return with(alert, text, now);
   }
 
-  /** Returns one alert in place of many. */
+  /** Combines several alerts into one summary. */
   Alert summary(List<Alert> notices, Instant now) {
     Alert last = notices.get(notices.size() - 1);
     StringBuilder text = new StringBuilder();

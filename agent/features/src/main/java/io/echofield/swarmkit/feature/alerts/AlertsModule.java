@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Alerts about the swarm, the notices of actions, and the dead man's switch. */
+/**
+ * Guice module for alerts about the swarm, notifications from actions, and the dead man's switch.
+ */
 public final class AlertsModule extends FeatureModule {
   public static final Setting<Long> SILENT_AFTER =
       Setting.duration("notices.silent_after", 600_000, 10_000, 604_800_000);
@@ -28,7 +30,7 @@ public final class AlertsModule extends FeatureModule {
     return List.of(SILENT_AFTER, SHUTDOWNS, RULES, REPAIRS);
   }
 
-  /** Returns the folder of what could not be sent yet. */
+  /** Returns the directory that stores unsent alerts. */
   static Path folder(FeatureContext node) {
     return node.dataDir().resolve("notices");
   }
@@ -40,7 +42,10 @@ public final class AlertsModule extends FeatureModule {
         node.setting(SILENT_AFTER), !node.setting(SHUTDOWNS), settleMillis());
   }
 
-  /** Only tests shorten it: on real links, two nodes would then send the same alert. */
+  /**
+   * Returns the settling delay before an alert is sent. Only tests shorten it: on real links, two
+   * nodes would then send the same alert.
+   */
   static long settleMillis() {
     return Long.getLong("echofield.alert-settle-millis", IncidentSettings.SETTLE_MILLIS);
   }

@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One destination: its sender, rate limit and backoff. Any thread. One call at a time; meanwhile,
- * the state can be read.
+ * Sends alerts to one destination, with a rate limit and backoff. Thread-safe: it makes one
+ * delivery at a time, during which its state can be read.
  */
 final class DestinationWorker {
   private static final Logger LOG = LoggerFactory.getLogger(DestinationWorker.class);
 
   /**
-   * Rate limit: messages per {@link AlertClass} and hour that may have arrived; further ones wait
-   * for a summary.
+   * Maximum number of possibly delivered messages per {@link AlertClass} and hour. Further ones
+   * wait for a summary.
    */
   static final int HOUR_MAX = 20;
 
@@ -40,7 +40,7 @@ final class DestinationWorker {
 
   private static final long PAUSE_MILLIS_MAX = 300_000;
 
-  /** While a message is queued, the next attempt comes sooner after the backoff. */
+  /** Time after the end of the backoff within which a queued message is certain to be retried. */
   private static final long TRYING_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * PAUSE_MILLIS_MAX);
 
   /** If no attempt follows the backoff within this time, probably no message is queued. */
@@ -49,7 +49,7 @@ final class DestinationWorker {
   /** Overall timeout of a call; each sender has shorter timeouts for its steps. */
   private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
-  // fixed
+  // Set at construction.
   private final AlertSender sender;
   private final LongSupplier nanos;
 
@@ -69,7 +69,7 @@ final class DestinationWorker {
   private int failures;
   private long againNanos;
 
-  /** Until when the service asked for no requests. */
+  /** End of the delay that the service requested. */
   private long quietNanos;
 
   private boolean sending;
@@ -100,7 +100,7 @@ final class DestinationWorker {
   }
 
   /**
-   * Returns whether a person has to do something: correct the address, or find out why it was
+   * Returns whether a user has to do something: correct the address, or find out why it was
    * unreachable for an hour.
    */
   synchronized boolean needsSomebody() {
@@ -108,7 +108,10 @@ final class DestinationWorker {
     return refuses() || (isFailing(TRYING_NANOS) && until - failingNanos >= HOUR_NANOS);
   }
 
-  /** Whether the last attempt failed, and the next one is not overdue by this time. */
+  /**
+   * Whether the last attempt failed and a retry is in progress or less than {@code overdueNanos}
+   * overdue.
+   */
   private synchronized boolean isFailing(long overdueNanos) {
     return fault.isPresent() && (sending || nanos.getAsLong() - againNanos < overdueNanos);
   }
@@ -123,12 +126,15 @@ final class DestinationWorker {
     return refusedReceiver;
   }
 
-  /** Returns whether the destination refuses messages until a person corrects something. */
+  /** Returns whether the destination refuses messages until a user corrects something. */
   synchronized boolean refuses() {
     return fault.isPresent() && lasting;
   }
 
-  /** Returns since when the destination is reachable; empty if it is not, or if it is unknown. */
+  /**
+   * Returns the time since which the destination has been reachable; empty if it is not known to
+   * be.
+   */
   synchronized OptionalLong openNanos() {
     return openNanos;
   }
@@ -140,7 +146,7 @@ final class DestinationWorker {
     return now - againNanos >= 0 && sent(quota).size() < HOUR_MAX;
   }
 
-  /** The same for an alert about an incident. */
+  /** Whether the backoff and the rate limit allow an attempt to send an incident alert. */
   boolean isReady() {
     return isReady(AlertClass.INCIDENTS);
   }
@@ -245,7 +251,7 @@ final class DestinationWorker {
     }
   }
 
-  /** Whether it is time to {@link #look}. */
+  /** Whether a reachability probe is due. */
   synchronized boolean isDue() {
     long now = nanos.getAsLong();
     return !looking
@@ -276,7 +282,9 @@ final class DestinationWorker {
 
   private synchronized void cannotBeReached() {
     if (sending || quietNanos - nanos.getAsLong() > 0) {
-      return; // A message is the better probe, and its call may use the server's only connection.
+      // Ignore the failed probe: a delivery is a better test, and may be using the server's only
+      // connection.
+      return;
     }
     boolean only = unreachable || fault.isEmpty();
     fails(fault.orElseGet(() -> sender.name() + " cannot be reached"), refuses(), only);

@@ -18,20 +18,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Calls the dead man's switch of {@code notices.alive}, a service that raises an alarm when these
- * calls end. Works on its own thread; its state can be read on any.
+ * calls stop. Runs on its own thread; its state can be read from any thread.
  */
 public final class HeartbeatService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HeartbeatService.class);
   private static final Duration PERIOD = Duration.ofMinutes(5);
 
-  /** The service waits for two periods, so a missed call is retried several times within one. */
+  /**
+   * Initial retry delay. The service waits for two periods, so a missed call is retried several
+   * times within one.
+   */
   private static final Duration RETRY_MIN = Duration.ofSeconds(10);
 
   private static final Duration RETRY_MAX = Duration.ofMinutes(1);
   private static final Duration CALL_MAX = Duration.ofMinutes(1);
   private static final Duration FIRST = Duration.ofSeconds(5);
 
-  // fixed
+  // Set at construction.
   private final String url;
   private final HeartbeatCall service;
   private final BooleanSupplier works;
@@ -44,7 +47,7 @@ public final class HeartbeatService implements AutoCloseable {
   private int failures;
   private boolean heldBack;
 
-  /** {@code works}: whether this node could send an alert. */
+  /** Creates the service. {@code works} reports whether this node could send an alert. */
   HeartbeatService(String url, HeartbeatCall service, BooleanSupplier works, LongSupplier nanos) {
     this.url = url;
     this.service = service;
@@ -52,7 +55,7 @@ public final class HeartbeatService implements AutoCloseable {
     this.nanos = nanos;
   }
 
-  /** Starts, if the settings have a dead man's switch. */
+  /** Starts the service if a dead man's switch is configured. */
   static Optional<HeartbeatService> start(
       AlertOptions options, AlertDispatcher dispatcher, AlertService alerts) {
     BooleanSupplier works =
@@ -85,7 +88,10 @@ public final class HeartbeatService implements AutoCloseable {
     schedule(delay);
   }
 
-  /** Calls the service if this node works; returns the time until the next attempt. */
+  /**
+   * Sends a heartbeat if this node is able to send alerts. Returns the delay until the next
+   * attempt.
+   */
   Duration work() {
     boolean well = works.getAsBoolean();
     holdBack(!well);

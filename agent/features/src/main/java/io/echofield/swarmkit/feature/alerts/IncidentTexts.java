@@ -30,13 +30,16 @@ import java.util.stream.Collectors;
 record IncidentTexts(AlertTimes times) {
   private static final int NAMED_MAX = 4;
 
-  /** Leaves room for the text around the names. */
+  /** Length limit for the machine names in a summary, leaving room for the surrounding text. */
   private static final int SUMMARY_CHARACTERS_MAX = 120;
 
-  /** From this number of incidents a day on, the alert says that the machine is flapping. */
+  /** Number of incidents per day at which an alert reports that the machine is flapping. */
   private static final int OFTEN = 4;
 
-  /** Leaves room for the incident's number, so that a command at the end is never cut. */
+  /**
+   * Maximum text length. Leaves room for the incident's number, so that a command at the end is
+   * never cut.
+   */
   private static final int TEXT_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 6;
 
   /** Returns the text, without the incident's number. */
@@ -121,7 +124,7 @@ record IncidentTexts(AlertTimes times) {
         .findFirst();
   }
 
-  /** Returns what a machine waits for, and what to type. */
+  /** Describes a stalled task and the command that deals with it. */
   private static String wish(StalledTask stalled) {
     String task = stalled.task().toString().substring(0, 8);
     return switch (stalled.kind()) {
@@ -172,7 +175,10 @@ record IncidentTexts(AlertTimes times) {
             : "; the same on " + names(machines.subList(1, machines.size())));
   }
 
-  /** Returns the critical readings of an incident; of a missing machine, from its last report. */
+  /**
+   * Returns the critical readings of an incident. For a missing machine, they come from its last
+   * report.
+   */
   private static List<Reading> faults(AlertedMachine machine, List<String> names) {
     return !machine.faults().isEmpty()
         ? machine.faults()
@@ -259,7 +265,7 @@ record IncidentTexts(AlertTimes times) {
     return alert.others().isEmpty() ? "" : still + names(alert.others());
   }
 
-  /** Says that some readings are well again and others not; two may be about the same thing. */
+  /** Describes a partial recovery. A recovered and a critical reading may have the same subject. */
   private static String partly(List<String> ended, String span, List<String> critical) {
     List<String> subjects = ended.stream().map(ReadingText::subject).distinct().toList();
     List<String> rest =

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A JSON list in a private file, replaced durably as a whole. If it cannot be written, the list
- * stays in memory. Any thread.
+ * stays in memory. Thread-safe.
  */
 final class JsonListFile {
   private static final Logger LOG = LoggerFactory.getLogger(JsonListFile.class);
@@ -57,7 +57,7 @@ final class JsonListFile {
         return;
       }
       AtomicFile.createFolders(file.getParent());
-      PrivateText.write(file, text); // addresses are secrets
+      PrivateText.write(file, text); // Destination addresses are secrets.
       written = text;
       failing = false;
     } catch (ClosedByInterruptException e) {

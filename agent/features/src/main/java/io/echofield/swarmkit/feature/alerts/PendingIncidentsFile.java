@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Stores the incidents that could not be reported yet. One thread at a time. */
+/** Stores the incidents that could not be reported yet. Not thread-safe. */
 final class PendingIncidentsFile {
   private final JsonListFile file;
 
@@ -29,7 +29,7 @@ final class PendingIncidentsFile {
     return file.read().stream().map(PendingIncidentsFile::read).flatMap(Optional::stream).toList();
   }
 
-  /** Returns how many incidents are unreported. Any thread. */
+  /** Returns how many incidents are unreported. Thread-safe. */
   long unsent() {
     return read().stream().filter(each -> !each.sent()).count();
   }
@@ -48,7 +48,7 @@ final class PendingIncidentsFile {
     return document;
   }
 
-  /** Reads a document; empty if it is none. */
+  /** Parses a stored incident; empty if the document is invalid. */
   private static Optional<PendingIncident> read(Map<?, ?> document) {
     try {
       SortedMap<Author, Long> machines = new TreeMap<>();

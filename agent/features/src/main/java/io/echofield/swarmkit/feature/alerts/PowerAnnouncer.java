@@ -25,10 +25,13 @@ import org.slf4j.LoggerFactory;
 record PowerAnnouncer(FeatureContext context) implements ExecutionHook {
   private static final Logger LOG = LoggerFactory.getLogger(PowerAnnouncer.class);
 
-  /** The machine must not stay on because the ledger cannot be written. */
+  /** Timeout of each request to the node. An unwritable ledger must not prevent the shutdown. */
   private static final long ANSWER_MILLIS_MAX = 5_000;
 
-  /** Returns the handler of an action, with the announcement if it is about power. */
+  /**
+   * Wraps the handler of a reboot or power-off action so that it announces itself. Returns other
+   * handlers unchanged.
+   */
   @Override
   public RemediationHandler handler(Action action, RemediationHandler handler) {
     boolean restarts = action.handler().equals(PowerHandler.REBOOT);
@@ -66,7 +69,9 @@ record PowerAnnouncer(FeatureContext context) implements ExecutionHook {
     }
   }
 
-  /** Returns the session if others should know; empty if a person switches this machine off. */
+  /**
+   * Returns the session number to announce; empty if a user, not a rule, switches this machine off.
+   */
   private static Optional<Long> session(SwarmNode node, ActionName action, boolean restarts) {
     boolean byRule =
         node.healer().episodes().stream()

@@ -14,11 +14,14 @@ import java.util.TreeMap;
 /**
  * An alert queued for delivery.
  *
- * @param action the action of a rule that wrote it; empty if none did
- * @param receiver the only recipient of a mail that still lacks it; empty: all
+ * @param action the rule action that created the alert; empty if there is none
+ * @param receiver the one email recipient that has not received the alert yet; empty for all
+ *     recipients
  */
 record QueuedAlert(Destination to, Alert alert, String action, String receiver) {
-  /** Where alerts go, one after the other: a destination, or one recipient of its mails. */
+  /**
+   * A target to which alerts are sent in sequence: a destination, or one of its email recipients.
+   */
   record Route(Destination to, String receiver) {
     static Route of(Destination to) {
       return new Route(to, "");
@@ -58,7 +61,7 @@ record QueuedAlert(Destination to, Alert alert, String action, String receiver) 
         .withNonEmpty("receiver", receiver);
   }
 
-  /** Reads a document; empty if it is none. */
+  /** Parses a stored alert; empty if the document is invalid. */
   static Optional<QueuedAlert> read(Map<?, ?> document) {
     SortedMap<String, String> headers = new TreeMap<>();
     if (document.get("headers") instanceof Map<?, ?> all) {

@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 final class RuleAlertService {
   private static final Logger LOG = LoggerFactory.getLogger(RuleAlertService.class);
 
-  /** A slower destination's result is collected at the next poll. */
+  /** Maximum wait for a delivery. A slower destination's result is collected at the next poll. */
   private static final long TELL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-  /** Further messages wait for the next poll, so that incidents do not wait for them. */
+  /** Maximum number of messages per poll, so that rule alerts do not delay incident alerts. */
   private static final int MESSAGES_MAX = 5;
 
   /** A message and the alerts in it. */
@@ -39,7 +39,7 @@ final class RuleAlertService {
 
   private record Sending(Message message, Future<Boolean> accepted) {}
 
-  // fixed
+  // Set at construction.
   private final FeatureContext context;
   private final TimedNode timed;
   private final AlertDispatcher dispatcher;
@@ -66,7 +66,7 @@ final class RuleAlertService {
     this.sends = !causes.isEmpty();
   }
 
-  /** Sends what is due. Call every few seconds, once the index is up to date. */
+  /** Sends the alerts that are due. Call every few seconds, once the index is up to date. */
   void work() {
     if (!sends) {
       return;
@@ -111,7 +111,10 @@ final class RuleAlertService {
     return new Message(alerts, alert.linkedTo(DashboardAddress.link(context, machines)));
   }
 
-  /** Records what was accepted; returns whether the message in flight was, within this time. */
+  /**
+   * Waits up to {@code nanos} for the message in flight and records accepted alerts. Returns
+   * whether the message was accepted.
+   */
   @CanIgnoreReturnValue
   boolean settle(long nanos) {
     boolean accepted = false;

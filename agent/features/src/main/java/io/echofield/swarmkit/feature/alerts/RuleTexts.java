@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Formats the alerts of rules. Pure. */
+/** Formats the alerts of rules. Has no side effects. */
 record RuleTexts(String sender, AlertTimes times) {
-  /** An alert that waited longer says when it happened. */
+  /** Delay after which an alert's text includes the time of the event. */
   private static final Duration SOON = Duration.ofMinutes(5);
 
-  /** Leaves room for the number of texts that do not fit. */
+  /** Maximum length of a summary, leaving room for the count of omitted texts. */
   private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 15;
 
   /**
    * Returns the message for one alert, or the summary of several.
    *
-   * @param alerts the oldest first
+   * @param alerts the alerts, oldest first
    */
   Alert of(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
     Instant at = Instant.ofEpochMilli(alerts.get(0).at().wallMillis());
@@ -35,7 +35,7 @@ record RuleTexts(String sender, AlertTimes times) {
           AlertText.fit(line(alerts.get(0), names), Alert.TEXT_CHARACTERS_MAX - when.length())
               + when;
     }
-    // The same time at each retry, so that services recognise duplicates.
+    // Use the same time for each retry, so that services recognise duplicates.
     return new Alert(sender, text, "", at, false);
   }
 
@@ -49,7 +49,7 @@ record RuleTexts(String sender, AlertTimes times) {
     return AlertText.clean(names.apply(alert.machine()) + ": " + what);
   }
 
-  /** Names each text once, the newest first. */
+  /** Returns a summary that lists each distinct text once, newest first. */
   private static String summary(
       List<RuleAlert> alerts, Function<Author, String> names, String since) {
     Map<String, Integer> counts = new LinkedHashMap<>();

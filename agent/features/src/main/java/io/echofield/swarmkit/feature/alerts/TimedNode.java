@@ -13,14 +13,17 @@ import java.util.function.Function;
 
 /**
  * Queries and commands the node with a timeout, so that a hung disk does not hold up the alerts.
- * Fails as {@link NodeAnswers#await} does. One thread.
+ * Fails as {@link NodeAnswers#await} does. Not thread-safe.
  */
 final class TimedNode {
   private static final long ANSWER_MILLIS_MAX = 10_000;
 
   private final NodeDriver driver;
 
-  /** Commands without a result yet: a slow disk must not write them twice. */
+  /**
+   * Commands that have no result yet. They are tracked so that a retry on a slow disk does not
+   * write them twice.
+   */
   private final Map<Command, Future<Reply.Result>> writing = new HashMap<>();
 
   TimedNode(NodeDriver driver) {
@@ -31,7 +34,7 @@ final class TimedNode {
     return NodeAnswers.await(driver.query(question), ANSWER_MILLIS_MAX);
   }
 
-  /** Repeats a query that reads a part of the ledger each time. */
+  /** Repeats a query until it returns a result. Each run reads a part of the ledger. */
   <T> T askUntilReady(Function<SwarmNode, Optional<T>> question) {
     Optional<T> answer = Optional.empty();
     while (answer.isEmpty()) {

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The author of a file, and its swarm.
+ * The identity, swarm and key with which a node writes bundle files.
  *
- * @param name of the node, stored in its files; empty: none
+ * @param name the node name to store in the files; may be empty
  * @param key returns the key for the next file; empty if the swarm does not encrypt
  */
 public record BundleAuthor(

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers the contents of files on carried media by the end of each file: it contains the
- * signature, which is unique. So a file that returns is not imported again. One thread.
+ * Caches the contents of bundle files on removable media, so that a known file is not imported
+ * again. The key is the file's tail, which contains its unique signature. Not thread-safe.
  */
 final class BundleCache {
-  /** The oldest of further files are forgotten, and read again. */
+  /** Maximum number of cached files. The oldest are evicted and must be read again. */
   private static final int FILES_MAX = 1_024;
 
   private final Map<Bytes, Content> files = BoundedMap.fifo(FILES_MAX);
@@ -19,17 +19,17 @@ final class BundleCache {
   /** Whether a file can be used. */
   enum Quality {
     GOOD,
-    /** A part of it is unreadable; its author can write it again. */
+    /** Part of the file is unreadable; its author can write it again. */
     DAMAGED,
-    /** It is from another swarm, or its author is not a member. */
+    /** The file is from another swarm, or its author is not a member. */
     REFUSED
   }
 
   /**
    * The content of a file.
    *
-   * @param arrivals numbers of its entries in this ledger
-   * @param fault why it is not valid, or empty
+   * @param arrivals the arrival numbers of the file's entries in the local ledger
+   * @param fault why the file is invalid; empty if it is valid
    * @param heads a hash of the heads of this node when it wrote the file; empty for files of others
    */
   record Content(

@@ -22,15 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages the swarm's files on a carried medium. Together they contain every entry of all nodes
+ * Manages the swarm's files on a removable medium. Together they contain every entry of all nodes
  * that visited it, so that each node finds all entries that it lacks. A node only writes and
- * removes its own files. One thread.
+ * removes its own files. Not thread-safe.
  */
 final class BundleDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(BundleDirectory.class);
   private static final int KEY_DIGITS = 8;
 
-  // fixed
+  // Set at construction.
 
   private final BundleAuthor maker;
   private final LedgerSource stock;
@@ -39,7 +39,7 @@ final class BundleDirectory {
   private final BundleIndex files;
   private final BooleanSupplier encrypts;
 
-  /** {@code memory}: shared by all media of this node. */
+  /** Creates a directory. {@code memory} is shared by all media of this node. */
   BundleDirectory(
       BundleAuthor maker,
       LedgerSource stock,
@@ -66,7 +66,7 @@ final class BundleDirectory {
    * them.
    *
    * @param arrivals the number of entries of this node
-   * @param headsNow a hash of its heads
+   * @param headsNow a hash of this node's log heads
    */
   boolean lacks(long arrivals, Bytes headsNow) {
     return files.own().stream().noneMatch(place -> files.content(place).heads().equals(headsNow))
@@ -118,7 +118,7 @@ final class BundleDirectory {
     return written.bytes();
   }
 
-  /** Whether an own file is damaged, or is from the time before the swarm encrypted. */
+  /** Whether a file written by this node is damaged, or predates the swarm's encryption. */
   private boolean mustBeReplaced(Place place) {
     Content content = files.content(place);
     return content.is(Quality.DAMAGED)

@@ -14,19 +14,18 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Writes entries of a ledger to one file, or to several of a limited size. One thread.
- *
- * @param volumeBytesMax the next file starts at this size
+ * Writes ledger entries to bundle files, and starts a new file whenever one reaches {@code
+ * volumeBytesMax}. Not thread-safe.
  */
 public record BundleFiles(
     BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
   /** The folder in which inboxes exchange files. */
   public static final String FOLDER = MediumFinder.FOLDER;
 
-  /** The largest file on FAT, less some room for the end of a file. */
+  /** Maximum file size on FAT, minus room for the file's trailer. */
   public static final long FAT_BYTES_MAX = (4L << 30) - (1L << 20);
 
-  /** The smallest size limit, since the end of a file has to fit. */
+  /** Minimum volume size; the file's trailer must fit. */
   public static final long VOLUME_BYTES_MIN = 1L << 20;
 
   /** The files that were written, all of them safely on the medium. */
@@ -35,7 +34,7 @@ public record BundleFiles(
   /**
    * Returns the name of a file of an export: the second one ends in {@code .2}.
    *
-   * @param number starts at 1
+   * @param number the volume number, starting at 1
    */
   public static Path volume(Path first, int number) {
     return number == 1 ? first : first.resolveSibling(first.getFileName() + "." + number);
@@ -108,7 +107,7 @@ public record BundleFiles(
   /** Removes further volumes of an earlier, larger export. */
   public static void removeFurther(Path first, int volumes) throws IOException {
     for (int number = volumes + 1; Files.deleteIfExists(volume(first, number)); number++) {
-      // until one is missing
+      // The loop condition deletes volumes until one is missing.
     }
   }
 }

@@ -32,22 +32,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Imports a carried file into a node, as far as its signatures are valid. Known entries only cost a
- * look-up, so importing a file again continues where it stopped. One thread.
- *
- * @param link of the medium that holds the files; empty for files elsewhere
+ * Imports a bundle file into a node, as far as its signatures are valid. Known entries only cost a
+ * look-up, so a repeated import resumes where it stopped. {@code link} is the link of the medium
+ * that holds the files, if any. Not thread-safe.
  */
 public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress progress) {
   private static final int BUFFER_BYTES = 1 << 16;
 
   /**
-   * A file with a valid beginning.
+   * A bundle file whose header is valid.
    *
-   * @param maker the name of the node that wrote it, or its key ID
-   * @param extent how much of it is valid
+   * @param maker the name of the node that wrote the file, or its key ID
+   * @param extent how much of the file is valid
    */
   public record Checked(Path file, BundleHead head, String maker, BundleCheck.Extent extent) {
-    /** Returns why it is not valid to its end; empty if it is. */
+    /** Returns the first error in the file; empty if the whole file is valid. */
     public Optional<BundleReader.Broken> fault() {
       return extent.fault();
     }
@@ -56,16 +55,16 @@ public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress 
   /**
    * The result of importing a file.
    *
-   * @param entries that were read, known ones included
-   * @param fresh of these, the ones that were new here
-   * @param arrivals their numbers in this ledger
+   * @param entries the number of entries read, including known ones
+   * @param fresh the number of entries that were new to this node
+   * @param arrivals the entries' arrival numbers in the local ledger
    */
   public record Taken(Checked checked, long entries, long fresh, SeqRanges arrivals) {}
 
   /**
    * Checks a file.
    *
-   * @param mayTake whether to import the roster in the file if only that names its author
+   * @param mayTake whether to import the file's roster if the author or the key is unknown
    * @throws CallRefusal if it is not a file of this swarm, or its author is not a member
    * @throws IOException if it cannot be read
    */
@@ -106,7 +105,8 @@ public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress 
               : "if the key is new, the file may bring it: echofield sync import");
     }
     boolean nameless = name.equals(head.manifest().maker().toString());
-    // Only for display, and only in an open swarm: closed ones have a roster.
+    // The name in the file is used only for display, and only in an open swarm; closed swarms have
+    // a roster.
     if (nameless && state.equals("open") && !head.manifest().name().isEmpty()) {
       name = head.manifest().name();
     }
@@ -124,7 +124,10 @@ public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress 
     }
   }
 
-  /** An agent of an earlier version does not say; it refuses the argument for an encrypted file. */
+  /**
+   * Whether the node can decrypt the file. Earlier releases omit the field, and reject the call for
+   * an encrypted file.
+   */
   private static boolean isReadable(ApiAnswer maker) {
     return !Boolean.FALSE.equals(maker.document().get("readable"));
   }
@@ -216,7 +219,7 @@ public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress 
     private long entries;
     private long fresh;
 
-    /** {@code flag}: of the call, if the node is not to import everything. */
+    /** Creates a sender. {@code flag} is a flag of {@code sync.take} that restricts the import. */
     Sender(BundleHead head, Optional<String> flag) {
       this.head = head;
       this.flag = flag;

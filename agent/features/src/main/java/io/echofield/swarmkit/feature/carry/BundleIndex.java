@@ -27,49 +27,52 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the swarm's files on a carried medium, and imports those of other nodes. One thread.
+ * Indexes the swarm's files on a removable medium, and imports those of other nodes. Not
+ * thread-safe.
  *
  * <p>File names are legal on FAT and exFAT: {@code <node>-<first digits of its
  * key>.<number>.bundle}.
  */
 final class BundleIndex {
-  /** The most files that are read, in the order of names. */
+  /** Maximum number of files that are read from a medium. */
   static final int FILES_MAX = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(BundleIndex.class);
 
   /**
-   * Release dfc1163a wrote the number in the digits of the machine's language; all of these are
-   * among the first 65,536 characters.
+   * Matches bundle file names. An earlier release wrote the number in the digits of the machine's
+   * locale; all of these are in the Basic Multilingual Plane.
    */
   static final Pattern NAME =
       Pattern.compile(
           "[a-z0-9-]{1,32}-([0-9a-f]{8})\\.([\\p{Nd}&&[\\x{0}-\\x{ffff}]]{1,9})\\.bundle");
 
-  /** The end of a file contains its signature, which is unique. */
+  /**
+   * Length of the tail that identifies a file. The tail contains the signature, which is unique.
+   */
   private static final int TAIL_BYTES = 64;
 
   /**
-   * Own files up to this size are read completely when their medium returns, since no other node
-   * can write them again; a slow USB drive needs some 10 s. Of larger ones only the end is
-   * compared.
+   * Maximum size of a file written by this node that is fully verified when its medium is
+   * reinserted, since no other node can rewrite it. That takes about 10 s on a slow USB drive. For
+   * larger files only the tail is compared.
    */
   private static final long CHECKED_BYTES_MAX = 256L * 1024 * 1024;
 
-  // fixed
+  // Set at construction.
   private final String ownKey;
   private final BundleImporter taker;
   private final BundleCache memory;
 
-  // while the medium is there
+  // Valid while the medium is mounted.
   private final SortedMap<Place, Known> files = new TreeMap<>(Place.ORDER);
   private RefusedFiles refusals = new RefusedFiles();
 
   /**
-   * Knows no files yet.
+   * Creates an empty index.
    *
    * @param ownKey the digits of this node's key in the names of its files
-   * @param memory shared by all media of this node
+   * @param memory the cache shared by all media of this node
    */
   BundleIndex(String ownKey, BundleImporter taker, BundleCache memory) {
     this.ownKey = ownKey;
@@ -100,7 +103,7 @@ final class BundleIndex {
   /** A file that cannot be used completely. */
   record Fault(String file, Quality quality, String reason) {}
 
-  /** Returns the faulty files of other nodes; own ones are written again. */
+  /** Returns the unusable files of other nodes. This node rewrites its own damaged files. */
   List<Fault> faults() {
     List<Fault> faults = new ArrayList<>();
     files.forEach(
@@ -189,7 +192,7 @@ final class BundleIndex {
     try {
       return taker.check(file, false).extent().whole();
     } catch (IOException | CallRefusal e) {
-      return false; // the next step reports the error
+      return false; // Reading the file reports the error.
     }
   }
 
@@ -210,7 +213,7 @@ final class BundleIndex {
       return switch (e.exit()) {
         case Exit.DENIED -> Content.bad(SeqRanges.NONE, Quality.REFUSED, e.getMessage());
         case Exit.FAILED -> Content.bad(SeqRanges.NONE, Quality.DAMAGED, e.getMessage());
-        default -> throw e; // the node's own fault,
+        default -> throw e; // The node failed, not the file.
       };
     }
   }

@@ -13,10 +13,10 @@ import java.util.Optional;
 
 /**
  * Writes one file. It has a hidden name until all of it is on the medium, so that a visible file is
- * always complete, even if the medium is removed. One thread.
+ * always complete, even if the medium is removed. Not thread-safe.
  */
 final class BundleVolume implements AutoCloseable {
-  /** The entries are signed after this many bytes, which fill a record. */
+  /** Number of bytes after which entries are signed; enough to fill one record. */
   private static final int SIGNED_BYTES = 56_000;
 
   /**

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Exchanges entries with one medium: reads what other nodes left there, and writes what it lacks.
- * One thread.
+ * Exchanges entries with one removable medium: imports the files of other nodes, and writes the
+ * entries that the medium lacks. Not thread-safe.
  */
 final class CarriedMedium {
   /**
@@ -25,26 +25,26 @@ final class CarriedMedium {
    */
   static final long SETTLED_MILLIS = 200;
 
-  /** A ledger that keeps changing is written after this time. */
+  /** Maximum delay before a ledger that keeps changing is written to the medium. */
   private static final long UNSETTLED_MILLIS_MAX = 10_000;
 
-  /** The same while a user waits for the medium. */
+  /** Maximum delay before a changing ledger is written while a user is waiting. */
   private static final long ASKED_MILLIS_MAX = 2_000;
 
-  /** Pause after a failure; it doubles after each further one. */
+  /** Initial backoff after a failure; it doubles with each further failure. */
   private static final long FAILED_MILLIS = 10_000;
 
   private static final long FAILED_MILLIS_MAX = 600_000;
 
   private static final String STAY = "leave the drive in";
 
-  // fixed
+  // Set at construction.
   private final Path place;
   private final BundleDirectory bundles;
   private final NodeDriver driver;
   private final LinkStatusRecorder recorder;
 
-  // from look to look
+  // State kept between polls.
   private Standing standing;
   private Bytes headsBefore = Bytes.EMPTY;
   private long sameSinceMono;
@@ -62,8 +62,8 @@ final class CarriedMedium {
   }
 
   /**
-   * The state for people. {@link State#UP}: the medium had all entries of this node at the last
-   * look.
+   * The status shown to users. {@link State#UP} means that the medium had all entries of this node
+   * at the last poll.
    */
   record Standing(State state, String reason, String next) {
     void show(LinkStatusRecorder recorder) {
@@ -72,10 +72,10 @@ final class CarriedMedium {
   }
 
   /**
-   * Looks at the medium once.
+   * Synchronises with the medium once and returns its status.
    *
-   * @param asked whether a user waits: then the pause after a failure is skipped, and a changing
-   *     ledger is written sooner
+   * @param asked whether a user is waiting; if so, the backoff is skipped and a changing ledger is
+   *     written sooner
    */
   Standing visit(MediumFinder.Medium there, boolean asked) {
     if (!asked && LinkThread.monoMillis() < pausedUntilMono) {
@@ -126,7 +126,7 @@ final class CarriedMedium {
     return complete();
   }
 
-  /** The entries that this node has. */
+  /** The local ledger's arrival count and the hash of its log heads. */
   private record Held(long arrivals, Bytes heads) {}
 
   private boolean isSettled(Bytes heads, long unsettledMillisMax) {

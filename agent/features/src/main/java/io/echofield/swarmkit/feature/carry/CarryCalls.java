@@ -34,12 +34,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers calls about carried files: who wrote one, which of its entries are new, and which entries
- * a peer lacks. Any thread; each call waits for the node's thread.
+ * Answers calls about bundle files: who wrote one, which of its entries are new, and which entries
+ * a peer lacks. Thread-safe; each call waits for the driver thread.
  */
 public final class CarryCalls implements AgentCalls {
 
-  /** Pages read for one answer: some ten milliseconds. */
+  /** Maximum number of ledger pages read per call, which takes some tens of milliseconds. */
   private static final int PAGES_MAX = 16;
 
   private final FeatureContext context;
@@ -78,10 +78,10 @@ public final class CarryCalls implements AgentCalls {
 
   @Override
   public void close() {
-    // the node outlives its calls
+    // Nothing to close: the node outlives this object.
   }
 
-  /** Returns whose signatures a file of this swarm must have. */
+  /** Handles {@code sync.maker}: returns the membership state and public key of a file's author. */
   private ApiAnswer maker(Arguments arguments) {
     if (!arguments.text("swarm").equals(context.swarmId().bytes().hex())) {
       Optional<String> title = context.swarmTitle();
@@ -126,7 +126,7 @@ public final class CarryCalls implements AgentCalls {
     return arguments.optionalText("key_id").map(Bytes::ofHex).flatMap(keys::find);
   }
 
-  /** Merges one record. */
+  /** Handles {@code sync.take}: merges one record of a bundle file into the ledger. */
   private ApiAnswer take(Arguments arguments) {
     Bytes record = Bytes.copyOf(Base64.getDecoder().decode(arguments.text("record")));
     boolean rosterOnly = arguments.flag("roster_only");

@@ -67,7 +67,10 @@ final class CarryFeature implements Feature {
     return Call.answering(signature, given -> files.call(signature.name(), given.values()));
   }
 
-  /** Needs the running node, which computes the entries that a USB drive lacks. */
+  /**
+   * Writes the last entries to mounted media. The node must still be running, because it computes
+   * which entries a drive lacks.
+   */
   @Override
   public void stop() {
     inboxes.finish(STOP_GRACE_MILLIS);

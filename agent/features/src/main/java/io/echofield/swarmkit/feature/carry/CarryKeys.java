@@ -4,12 +4,12 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.wire.BundleKey;
 import java.util.Optional;
 
-/** Port: the swarm's keys for carried files. Any thread but the node's. */
+/** Provides the swarm's keys for bundle files. Must not be called on the driver thread. */
 public interface CarryKeys {
   /** Returns the key for a new file; empty if the swarm does not encrypt. */
   Optional<BundleKey> forWriting();
 
-  /** Whether the swarm encrypts. Costs nothing. */
+  /** Whether the swarm uses encryption. Cheap to call. */
   boolean encrypts();
 
   /** Returns the frame key with this ID, of any age. */

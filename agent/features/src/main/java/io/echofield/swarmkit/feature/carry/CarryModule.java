@@ -5,7 +5,7 @@ import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 
-/** Files of entries that people carry between nodes. */
+/** Guice module for syncing through bundle files that users carry between nodes. */
 public final class CarryModule extends FeatureModule {
   @ProvidesIntoSet
   Feature feature(FeatureContext node, InboxStore store, CarryKeys keys) {

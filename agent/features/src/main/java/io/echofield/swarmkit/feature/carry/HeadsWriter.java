@@ -11,12 +11,12 @@ import java.util.List;
 
 /** Writes the heads of all logs and their signatures to a bundle, to show what its author has. */
 public final class HeadsWriter {
-  /** Items of one HEADS record, well below the size limit of a record. */
+  /** Maximum number of items in one HEADS record, well below the size limit of a record. */
   private static final int HEADS_ITEMS = 512;
 
   private HeadsWriter() {}
 
-  /** Writes them in the order of logs. */
+  /** Writes the heads and signatures, sorted by log. */
   public static void write(BundleWriter bundle, List<LogState> states) throws IOException {
     List<LogState> logs = states.stream().sorted(Comparator.comparing(LogState::log)).toList();
     int parts = Math.max(1, (logs.size() + HEADS_ITEMS - 1) / HEADS_ITEMS);

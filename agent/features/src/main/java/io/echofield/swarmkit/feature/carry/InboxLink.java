@@ -33,24 +33,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A link over USB sticks that people carry from node to node. While one is mounted, a thread of its
- * own reads what other nodes left there and writes what it lacks.
+ * A link over USB drives that users carry from node to node. While one is mounted, a dedicated
+ * thread imports the files of other nodes and writes the entries that the drive lacks.
  *
- * <p>The core sends nothing over this link, since a stick cannot answer. Entries count as confirmed
+ * <p>The core sends nothing over this link, since a drive cannot answer. Entries count as confirmed
  * if the files of other nodes show that they have them.
  */
 public final class InboxLink extends RecordingLink {
   private static final Logger LOG = LoggerFactory.getLogger(InboxLink.class);
 
-  /** Pause between two looks at the place. */
+  /** Interval between polls of the mount point. */
   static final long POLL_MILLIS = 1_000;
 
   private static final long STOP_MARGIN_MILLIS = 500;
 
-  /** Looks while the node stops; together they take longer than its last signature. */
+  /**
+   * Maximum number of polls during shutdown. Together they last long enough for the node to sign
+   * its last entries.
+   */
   private static final int LAST_LOOKS_MAX = 10;
 
-  // fixed
+  // Set at construction.
   private final LinkName name;
   private final Path place;
   private final MediumFinder mounts;
@@ -62,16 +65,17 @@ public final class InboxLink extends RecordingLink {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Queue<CompletableFuture<Void>> questions = new ConcurrentLinkedQueue<>();
 
-  // while it runs
+  // Lifecycle state, shared between threads.
   private volatile Thread thread;
   private volatile boolean stopping;
   private volatile boolean finishing;
 
-  // owned by its thread
+  // Confined to the link's thread.
   private final Map<Path, CarriedMedium> media = new TreeMap<>();
 
   /**
-   * {@code place}: absolute; never created here. {@code inUse}: shared by all inboxes of the node.
+   * Creates a link. {@code place} must be absolute and is never created by this class. {@code
+   * inUse} is shared by all inboxes of the node.
    */
   InboxLink(
       LinkName name,
@@ -101,7 +105,7 @@ public final class InboxLink extends RecordingLink {
 
   private void working(String doing, long done, long total) {
     silence.answered();
-    doubt(); // until the look ends
+    doubt(); // The state is unknown until the poll ends.
   }
 
   @Override
@@ -112,7 +116,7 @@ public final class InboxLink extends RecordingLink {
   @Override
   public void start(LinkHello hello, LinkEvents events) {
     away(Optional.empty());
-    // Makes the node count the entries that are pending here.
+    // Reporting the link as down makes the node count the entries that are pending on it.
     events.down("a carried medium");
     wake.release();
     Thread made = Daemons.thread("link-" + name, this::run);
@@ -122,14 +126,14 @@ public final class InboxLink extends RecordingLink {
     Daemons.start("watch-" + name, () -> StallTimer.watch(stopped, this::reportSilence));
   }
 
-  /** Refuses all frames: live messages do not belong on a stick. */
+  /** Refuses all frames: live messages do not belong on a USB drive. */
   @Override
   public boolean offer(Outgoing outgoing) {
     return false;
   }
 
   /**
-   * Looks at the place now, even after a failure. Any thread.
+   * Polls the mount point now, even during a backoff. Thread-safe.
    *
    * @return completes when the state shows whether the medium has all entries of this node
    */
@@ -140,7 +144,7 @@ public final class InboxLink extends RecordingLink {
     return answered;
   }
 
-  /** Marks the state as unknown: the medium may lack entries. Any thread. */
+  /** Marks the state as unknown: the medium may lack entries. Thread-safe. */
   public void doubt() {
     if (recorder.state() == State.UP) {
       recorder.enter(State.CONNECTING, "reading the files at " + place, "leave the drive in");
@@ -148,12 +152,12 @@ public final class InboxLink extends RecordingLink {
   }
 
   /**
-   * Writes the missing entries to a stick, if one is there, and ends, while the node still answers.
-   * Waits no longer than this for the link to start, and again for the writing.
+   * Writes the missing entries to a mounted drive and stops. Call while the node is still running.
+   * Waits at most {@code graceMillis} for the link to start, and as long again for the writing.
    */
   public void finish(long graceMillis) {
     finishing = true;
-    // The node's thread starts a link a moment after it was added.
+    // The driver thread starts a link a moment after it was added.
     Daemons.await(started, graceMillis);
     end(graceMillis);
   }
@@ -195,7 +199,7 @@ public final class InboxLink extends RecordingLink {
         TimeUnit.MILLISECONDS.sleep(finishing ? CarriedMedium.SETTLED_MILLIS : 0);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // only the end of the
+      Thread.currentThread().interrupt(); // Restore the flag and let the thread end.
     }
   }
 
@@ -209,7 +213,7 @@ public final class InboxLink extends RecordingLink {
     }
   }
 
-  /** Looks at all mounted media once; {@code asked}: whether a user waits for it. */
+  /** Polls all mounted media once. {@code asked} is true if a user is waiting. */
   private State visit(boolean asked) {
     silence.begin();
     try {
@@ -232,7 +236,7 @@ public final class InboxLink extends RecordingLink {
     return recorder.state();
   }
 
-  /** Orders states: of several media, the one that needs a person or more time is shown. */
+  /** Returns the severity of a status. With several media, the link shows the most severe one. */
   private static int rank(CarriedMedium.Standing standing) {
     return switch (standing.state()) {
       case DOWN -> 3;
@@ -242,7 +246,7 @@ public final class InboxLink extends RecordingLink {
     };
   }
 
-  /** Leaves out media that another inbox uses. */
+  /** Reserves and returns the media that no other inbox is using. */
   private List<MediumFinder.Medium> own(List<MediumFinder.Medium> there) throws IOException {
     Map<Object, MediumFinder.Medium> found = new LinkedHashMap<>();
     for (MediumFinder.Medium each : there) {

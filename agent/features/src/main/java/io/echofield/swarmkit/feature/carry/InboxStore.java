@@ -4,7 +4,10 @@ import io.echofield.swarmkit.core.id.LinkName;
 import java.nio.file.Path;
 import java.util.SortedMap;
 
-/** Port: keeps the folders of {@code sync inbox} for the next start. Throws {@code CallRefusal}. */
+/**
+ * Persists the folders of {@code sync inbox} across restarts. Methods throw {@code CallRefusal} on
+ * failure.
+ */
 public interface InboxStore {
   /** Returns the folders by the names of their links. */
   SortedMap<LinkName, Path> all();

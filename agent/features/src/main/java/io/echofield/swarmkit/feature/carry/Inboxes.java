@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** The node's links to carried media, one for each place where they are mounted. Any thread. */
+/** The node's links to removable media, one per mount point. Thread-safe. */
 public final class Inboxes {
   /** Longest wait for media in {@link #look}; commands wait 10 s for their answer. */
   private static final long LOOK_MILLIS_MAX = 4_000;
@@ -21,14 +21,14 @@ public final class Inboxes {
   private final MediaInUse mediaInUse = new MediaInUse();
   private final List<InboxLink> links = new CopyOnWriteArrayList<>();
 
-  /** Starts without any. */
+  /** Creates an instance with no inboxes. */
   Inboxes(FeatureContext node, CarryKeys keys, CarryCalls carry) {
     this.node = node;
     this.keys = keys;
     this.carry = carry;
   }
 
-  /** Starts to read and write media that are mounted at this place. */
+  /** Starts to read and write media that are mounted at the given path. */
   public void add(LinkName name, Path place) {
     InboxLink link = new InboxLink(name, place, node, keys, carry, mediaInUse);
     links.add(link);
@@ -36,8 +36,8 @@ public final class Inboxes {
   }
 
   /**
-   * Brings the states of all links up to date: whether their media have what this node has now.
-   * Waits for that, and marks those as doubtful that take too long.
+   * Polls all media and waits until each link's state shows whether its medium is up to date. Links
+   * that time out are marked as unknown.
    */
   public void look() {
     Map<InboxLink, CompletableFuture<Void>> looks = new LinkedHashMap<>();
@@ -62,7 +62,10 @@ public final class Inboxes {
     }
   }
 
-  /** Writes what the media lack, for at most this time each, and ends. */
+  /**
+   * Writes the missing entries to the media and stops the links, with the given grace period for
+   * each.
+   */
   public void finish(long graceMillis) {
     links.forEach(link -> link.finish(graceMillis));
   }

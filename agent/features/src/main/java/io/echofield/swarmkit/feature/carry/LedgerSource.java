@@ -7,13 +7,13 @@ import java.util.List;
 
 /** A ledger whose entries are written to files. */
 public interface LedgerSource {
-  /** Entries that are read in one step. */
+  /** Maximum number of entries read in one step. */
   int PAGE_ENTRIES = 512;
 
   /** Returns the state of each log, in any order. */
   List<LogState> logs() throws IOException;
 
-  /** Returns how many of the entries that the logs count a floor has taken. */
+  /** Returns how many of the entries counted in the logs have been deleted by retention. */
   default long forgottenEntries() throws IOException {
     return 0;
   }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Knows which inbox of a node uses a medium. Two inboxes on one medium, reached through a link or a
- * parent folder, would write files with the same names. Any thread.
+ * Tracks which inbox of a node uses a medium. Two inboxes on one medium, reached through a symbolic
+ * link or a parent folder, would write files with the same names. Thread-safe.
  */
 public final class MediaInUse {
   private final Map<Object, LinkName> users = new LinkedHashMap<>();

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds carried media at a place. A mount point without a mounted medium is a folder of another
+ * Finds removable media at a path. A mount point without a mounted medium is a folder of another
  * disk, which must not be mistaken for the medium.
  */
 record MediumFinder(Path place, Path proc) {
   /** The folder of the swarm's files on a medium. */
   static final String FOLDER = "echofield";
 
-  /** The most media that are used at one place. */
+  /** Maximum number of media used under one path. */
   static final int MEDIA_MAX = 16;
 
   /**
@@ -47,8 +47,8 @@ record MediumFinder(Path place, Path proc) {
   }
 
   /**
-   * Returns the medium that is mounted at the place, or otherwise those mounted directly below,
-   * where desktops mount them by label; at most {@value #MEDIA_MAX}.
+   * Returns the medium that is mounted at the configured path, or otherwise those mounted directly
+   * below, where desktops mount them by label; at most {@value #MEDIA_MAX}.
    */
   List<Medium> look() throws IOException {
     if (!Files.isDirectory(place)) {
@@ -72,12 +72,12 @@ record MediumFinder(Path place, Path proc) {
     Optional<Object> device = device(real);
     Optional<MountTable.Mount> mount = MountTable.now(proc).of(real);
     if (mount.filter(MountTable.Mount::automatic).isPresent()) {
-      boolean unused = Files.exists(real.resolve(FOLDER)); // looking mounts it
+      boolean unused = Files.exists(real.resolve(FOLDER)); // Access triggers the automount.
       device = device(real);
       mount = MountTable.now(proc).of(real).filter(now -> !now.automatic());
     }
     boolean mounted = mount.filter(at -> at.point().equals(real)).isPresent();
-    // A user may have created the folder to use this place itself.
+    // A user may have created the folder in order to use this directory without a mount.
     boolean meant = Files.isDirectory(real.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS);
     return mounted || meant
         ? Optional.of(
@@ -89,7 +89,7 @@ record MediumFinder(Path place, Path proc) {
     try {
       return Optional.of(Files.getAttribute(file, "unix:dev", LinkOption.NOFOLLOW_LINKS));
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
-      return Optional.empty(); // not a Unix
+      return Optional.empty(); // Not a Unix file system.
     }
   }
 }

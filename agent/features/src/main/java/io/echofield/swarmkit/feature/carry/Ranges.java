@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Converts and joins sets of arrival numbers. Pure. */
+/** Converts and joins sets of arrival numbers. Has no side effects. */
 public final class Ranges {
   private Ranges() {}
 

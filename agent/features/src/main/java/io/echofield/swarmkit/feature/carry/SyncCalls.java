@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Answers calls about carried media, and starts a synchronisation immediately. */
+/** Handles the API calls for removable media and for an immediate sync. */
 record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
 
   /**
-   * Stores a folder where USB sticks are mounted, and watches it from now on. A folder that is
+   * Stores a folder where USB drives are mounted, and watches it from now on. A folder that is
    * known under another path is not added twice.
    */
   synchronized Map<String, Object> inbox(Arguments arguments) {
@@ -75,7 +75,7 @@ record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
     return one.startsWith(other) || other.startsWith(one);
   }
 
-  /** Resolves a path; one that leads nowhere stays as it is. */
+  /** Resolves symbolic links; returns the path unchanged if it cannot be resolved. */
   private static Path real(Path path) {
     try {
       return path.toRealPath();
@@ -86,7 +86,7 @@ record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
 
   /**
    * Returns the inboxes, and whether their media have all entries of this node. A stopped node has
-   * no links, so its stored places are listed.
+   * no links, so its stored folders are listed.
    */
   Map<String, Object> inboxes(Arguments unused) {
     inboxes.look();
@@ -104,7 +104,10 @@ record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
                 : stopped(store.all(), links.rows("links")));
   }
 
-  /** {@code links}: as the store knows them, without the values of a running link. */
+  /**
+   * Returns the inbox rows of a stopped node. {@code links} are the rows from the store, which lack
+   * live values.
+   */
   static List<Object> stopped(Map<LinkName, Path> stored, List<Map<String, Object>> links) {
     List<Object> rows = new ArrayList<>();
     stored.forEach(

@@ -1,2 +1,2 @@
-/** Exchange of entries over files and USB sticks that people carry from node to node. */
+/** Exchange of entries over files and USB drives that people carry from node to node. */
 package io.echofield.swarmkit.feature.carry;

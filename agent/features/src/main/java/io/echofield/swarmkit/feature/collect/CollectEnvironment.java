@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What sources and the receiver need of their node. Thread-safe, but not for the node's thread. */
+/** What sources and the receiver need of their node. Thread-safe, but not for the driver thread. */
 final class CollectEnvironment implements NoteSender {
   private final FeatureContext node;
   private final TransferServices transfers;

@@ -26,7 +26,7 @@ final class CollectFeature implements Feature {
   private volatile boolean openSwarm;
   private volatile Optional<CollectService> service = Optional.empty();
 
-  // Confined to the node's thread.
+  // Confined to the driver thread.
   private long rosterVersion = -1;
   private List<Author> bases = List.of();
   private boolean listening;
@@ -63,7 +63,7 @@ final class CollectFeature implements Feature {
                 });
   }
 
-  /** Follows the settings, the roster and the route to the base. Called on the node's thread. */
+  /** Follows the settings, the roster and the route to the base. Called on the driver thread. */
   void follow(SwarmNode core) {
     if (!running) {
       return;

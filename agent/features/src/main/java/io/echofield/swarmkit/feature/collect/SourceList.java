@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes sources for {@code file.list}. Pure. */
+/** Describes sources for {@code file.list}. Has no side effects. */
 final class SourceList {
   /** An older report of a backlog is shown with its time. On a costly link, reports are rare. */
   private static final long FRESH_MILLIS = 600_000;

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.wire.collect.KnownSource;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Writes the backlog of each source for Prometheus. Pure. */
+/** Writes the backlog of each source for Prometheus. Has no side effects. */
 final class SourceMetrics {
   private SourceMetrics() {}
 

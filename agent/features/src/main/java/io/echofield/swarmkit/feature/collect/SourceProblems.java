@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Derives the problems of a source from its summary. Pure. */
+/** Derives the problems of a source from its summary. Has no side effects. */
 final class SourceProblems {
   private SourceProblems() {}
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest requests of logins, each written before it is carried out. So a request that is
- * repeated after a restart is recognised. Any thread.
+ * Logs the latest requests from logged-in browsers. Each is written before it is executed, so that
+ * a request repeated after a restart is recognised. Thread-safe.
  */
 final class AuditLog {
   private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
@@ -31,7 +31,7 @@ final class AuditLog {
 
   private final Path file;
 
-  /** By request, the oldest first; read at the first use. Under this object's monitor. */
+  /** Rows by request ID, oldest first. Loaded on first use. Guarded by this object's monitor. */
   private Map<String, Map<String, Object>> rows;
 
   AuditLog(Path dataDir) {
@@ -109,7 +109,10 @@ final class AuditLog {
     return rows;
   }
 
-  /** A full disk must not stop the order that frees it; the agent's log has the request too. */
+  /**
+   * Saves the log, ignoring failures: a full disk must not block the order that frees space, and
+   * the agent's log also has the request.
+   */
   private void save() {
     try {
       StringBuilder text = new StringBuilder();

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The browsers that may act, and the codes that log one in. The file has only hashes, so a backup
- * of it opens nothing. Any thread.
+ * Stores the logged-in browsers and the one-time login codes. The file contains only hashes, so a
+ * backup of it grants no access. Thread-safe.
  *
  * <p>Logins end with the log epoch in which they were made. A restored node begins a new one, and
  * cannot know which logins were ended after its backup.
@@ -44,7 +44,7 @@ final class BrowserLogins {
   static final int LOGINS_MAX = 64;
   private static final int CODES_MAX = 16;
 
-  /** The time of the last use is this exact, which spares the disk. */
+  /** Granularity of the last-use time. A coarse value saves disk writes. */
   private static final Duration USE_STEP = Duration.ofHours(1);
 
   private static final int CODE_BYTES = 16;
@@ -54,30 +54,36 @@ final class BrowserLogins {
   private static final Pattern NAME =
       Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._@'-]{0,39}");
 
-  /** One browser. {@code hash}: of its token. */
+  /** A logged-in browser, identified by the hash of its token. */
   record Login(String hash, String name, Instant since, Instant used) {
     String id() {
       return hash.substring(0, ID_DIGITS);
     }
   }
 
-  /** What a browser gets for its code. */
+  /** The login and token that a browser receives in exchange for a code. */
   record Granted(Login login, String token) {}
 
-  /** A code ends by whichever clock gets there first: one may be set back, the other sleeps. */
+  /**
+   * A one-time login code. It expires by the wall clock or the monotonic clock, whichever is first:
+   * the former can be set back, and the latter stops during suspend.
+   */
   private record Code(String name, Instant until, long madeNanos) {}
 
   private final Path file;
   private final InstantSource clock;
   private final LongSupplier epoch;
 
-  // by hash, the oldest first; under this object's monitor
+  // Keyed by hash, oldest first. Guarded by this object's monitor.
   private final Map<String, Code> codes = BoundedMap.fifo(CODES_MAX);
   private final Map<String, Login> logins = new LinkedHashMap<>();
 
   private long epochOfLogins;
 
-  /** {@code restored} decides about the file of an earlier release, which names no epoch. */
+  /**
+   * Loads the logins. If {@code restored} is true, logins from an earlier release, whose file has
+   * no epoch, are discarded.
+   */
   BrowserLogins(Path dataDir, InstantSource clock, LongSupplier epoch, boolean restored) {
     this.epoch = epoch;
     this.epochOfLogins = restored ? -1 : epoch.getAsLong();
@@ -86,7 +92,7 @@ final class BrowserLogins {
     if (Files.exists(file)) {
       try {
         PrivateText.read(file, FILE_BYTES_MAX).lines().forEach(this::read);
-        saveIfPossible(); // from now on it names an epoch
+        saveIfPossible(); // Adds the epoch to an older file.
       } catch (IOException e) {
         LOG.warn("page=logins-lost reason=\"{}\"", FileErrors.of(e));
       }
@@ -121,7 +127,7 @@ final class BrowserLogins {
     return code;
   }
 
-  /** Uses a code up; empty if it is unknown, used or too old. */
+  /** Redeems a one-time code; empty if it is unknown, used or expired. */
   synchronized Optional<Granted> logIn(String code) {
     Code found = codes.remove(hash(code));
     Instant now = clock.instant();
@@ -175,7 +181,8 @@ final class BrowserLogins {
   }
 
   /**
-   * Ends logins and unused codes by an ID or a name, or all if none is given; returns the logins.
+   * Revokes the logins and unused codes with the given ID or name, or all if none is given. Returns
+   * the revoked logins.
    */
   synchronized List<Login> end(Optional<String> which) {
     Predicate<String> meant = word -> which.map(word::equals).orElse(true);
@@ -187,7 +194,8 @@ final class BrowserLogins {
           Exit.FAILED, "no login has this name or ID", "list them: echofield open --logins");
     }
     if (logins.values().removeAll(ended) && !saveIfPossible()) {
-      // An ended login must not return with the next start; the others log in again then.
+      // Delete the file, so that a revoked login is not restored at the next start. The other
+      // browsers must then log in again.
       try {
         AtomicFile.delete(file);
       } catch (IOException e) {
@@ -201,7 +209,10 @@ final class BrowserLogins {
     return ended;
   }
 
-  /** On a full disk a login lasts until the next start: that is when a phone is needed. */
+  /**
+   * Saves the logins and returns whether that succeeded. On a full disk a login still works until
+   * the next start, because that is when users need the dashboard.
+   */
   @CanIgnoreReturnValue
   private boolean saveIfPossible() {
     StringBuilder text = new StringBuilder("epoch " + epochOfLogins + "\n");
@@ -218,7 +229,7 @@ final class BrowserLogins {
     }
   }
 
-  /** Returns random bytes as a text that fits into a URL. */
+  /** Returns random bytes as a URL-safe string. */
   static String secret(int bytes) {
     byte[] secret = new byte[bytes];
     new SecureRandom().nextBytes(secret);

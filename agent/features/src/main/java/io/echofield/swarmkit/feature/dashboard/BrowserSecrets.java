@@ -13,12 +13,18 @@ final class BrowserSecrets {
 
   private static final String BEARER = "Bearer ";
 
-  /** 400 days, the most that browsers allow. Without a path it goes only to {@code act/}. */
+  /**
+   * Cookie attributes. The lifetime is 400 days, the most that browsers allow. Without a path, the
+   * cookie is sent only to {@code act/}.
+   */
   private static final String ATTRIBUTES = "; Max-Age=34560000; Secure; HttpOnly; SameSite=Strict";
 
   private BrowserSecrets() {}
 
-  /** The dashboard has a header of its own, because a proxy's password takes the usual one. */
+  /**
+   * Returns the secret in a request's headers. The dashboard has its own header, because a proxy's
+   * password may occupy {@code Authorization}.
+   */
   static Optional<String> sent(HttpExchange exchange) {
     Headers headers = exchange.getRequestHeaders();
     Optional<String> bearer =
@@ -30,8 +36,8 @@ final class BrowserSecrets {
 
   /**
    * Returns the valid secret of a request or else of its cookie, and renews that cookie. Safari
-   * deletes what a page stores after some weeks without a visit, but not what a server sets. A
-   * cookie permits nothing but this.
+   * deletes what a page stores after some weeks without a visit, but not what a server sets. The
+   * cookie authorises no other request.
    */
   static Optional<String> keep(HttpExchange exchange, String kind, Predicate<String> isValid) {
     Headers headers = exchange.getRequestHeaders();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells the requests that the dashboard's buttons send from all others. Pure. */
+/** Recognises the requests that the dashboard's buttons can send. Has no side effects. */
 final class ButtonRequests {
   private static final Set<String> OF_ORDER =
       Set.of("action", "on", "params", "batch", "risked", "check", "unchecked");
@@ -18,7 +18,7 @@ final class ButtonRequests {
 
   private ButtonRequests() {}
 
-  /** Whether a button could have sent these arguments of a call that changes something. */
+  /** Whether a dashboard button could have sent this mutating call with these arguments. */
   static boolean include(String call, Map<String, Object> arguments) {
     if (!call.equals("task.add")) {
       return OF_OTHERS.containsAll(arguments.keySet());
@@ -34,7 +34,7 @@ final class ButtonRequests {
         .anyMatch(kind -> kind.action().equals(action))) {
       return true;
     }
-    // Without parameters it is a script of the same name.
+    // Without parameters, the name refers to a script, not to the built-in action.
     boolean forOperators =
         (action.equals(RemoteCommands.ACTION)
                 || Stream.of(TransferKind.values()).anyMatch(kind -> kind.action().equals(action)))

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Serves the dashboard and the metrics for one agent, and makes its links. Any thread. */
+/** Serves the dashboard and the metrics for one agent, and makes its links. Thread-safe. */
 final class Dashboard {
   private static final String METRICS = "/metrics";
 
@@ -29,7 +29,7 @@ final class Dashboard {
   private final DashboardHandler room;
   private final CallThreads threads = new CallThreads("page");
 
-  /** Only this key opens the page. */
+  /** The key that grants read access to the dashboard. */
   private volatile ReaderKey key;
 
   private Optional<HttpPort> remote = Optional.empty();
@@ -66,7 +66,10 @@ final class Dashboard {
     }
   }
 
-  /** Serves another address too. There the metrics need the reader's key as well. */
+  /**
+   * Also serves the dashboard on an address for other machines, where the metrics require the
+   * reader's key.
+   */
   private void serve(HttpContext.Remote other) {
     try {
       HttpPort server = HttpPort.bind(other.address(), other.tls(), threads);
@@ -99,7 +102,7 @@ final class Dashboard {
   }
 
   /**
-   * Answers {@code page.link}. With {@code renew} the links are new, and earlier ones and all
+   * Handles {@code page.link}. With {@code renew} the links are new, and earlier ones and all
    * logins stop working.
    *
    * @param url {@code http.url}; may be empty
@@ -113,7 +116,7 @@ final class Dashboard {
     return links("page.link", node, url, key.text());
   }
 
-  /** Answers {@code page.login}: links that log one browser in. */
+  /** Handles {@code page.login}: links that log one browser in. */
   Map<String, Object> login(NodeId node, String url, String name) {
     Row row = links("page.login", node, url, "login=" + logins.invite(name));
     return row.with("name", name).with("valid_s", BrowserLogins.CODE_LIFE.toSeconds());
@@ -130,14 +133,14 @@ final class Dashboard {
         .with("elsewhere", others.distinct().map(one -> one + "/#" + fragment).toList());
   }
 
-  /** Answers {@code page.logins}. */
+  /** Handles {@code page.logins}. */
   Map<String, Object> logins() {
     return Documents.of("page.logins")
         .with("logins", logins.all().stream().map(Dashboard::row).toList())
         .with("requests", audit.newest());
   }
 
-  /** Ends the logins with this ID or name, or all, and returns them. */
+  /** Revokes the logins with this ID or name, or all, and returns them. */
   List<Row> end(Optional<String> which) {
     return logins.end(which).stream().map(Dashboard::row).toList();
   }

@@ -7,11 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads the files of the page from the program's jar. They contain nothing secret. */
+/** Reads the dashboard's static files from the program's jar. They contain nothing secret. */
 final class DashboardFiles {
   private static final String ROOT = "/io/echofield/swarmkit/page";
 
-  /** Only one dot, before the ending, so that no other file can be reached. */
+  /**
+   * Matches valid paths. The only dot allowed is before the extension, which prevents path
+   * traversal.
+   */
   private static final Pattern LEGAL = Pattern.compile("(/[a-zA-Z0-9_-]+)+\\.([a-z0-9]+)");
 
   private static final Map<String, String> TYPES =

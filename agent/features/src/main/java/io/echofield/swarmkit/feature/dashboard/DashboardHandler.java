@@ -27,21 +27,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers browsers: the dashboard's files to everybody, and documents to requests with the reader's
- * key or a login's token. That is in a header that no other web page can send, so neither a foreign
- * page nor a form can read anything here.
+ * Handles browser requests. Static files are public; JSON documents require the reader's key or a
+ * login token. The secret travels in a header that other sites cannot send, so neither a foreign
+ * page nor a form can read anything.
  */
 final class DashboardHandler implements HttpHandler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DashboardHandler.class);
 
   static final String DOCUMENTS = "/page/";
 
-  /** Smaller answers fit into one packet, so they are not compressed. */
+  /** Maximum size of a response that is sent uncompressed; it fits into one packet. */
   private static final int PLAIN_BYTES_MAX = 1_400;
 
   private static final String NEWS = DOCUMENTS + "events";
 
-  /** Loads nothing from other servers, and no other page can embed this one. */
+  /**
+   * Content security policy: the dashboard loads nothing from other servers, and no other page can
+   * embed it.
+   */
   private static final String POLICY =
       "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline';"
           + " frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
@@ -128,7 +131,8 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
 
   static void refuse(HttpExchange exchange, int status, String error, String next)
       throws IOException {
-    // After a 401 a browser forgets the password of a proxy, so the dashboard gets "invalid token".
+    // A 401 makes the browser forget its proxy password, so the dashboard gets 498 (invalid token)
+    // instead.
     boolean isOwn =
         status == 401 && exchange.getRequestHeaders().containsKey(BrowserSecrets.HEADER);
     answer(exchange, isOwn ? 498 : status, ApiAnswer.error(Exit.DENIED, error, next));
@@ -179,7 +183,9 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     }
   }
 
-  /** Continues on its own thread, since it lasts as long as the dashboard is open. */
+  /**
+   * Starts the event stream on its own thread, because it lasts as long as the dashboard is open.
+   */
   private void news(HttpExchange exchange) throws IOException {
     Optional<SseBroadcaster.Reader> reader = news.admit();
     if (reader.isEmpty()) {
@@ -193,7 +199,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     }
     long last = last(exchange.getRequestHeaders().getFirst("Last-Event-ID"));
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
-    // nginx and others that read this header then pass each event on at once.
+    // This header makes nginx and similar proxies forward each event immediately.
     exchange.getResponseHeaders().set("X-Accel-Buffering", "no");
     Daemons.start("page-news", () -> sendNews(reader.get(), exchange, last));
   }
@@ -203,7 +209,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
         OutputStream out = open(exchange)) {
       news.send(reader, out, last);
     } catch (IOException e) {
-      // the dashboard was closed
+      // The browser closed the connection.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
@@ -213,7 +219,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     }
   }
 
-  /** Returns a stream that ends when its reader's key or login does. */
+  /** Returns a response stream that fails once the request's key or login is no longer valid. */
   private OutputStream open(HttpExchange exchange) throws IOException {
     exchange.sendResponseHeaders(200, 0);
     return new FilterOutputStream(exchange.getResponseBody()) {

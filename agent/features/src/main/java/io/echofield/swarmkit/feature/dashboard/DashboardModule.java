@@ -20,14 +20,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** The dashboard, and the metrics for Prometheus. */
+/** Guice module for the dashboard and the Prometheus metrics. */
 public final class DashboardModule extends FeatureModule {
   public static final Setting<Boolean> METRICS = Setting.flag("http.metrics", true);
 
-  /** Empty if the agent does not run. */
+  /** The dashboard; empty if the agent is not running. */
   private volatile Optional<Dashboard> dashboard = Optional.empty();
 
-  /** The log epoch of the node that runs now. */
+  /** The log epoch of the current node. */
   private volatile long epoch;
 
   @Override
@@ -53,7 +53,10 @@ public final class DashboardModule extends FeatureModule {
     return opened::close;
   }
 
-  /** A node learns only from its peers that its disk image was restored. */
+  /**
+   * Provides a hook that tracks the log epoch. It can change after the start, because a node learns
+   * only from its peers that its disk image was restored.
+   */
   @ProvidesIntoSet
   AfterCommitHook followEpoch() {
     return AfterCommitHook.following((node, now) -> epoch = node.epoch());

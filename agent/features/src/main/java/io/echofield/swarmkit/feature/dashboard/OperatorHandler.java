@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers {@code POST /act/CALL}: logs browsers in and out, and makes their calls. */
+/** Handles {@code POST /act/CALL}: logs browsers in and out, and makes their calls. */
 record OperatorHandler(BrowserLogins logins, Supplier<ReaderKey> key, OperatorRequests calls) {
   private static final Logger LOG = LoggerFactory.getLogger(OperatorHandler.class);
 
@@ -72,7 +72,10 @@ record OperatorHandler(BrowserLogins logins, Supplier<ReaderKey> key, OperatorRe
     return calls.call(login.orElseThrow(), call, arguments, request);
   }
 
-  /** {@code before}: the browser's earlier login, whose token it is about to forget. */
+  /**
+   * Logs a browser in. Revokes {@code before}, its previous login, whose token it is about to
+   * discard.
+   */
   private ApiAnswer logIn(String code, Optional<BrowserLogins.Login> before) {
     Optional<BrowserLogins.Granted> granted = logins.logIn(code);
     if (granted.isEmpty()) {

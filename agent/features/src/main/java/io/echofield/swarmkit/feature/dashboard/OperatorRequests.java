@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Makes the calls of the command line for a login, each request once. Any thread. */
+/** Executes API calls for a logged-in browser, each request at most once. Thread-safe. */
 final class OperatorRequests {
   private static final String ADD = "task.add";
 
-  /** The arguments that say what a request is about. */
+  /** The arguments that describe a request in the audit log. */
   private static final List<String> SUBJECT =
       List.of("action", "id", "on", "about", "service", "until", "params");
 
@@ -33,7 +33,10 @@ final class OperatorRequests {
     this.audit = audit;
   }
 
-  /** {@code request}: 32 hex digits that the browser repeats if it got no answer. */
+  /**
+   * Executes a call. {@code request} is the idempotency key: 32 hex digits that the browser resends
+   * if it got no response.
+   */
   ApiAnswer call(
       BrowserLogins.Login login, String call, Map<String, Object> arguments, String request) {
     Optional<CallSignature> allowed =
@@ -74,7 +77,8 @@ final class OperatorRequests {
     Map<String, Object> given = new LinkedHashMap<>(arguments);
     if (call.equals(ADD)) {
       given.put("check", !given.containsKey("unchecked"));
-      given.putAll(Map.of("request", request, "repeated", !isNew)); // the ledger knows the rest
+      // The ledger detects whether the task was already added.
+      given.putAll(Map.of("request", request, "repeated", !isNew));
     } else if (!isNew) {
       return ApiAnswer.error(
           Exit.FAILED,

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A secret that permits to read what the page shows, and nothing else. It is part of the page's
- * link, so it stays the same until a user asks for a new one.
+ * A secret that grants read-only access to the dashboard. It is part of the dashboard's link, so it
+ * stays the same until a user asks for a new one.
  */
 public final class ReaderKey {
   private static final int BYTES = 18;
@@ -23,7 +23,7 @@ public final class ReaderKey {
     return new ReaderKey(BrowserLogins.secret(BYTES));
   }
 
-  /** Returns the key with this text; empty if it has not the form of one. */
+  /** Parses a key; empty if the string is malformed. */
   static Optional<ReaderKey> of(String text) {
     return Optional.of(text).filter(FORM.asMatchPredicate()).map(ReaderKey::new);
   }
@@ -33,7 +33,7 @@ public final class ReaderKey {
     return text;
   }
 
-  /** Returns whether a text is this key, in constant time. */
+  /** Compares a string with this key in constant time. */
   boolean matches(String given) {
     return MessageDigest.isEqual(
         text.getBytes(StandardCharsets.US_ASCII), given.getBytes(StandardCharsets.UTF_8));

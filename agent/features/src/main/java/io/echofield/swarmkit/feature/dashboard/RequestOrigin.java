@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decides from where a request may change something. Other sites cannot read a login's token, so
- * this is a second barrier.
+ * Checks the origin of mutating requests. Other sites cannot read a login's token, so this is a
+ * second barrier.
  */
 final class RequestOrigin {
   private static final Pattern ORIGIN = Pattern.compile("(https?)://([^/\\s]+)");
@@ -26,13 +26,17 @@ final class RequestOrigin {
     return fault(exchange.getRequestHeaders(), isPrivate);
   }
 
-  /** {@code isPrivate}: whether the connection is encrypted, or stays within this machine. */
+  /**
+   * Returns why a request with these headers is refused. {@code isPrivate} is true if the
+   * connection is encrypted or local.
+   */
   static Optional<String> fault(Headers headers, boolean isPrivate) {
     String origin = headers.getFirst("Origin");
     String site = headers.getFirst("Sec-Fetch-Site");
     Matcher parts = ORIGIN.matcher(origin == null ? "" : origin);
     boolean isNamed = parts.matches();
-    // A proxy may change Host, so the browser's own word comes first. Programs send neither.
+    // A proxy may change Host, so Sec-Fetch-Site takes precedence. Non-browser clients send neither
+    // it nor Origin.
     boolean isOwn =
         site != null
             ? site.equals("same-origin")

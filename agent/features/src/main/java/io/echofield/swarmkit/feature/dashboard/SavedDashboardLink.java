@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What keeps the link of the dashboard the same after a restart.
+ * The saved key and port, which keep the dashboard's link the same across restarts.
  *
- * @param port where the agent listened last; 0 if it never did
+ * @param port the port on which the agent last listened; 0 if it never did
  */
 public record SavedDashboardLink(ReaderKey key, int port) {
   private static final Logger LOG = LoggerFactory.getLogger(SavedDashboardLink.class);
   private static final String FILE = "page";
   private static final int FILE_BYTES_MAX = 256;
 
-  /** A new key if there is none, or none that can be read. */
+  /** Reads the saved link. Returns one with a new key if the file is missing or unreadable. */
   public static SavedDashboardLink read(Path dataDir) {
     try {
       List<String> lines = PrivateText.read(dataDir.resolve(FILE), FILE_BYTES_MAX).lines().toList();
@@ -28,8 +28,7 @@ public record SavedDashboardLink(ReaderKey key, int port) {
         return new SavedDashboardLink(key.get(), port(lines.get(1)));
       }
     } catch (IOException e) {
-      // The first start of this node, or a file that was damaged: then the dashboard has a new
-      // link.
+      // The file is missing (first start) or damaged, so the dashboard gets a new link.
     }
     return new SavedDashboardLink(ReaderKey.random(), 0);
   }
@@ -38,7 +37,7 @@ public record SavedDashboardLink(ReaderKey key, int port) {
     return text.matches("[0-9]{1,5}") ? Integer.parseInt(text) % 65_536 : 0;
   }
 
-  /** On a full disk the link is valid until the next restart. */
+  /** Saves the link. If that fails, as on a full disk, the link is valid until the next restart. */
   public void write(Path dataDir) {
     try {
       PrivateText.write(dataDir.resolve(FILE), key.text() + "\n" + port + "\n");

@@ -18,18 +18,22 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sends events to open dashboards as server-sent events. Each occupies a thread, so their number is
- * limited. A further one gets the slot of the oldest, which reconnects if it is still open: a phone
- * that left the network would keep its slot for a quarter of an hour.
+ * limited. When all slots are taken, a new dashboard gets the slot of the oldest, which reconnects
+ * if it is still open: a phone that left the network would otherwise keep its slot for a quarter of
+ * an hour.
  */
 final class SseBroadcaster implements AutoCloseable {
   static final int READERS_MAX = 16;
 
   private static final long LOOK_MILLIS = 1_000;
 
-  /** More dashboards than slots take turns, but not faster than this. */
+  /** Minimum time that a dashboard keeps its slot when there are more dashboards than slots. */
   private static final long STAY_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
-  /** After this many polls without a change, a dashboard is refreshed anyway, since ages grow. */
+  /**
+   * Number of unchanged polls after which a dashboard is refreshed anyway, to update the ages that
+   * it shows.
+   */
   private static final int LOOKS_UNCHANGED_MAX = 15;
 
   private static final int EVENTS_MAX = 200;
@@ -50,10 +54,10 @@ final class SseBroadcaster implements AutoCloseable {
   private final long stayNanosMin;
   private volatile boolean closed;
 
-  // guarded by itself, the oldest first
+  // Oldest first. Guarded by itself.
   private final Deque<Reader> readers = new ArrayDeque<>();
 
-  // under this object's monitor
+  // Guarded by this object's monitor.
   private long lookedMillis;
   private int state;
 
@@ -104,8 +108,8 @@ final class SseBroadcaster implements AutoCloseable {
   /**
    * Sends events to one dashboard until it is closed.
    *
-   * @param last the number of the last event that it knows; -1 if none
-   * @throws IOException once it is gone
+   * @param last the ID of the last event that the dashboard received; -1 if none
+   * @throws IOException when the connection is closed
    */
   void send(Reader reader, OutputStream out, long last) throws IOException, InterruptedException {
     long newest = newest();
@@ -143,7 +147,7 @@ final class SseBroadcaster implements AutoCloseable {
     return events.isEmpty() ? 0 : ((Number) events.get(0).get("id")).longValue();
   }
 
-  /** Returns the events after a number, oldest first. */
+  /** Returns the events after the given ID, oldest first. */
   private List<Map<String, Object>> after(long known) {
     List<Map<String, Object>> events =
         new ArrayList<>(events(Map.of("after", known, "limit", EVENTS_MAX)));
@@ -156,9 +160,7 @@ final class SseBroadcaster implements AutoCloseable {
     return answer.isError() ? List.of() : answer.rows("events");
   }
 
-  /**
-   * Returns a number that changes when the dashboards would show something new. All share one poll.
-   */
+  /** Returns a hash that changes when the overview changes. All dashboards share one poll. */
   private synchronized int state() {
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     if (lookedMillis == 0 || nowMillis - lookedMillis >= LOOK_MILLIS / 2) {

@@ -1,2 +1,2 @@
-/** The web page: its files, its documents, its news, and who may read them. */
+/** The dashboard: its static files, JSON documents, event stream and access control. */
 package io.echofield.swarmkit.feature.dashboard;

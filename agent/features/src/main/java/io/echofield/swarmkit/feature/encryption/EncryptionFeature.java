@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Answers {@code swarm.encrypt} and the question of an operator, and adds to {@code status} and
- * {@code link.show}.
+ * Handles {@code swarm.encrypt}, answers an operator's encryption poll, and adds fields to {@code
+ * status} and {@code link.show}.
  */
 final class EncryptionFeature implements Feature {
   private static final String CALL = "swarm.encrypt";
@@ -69,7 +69,10 @@ final class EncryptionFeature implements Feature {
             given -> encrypt(given.flag("check"))));
   }
 
-  /** Asks the members, and switches it on if all have answered. {@code check}: changes nothing. */
+  /**
+   * Polls the members, and enables encryption if all have answered. With {@code check}, changes
+   * nothing.
+   */
   private EncryptionState encrypt(boolean check) {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
@@ -77,10 +80,12 @@ final class EncryptionFeature implements Feature {
           "the swarm is open, so everybody has its key",
           "echofield swarm create TITLE --encrypt");
     }
-    // Not by the keys: they also follow a member's encrypted frame, which no roster records.
+    // Check the roster, not the keys: a member's encrypted frame also activates the keys, and no
+    // roster records that.
     if (!client.ask(core -> core.roster().encrypts())) {
       encryption.requireAuthority();
-      // Read once: if the last answer came between two readings, nobody would be named.
+      // Read the list only once: if the last answer arrived between two reads, the response would
+      // name no member.
       List<Author> missing = ask(MemberPoll::missing);
       if (check || !missing.isEmpty()) {
         if (!check && !ask(MemberPoll::isAsked)) {
@@ -129,7 +134,10 @@ final class EncryptionFeature implements Feature {
         : Optional.empty();
   }
 
-  /** Does not wait for the index: until that is built, the question may seem to be missing. */
+  /**
+   * Returns the suggestion's text. Does not wait for the index, so the poll may appear to be
+   * missing until the index is built.
+   */
   private static String advice(SwarmNode core) {
     MemberPoll poll = EncryptionPoll.of(core);
     if (!poll.isAsked()) {

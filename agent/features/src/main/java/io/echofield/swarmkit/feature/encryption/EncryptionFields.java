@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What encryption adds to {@code status} and {@code link.show}.
+ * The fields that encryption adds to {@code status} and {@code link.show}.
  *
  * @param visible what the owner of a link's transport can read
  */

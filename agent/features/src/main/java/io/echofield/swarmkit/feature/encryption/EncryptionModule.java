@@ -5,7 +5,7 @@ import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 
-/** The switch for encryption. Frames and files are encrypted in {@code wire}. */
+/** Guice module for enabling encryption. Frames and files are encrypted in {@code wire}. */
 public final class EncryptionModule extends FeatureModule {
   @ProvidesIntoSet
   Feature feature(FeatureContext node, EncryptionSwitch encryption) {

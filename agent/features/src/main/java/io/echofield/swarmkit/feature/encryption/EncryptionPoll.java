@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The question whether members can read encrypted messages (K-17). */
+/** The poll that asks whether members can read encrypted messages (K-17). */
 public final class EncryptionPoll {
   /** The note by which a member answers. */
   public static final String ANSWER = "reads encrypted";
@@ -24,7 +24,7 @@ public final class EncryptionPoll {
 
   private EncryptionPoll() {}
 
-  /** Reads the poll once the recent tasks are computed. Any thread but the node's. */
+  /** Reads the poll once the recent tasks are computed. Must not be called on the driver thread. */
   static <T> T ask(NodeClient client, Function<MemberPoll, T> question) {
     client.untilTrue(core -> core.ledger().index().recentNext());
     return client.ask(core -> question.apply(of(core)));

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Port: the swarm's encryption, as this node knows it. Any thread but the node's, except {@link
- * #isOn}.
+ * Reads and enables the swarm's encryption. Only {@link #isOn} may be called on the driver thread.
  */
 public interface EncryptionSwitch {
   boolean isOn();
@@ -16,17 +15,20 @@ public interface EncryptionSwitch {
   boolean isHere();
 
   /**
-   * Refuses a node that may not change the roster.
+   * Checks that this node may change the roster.
    *
-   * @throws CallRefusal with the next step
+   * @throws CallRefusal if it may not, with advice for the user
    */
   void requireAuthority();
 
   /**
-   * Switches it on for good. {@code check}: runs on the node's thread just before, and may throw.
+   * Enables encryption permanently. {@code check} runs on the driver thread just before, and may
+   * throw.
    */
   void switchOn(Consumer<SwarmNode> check);
 
-  /** Returns the readable documents that this node puts on a link, a phrase for each kind. */
+  /**
+   * Describes the unencrypted documents that this node publishes on a link, one phrase per kind.
+   */
   List<String> documents(LinkName link);
 }

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps since when machines and links have their states, and the last link of each machine, in a
- * JSON file that is replaced as a whole. Without it the node only knows less. One thread at a time.
+ * Stores when each machine and link entered its state, and each machine's last link, in a JSON file
+ * that is replaced atomically. The node also works without the file. Not thread-safe.
  */
 public final class CausesFile {
   private static final Logger LOG = LoggerFactory.getLogger(CausesFile.class);
 
-  /** The most peers that a node knows need half of this. */
+  /** Maximum file size: twice what the maximum number of peers needs. */
   private static final int BYTES_MAX = 4 << 20;
 
   private final Path file;
@@ -34,7 +34,7 @@ public final class CausesFile {
     this.file = file;
   }
 
-  /** Returns what it has; nothing if it is missing or damaged. */
+  /** Returns the stored data, which is empty if the file is missing or damaged. */
   public Kept read() {
     Kept kept = new Kept(new TreeMap<>(), new TreeMap<>());
     try {

@@ -24,23 +24,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the events for one program: a task changed, a machine's state changed, a problem began or
- * ended. One thread.
+ * Finds the events for one subscriber: a task changed, a machine's state changed, a problem began
+ * or ended. Not thread-safe.
  *
- * <p>It compares with what that program was told last. So a slow program fills no queue and delays
- * no other, and without a program nothing is computed.
+ * <p>The feed compares the current state with the last state reported to its subscriber. A slow
+ * subscriber therefore fills no queue and delays no other, and nothing is computed without a
+ * subscriber.
  */
 public final class EventFeed {
   /** How often to call {@link #next}. */
   public static final long LOOK_MILLIS = 500;
 
-  /** Further changes of tasks come with the next call. */
+  /** Number of task changes after which a call returns. The rest follow in the next call. */
   private static final int TASKS_MAX = 5_000;
 
-  /** What tells one machine from another. */
+  /** A machine's identity. */
   private record Machine(String node, String key) {}
 
-  /** One machine's share of a problem. */
+  /** A problem and one machine that it affects. */
   private record Affected(String node, ProblemRow problem) {}
 
   private final AgentCalls calls;
@@ -51,21 +52,21 @@ public final class EventFeed {
   private Map<String, Affected> problems = Map.of();
 
   /**
-   * Reports what happens from now on.
+   * Creates a feed that reports events from now on.
    *
-   * @param driver of the node that runs now
+   * @param driver supplies the driver of the current node
    */
   public EventFeed(AgentCalls calls, Supplier<NodeDriver> driver) {
     this.calls = calls;
     this.driver = driver;
-    // First, because a call waits while the node changes its swarm.
+    // Poll before getting the driver, because a call blocks while the node changes its swarm.
     lookAtFleet(new ArrayList<>());
     this.followed = driver.get();
     this.tasks = NodeAnswers.await(followed.query(TaskChanges::new));
   }
 
   /**
-   * Returns the events since the last call. What the node cannot tell now comes with a later one.
+   * Returns the events since the last call. If the node is unavailable, a later call returns them.
    */
   public List<Map<String, Object>> next() {
     List<Map<String, Object>> events = new ArrayList<>();
@@ -127,7 +128,10 @@ public final class EventFeed {
     return now;
   }
 
-  /** A problem of several machines counts for each: they begin and end one by one. */
+  /**
+   * Adds events for problems that began or ended, and returns the current problems. A problem of
+   * several machines is tracked separately for each.
+   */
   private Map<String, Affected> problems(List<ProblemRow> rows, List<Map<String, Object>> events) {
     Map<String, Affected> now = new LinkedHashMap<>();
     for (ProblemRow row : rows) {

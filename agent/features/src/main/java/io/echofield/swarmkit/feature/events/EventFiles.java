@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Stores events in two files, one JSON object per line. When the newer file is full, it replaces
- * the older one. Events that cannot be written stay in memory only. One thread at a time.
+ * the older one. Events that cannot be written stay in memory only. Not thread-safe.
  */
 final class EventFiles {
   static final int FILE_BYTES_MAX = 1 << 19;
@@ -36,7 +36,7 @@ final class EventFiles {
   List<FleetEvent> read() throws IOException {
     List<FleetEvent> all = new ArrayList<>();
     for (Path file : List.of(older, newer)) {
-      // Unlike Files.newBufferedReader, this reader survives a byte that is no UTF-8.
+      // Unlike Files.newBufferedReader, this reader tolerates invalid UTF-8.
       try (InputStream in = Files.newInputStream(file);
           BufferedReader lines =
               new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
@@ -44,7 +44,7 @@ final class EventFiles {
           parse(line).ifPresent(all::add);
         }
       } catch (NoSuchFileException e) {
-        // There is none yet.
+        // The file does not exist yet.
       }
     }
     return all;

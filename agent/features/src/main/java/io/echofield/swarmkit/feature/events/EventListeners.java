@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls the listeners of a Java program, each on a thread of its own. Any thread. */
+/** Calls the listeners of a Java program, each on a thread of its own. Thread-safe. */
 public final class EventListeners implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventListeners.class);
 

@@ -25,27 +25,30 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Detects events, and keeps them for a week. Any thread. */
+/** Detects events, and keeps them for a week. Thread-safe. */
 final class EventLogger {
   private static final Logger LOG = LoggerFactory.getLogger(EventLogger.class);
 
   private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(7);
   private static final int KEPT_MAX = 2_000;
 
-  /** A snapshot visits every machine, so one poll is skipped for each so many recorded states. */
+  /**
+   * Number of recorded states per skipped poll. A snapshot visits every machine, so large fleets
+   * are polled less often.
+   */
   private static final int STATES_FOR_A_SKIP = 100;
 
   private static final int SKIPS_MAX = 4;
 
-  /** Longest time without a look. */
+  /** Maximum interval between scans while the node is idle. */
   static final long STILL_MILLIS = 15_000;
 
-  /** What this feature adds to {@code overview}. */
+  /** The repair counts that this feature adds to {@code overview}. */
   record Repairs(Counts repairs) {
     record Counts(long begun, long helped, long failed, long rehearsed) {}
   }
 
-  // fixed
+  // Set at construction.
   private final AgentApi api;
   private final NodeDriver driver;
   private final CausesFile causes;
@@ -59,7 +62,10 @@ final class EventLogger {
 
   private volatile Optional<Now> newestEvent = Optional.empty();
 
-  /** The node's newest event and the links' states at the last look, if it left nothing to do. */
+  /**
+   * The node's latest event and the link states at the last scan; empty if that scan left work to
+   * do.
+   */
   private List<Object> stillAfter = List.of();
 
   private long lookedMillis;
@@ -79,7 +85,7 @@ final class EventLogger {
     driver.addHook(AfterCommitHook.following((core, now) -> newestEvent = Optional.of(core.now())));
   }
 
-  /** Records what has changed; the first call also reads the earlier events. One thread. */
+  /** Records what has changed; the first call also reads the earlier events. Not thread-safe. */
   void poll() {
     if (!initialised) {
       initialised = true;
@@ -139,7 +145,7 @@ final class EventLogger {
     }
   }
 
-  /** Whether silence alone will change no peer's state before the next look is due anyway. */
+  /** Whether no peer's state will change through silence alone before the next scan is due. */
   static boolean staysAsItIs(HealthBoard board, long wallMillis) {
     List<PeerState> later =
         board.views(wallMillis + STILL_MILLIS).stream().map(PeerView::state).toList();
@@ -178,7 +184,7 @@ final class EventLogger {
     }
   }
 
-  /** Returns the events after a number, newest first. */
+  /** Returns the events after the given ID, newest first. */
   synchronized List<FleetEvent> after(long id, int max) {
     long from = System.currentTimeMillis() - KEPT_MILLIS;
     List<FleetEvent> found = new ArrayList<>();
@@ -194,7 +200,7 @@ final class EventLogger {
     return found;
   }
 
-  /** Returns the events after a number as rows of a document, newest first. */
+  /** Returns the events after the given ID as rows of a document, newest first. */
   List<Map<String, Object>> rows(long after, int max) {
     long now = System.currentTimeMillis();
     List<Map<String, Object>> rows = new ArrayList<>();
@@ -214,7 +220,7 @@ final class EventLogger {
     long begun = repairs(from, "running") - repairs(from, RepairEventFinder.SPARED) - rehearsed;
     long helped = repairs(from, "done");
     long failed = repairs(from, "failed");
-    // Those that somebody approved have no event of their own at their start.
+    // Repairs that a user approved have no start event.
     return new Repairs(
         new Repairs.Counts(Math.max(begun, helped + failed), helped, failed, rehearsed));
   }

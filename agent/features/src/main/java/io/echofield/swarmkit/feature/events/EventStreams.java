@@ -17,11 +17,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers {@code /v1/events} with one line of JSON for each event, until the script leaves. */
+/**
+ * Handles {@code /v1/events} with one line of JSON for each event, until the client disconnects.
+ */
 public final class EventStreams implements ApiServer.Stream, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
 
-  /** Each stream occupies a thread. */
+  /** Maximum number of concurrent streams. Each stream occupies a thread. */
   static final int STREAMS_MAX = 32;
 
   private static final long ALIVE_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -46,7 +48,8 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
 
   private void stream(HttpExchange exchange, Map<String, Object> ignored) {
     try (exchange) {
-      // Before the headers, so that a script that has them misses nothing.
+      // Create the feed before sending the headers, so that a client that has received them misses
+      // no event.
       EventFeed feed = feeds.get();
       exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson");
       exchange.sendResponseHeaders(200, 0);
@@ -56,7 +59,8 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
       long sentNanos = System.nanoTime();
       while (!closed) {
         List<Map<String, Object>> events = feed.next();
-        // Only a write shows that a script has left, so look sooner when places get scarce.
+        // Only a write reveals that a client has disconnected, so write sooner when few slots are
+        // left.
         boolean asks =
             System.nanoTime() - sentNanos >= ALIVE_NANOS
                 || places.availablePermits() < STREAMS_MAX / 2;
@@ -69,7 +73,7 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(EventFeed.LOOK_MILLIS);
       }
     } catch (IOException e) {
-      // The script has left.
+      // The client has disconnected.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {

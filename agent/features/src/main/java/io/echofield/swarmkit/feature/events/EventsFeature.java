@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the event log, and since when machines and links have their states. */
+/** Maintains the event log, and records when each machine and link entered its state. */
 final class EventsFeature implements Feature {
-  /** This and the next may be removed while the node does not run. */
+  /** The event log's directory. It and {@link #CAUSES} may be deleted while the node is stopped. */
   private static final String FOLDER = "events";
 
   private static final String CAUSES = "causes.json";

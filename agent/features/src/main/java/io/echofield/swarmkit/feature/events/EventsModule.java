@@ -6,7 +6,7 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.HttpContext;
 
-/** The event log, and the stream of events for programs. */
+/** Guice module for the event log and the event stream. */
 public final class EventsModule extends FeatureModule {
   @ProvidesIntoSet
   Feature feature(FeatureContext node) {

@@ -11,12 +11,12 @@ import java.util.Optional;
  * An event, for display.
  *
  * @param id a number that increases, also across restarts
- * @param wallMillis by this node's clock
- * @param state a word that selects the symbol in front: the new state of a machine; {@code up} or
+ * @param wallMillis the time of the event, by this node's clock
+ * @param state a word that selects the event's icon: the new state of a machine; {@code up} or
  *     {@code down} for a link; {@code running}, {@code done} or {@code failed} for a repair
  * @param nodes the machines concerned
  * @param rule the condition of the rule that acted, or empty
- * @param over whether it ended a problem
+ * @param over whether the event marks the end of a problem
  */
 record FleetEvent(
     long id,

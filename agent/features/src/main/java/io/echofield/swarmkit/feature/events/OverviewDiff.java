@@ -16,13 +16,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds what changed between two answers of {@code overview}. One thread. */
+/** Finds what changed between two answers of {@code overview}. Not thread-safe. */
 final class OverviewDiff {
   private static final Set<String> UNWELL = Set.of("degraded", "critical");
 
-  /**
-   * The state of a machine or a link, and since when; {@code seen}: whether it was ever reachable.
-   */
+  /** The state of a machine or link, when that state began, and whether it was ever reachable. */
   private record Seen(String state, long sinceMillis, boolean seen) {}
 
   private final SortedMap<String, Seen> machines = new TreeMap<>(NaturalOrder.NAMES);
@@ -53,7 +51,7 @@ final class OverviewDiff {
     String state = row.state();
     String key = row.key() + " " + (row.key().isEmpty() ? name : "");
     Seen before = machines.get(key);
-    // A broken connection may return immediately.
+    // Ignore transient states: a broken connection may recover immediately.
     if (state.equals("suspect") || state.equals("starting")) {
       return Optional.empty();
     }
@@ -66,7 +64,9 @@ final class OverviewDiff {
     if (same || first || begins) {
       return Optional.empty();
     } else if (before == null && !isThere) {
-      unannounced.add(key); // an invitation, an entry or a beacon without health may come first
+      // An invitation, an entry or a beacon without health data may list a machine before it is
+      // reachable.
+      unannounced.add(key);
       return Optional.empty();
     } else if (before == null || (isThere && unannounced.remove(key))) {
       return Optional.of(
@@ -83,7 +83,8 @@ final class OverviewDiff {
       String text = "%s is well again after %s.".formatted(name, span);
       return Optional.of(FleetEvent.of(now, "ok", List.of(name), text, true));
     }
-    // A node that has just started has not reached its peers yet, so they did not return.
+    // Report a return only for a peer that was reachable before, not for first contact after this
+    // node's start.
     return before.seen()
         ? Optional.of(
             FleetEvent.of(
@@ -106,7 +107,7 @@ final class OverviewDiff {
     if (NodeRow.isGone(state) && !before.seen()) {
       return Optional.empty();
     } else if (problem.isEmpty()) {
-      // A shutdown notice comes before a restart of the agent too.
+      // A shutdown notice may only mean that the agent is restarting.
       String text =
           state.equals("offline")
               ? "The agent of " + name + " stopped."
@@ -119,7 +120,7 @@ final class OverviewDiff {
         : Optional.empty();
   }
 
-  /** Whether a problem explains a machine's state. It may have others too. */
+  /** Whether a problem explains a machine's state. The machine may also have unrelated problems. */
   private static boolean isCause(ProblemRow problem, String state) {
     return NodeRow.isGone(state)
         ? Acknowledgement.MISSING.equals(problem.about())

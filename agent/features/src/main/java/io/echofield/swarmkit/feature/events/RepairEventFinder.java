@@ -11,12 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds events about rules of all machines in new entries of the ledger. The node's thread. */
+/**
+ * Finds the self-healing events of all machines in new ledger entries. Confined to the driver
+ * thread.
+ */
 final class RepairEventFinder {
   /** The state of a repair whose action only reported what it would do. */
   static final String REHEARSED = "open";
 
-  /** The state of a repair that began no action, because the trouble ended before. */
+  /**
+   * The state of a repair that was cancelled because the problem ended before its action started.
+   */
   static final String SPARED = "cancelled";
 
   private static final int ENTRIES_MAX = 500;
@@ -28,7 +33,7 @@ final class RepairEventFinder {
     return cursor >= node.ledger().arrivals();
   }
 
-  /** Returns the events since the last call; of a long backlog only a part. */
+  /** Returns the events since the last call. A long backlog takes several calls. */
   List<FleetEvent> next(SwarmNode node) {
     List<FleetEvent> found = new ArrayList<>();
     if (cursor < 0) {
@@ -82,14 +87,16 @@ final class RepairEventFinder {
       return Optional.of(
           FleetEvent.of(at, "degraded", List.of(name), name + " " + note.text() + ".", false));
     }
-    // By this note, not by the task: several notes may arrive together.
+    // Derive the event from this note, not from the task's state: several notes may arrive
+    // together.
     String noted = entry.noteText();
     Optional<String> cured = RepairNote.curedIn(noted).map(RepairNote::plainSeen);
     Optional<String> back = RepairNote.backIn(noted).map(RepairNote::plainSeen);
     if (cured.isEmpty() && back.isEmpty() && !RepairNote.isFired(noted)) {
       return Optional.empty();
     }
-    // A rule may have another mode than its machine, so only later entries say what happens.
+    // A rule's mode may differ from its machine's, so only later entries show whether the action
+    // runs.
     boolean asks = isInMode("approve", entry, node);
     boolean unsure = asks || isInMode("dry-run", entry, node);
     String text =

@@ -1,2 +1,2 @@
-/** Events of the machines that this node sees: detected, and kept for a week. */
+/** Detects events of the machines that this node knows, and keeps them for a week. */
 package io.echofield.swarmkit.feature.events;

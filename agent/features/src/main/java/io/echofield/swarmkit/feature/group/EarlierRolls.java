@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Compares a new roll with this node's unfinished ones of the same order. Any thread but the node's
- * own.
+ * Checks a new roll (a task run in batches) against this node's unfinished rolls with the same
+ * action and parameters. Must not be called on the driver thread.
  */
 record EarlierRolls(
     FeatureContext context, NodeClient client, GroupHooks hooks, GroupRunner runner) {
   /**
-   * Returns the rolls that wait only for absent machines of a new one. Otherwise a nightly roll
-   * would pile up for as long as a machine is away.
+   * Returns the rolls that the new plan replaces: those waiting only for absent machines that the
+   * plan also covers. Otherwise nightly rolls would pile up while a machine is away.
    *
-   * @throws CallRefusal if one is running or stopped: two would take more machines at a time than
-   *     either may
+   * @throws CallRefusal if such a roll is running or stopped, because two rolls together would
+   *     exceed the batch size
    */
   List<GroupReader> replacedBy(GroupPlan plan) {
     if (!plan.isRoll()) {
@@ -56,7 +56,7 @@ record EarlierRolls(
     return replaced;
   }
 
-  /** Whether it has expired, and nothing else is wrong with it. */
+  /** Whether the roll has expired without any other failure. */
   private static boolean ranOutOfTime(GroupReader group, Roll roll) {
     return roll.failure().filter(one -> !one.hasTask()).isPresent()
         && group.notes().stop().stream().allMatch(RollStop.Cause.EXPIRED::is)

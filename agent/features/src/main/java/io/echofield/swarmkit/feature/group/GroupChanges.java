@@ -10,8 +10,8 @@ import io.echofield.swarmkit.core.order.TransferKind;
 import java.util.Optional;
 
 /**
- * Cancels, retries and approves all tasks of a group. Each may be repeated after a crash. Any
- * thread but the node's own.
+ * Cancels, retries and approves all tasks of a group. Each operation may be repeated after a crash.
+ * Must not be called on the driver thread.
  */
 final class GroupChanges {
   private final GroupReader group;
@@ -36,7 +36,7 @@ final class GroupChanges {
     String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
     boolean isNew = group.notes().cancel().isEmpty() && !roll.isDone();
     if (isNew) {
-      // First, so that no further batch begins.
+      // Write the note first, so that no further batch begins.
       writer.note(group, new GroupNote.Cancelled(fitting));
     }
     int changed = writer.cancel(group, group.read().members(), fitting);
@@ -56,7 +56,8 @@ final class GroupChanges {
     }
     int changed =
         writer.retry(group, roll.in(GroupMember.State.FAILED))
-            + writer.retry(group, roll.in(GroupMember.State.CANCELLED)); // on their replacements
+            // Cancelled tasks are retried on the machines that replaced their targets.
+            + writer.retry(group, roll.in(GroupMember.State.CANCELLED));
     Optional<GroupReader> puts = group.needsInput() ? group.earlier() : Optional.empty();
     if (puts.filter(one -> one.plan().action().equals(TransferKind.PUT.action())).isPresent()) {
       changed += writer.retry(puts.get(), puts.get().read().in(GroupMember.State.FAILED));

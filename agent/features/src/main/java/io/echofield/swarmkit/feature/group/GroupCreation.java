@@ -34,14 +34,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Answers {@code task.add} and {@code task.check} for several machines. Any thread but the node's
- * own.
+ * Handles {@code task.add} and {@code task.check} for several machines. Must not be called on the
+ * driver thread.
  */
 final class GroupCreation {
-  /** A repeated request is looked for among so many of this node's newest groups. */
+  /** Number of this node's latest groups that are searched for a repeated request. */
   private static final int LOOK_BACK_GROUPS = 100;
 
-  /** Further notices are only counted. */
+  /** Maximum number of notices shown. Further ones are only counted. */
   private static final int NOTICES_MAX = 3;
 
   private final FeatureContext context;
@@ -58,7 +58,9 @@ final class GroupCreation {
     this.rolls = new EarlierRolls(context, client, hooks, runner);
   }
 
-  /** Checks the order, and returns the machines in the order in which they would get it. */
+  /**
+   * Validates the request, and returns the machines in the order in which they would get the task.
+   */
   TaskAdded.OfGroup check(Arguments arguments) {
     List<String> notices = new ArrayList<>();
     GroupPlan plan = plan(arguments, notices);
@@ -191,7 +193,10 @@ final class GroupCreation {
     return plan;
   }
 
-  /** Returns the machines that belong to an earlier group. Refuses another one that is named. */
+  /**
+   * Returns those machines that belong to the earlier group. Throws if none does, or if a machine
+   * named explicitly does not.
+   */
   private List<Author> within(
       GroupReader earlier, MachineChoice choice, List<Author> machines, List<String> notices) {
     List<String> outside =
@@ -214,7 +219,10 @@ final class GroupCreation {
     return machines.stream().filter(earlier::includes).toList();
   }
 
-  /** Returns the arguments of a task for one machine, which waits for its own task of a group. */
+  /**
+   * Rewrites the arguments of a single-machine task so that it waits for that machine's task in the
+   * earlier group.
+   */
   Arguments afterOwnTask(Arguments arguments, GroupReader earlier) {
     MachineChoice choice = MachineChoice.of(arguments);
     String id = earlier.key().brief();
@@ -242,7 +250,8 @@ final class GroupCreation {
   }
 
   /**
-   * This machine comes last of the reachable ones: the roll needs it, and the order may harm it.
+   * Partitions machines by reachability. This machine comes last among the reachable ones, because
+   * it leads the roll and the task may harm it.
    */
   private static Map<Boolean, List<Author>> byPresence(SwarmNode node, List<Author> machines) {
     long now = System.currentTimeMillis();
@@ -254,7 +263,8 @@ final class GroupCreation {
   }
 
   /**
-   * Returns the machines without this one, if it cannot run the task and was not named.
+   * Checks that the machines can run the task and returns them. Omits this machine if it cannot run
+   * the task and was not named explicitly.
    *
    * @param strict whether one machine that cannot run it is an error. Otherwise its task fails,
    *     unless the machine gets the action first
@@ -331,7 +341,10 @@ final class GroupCreation {
     }
   }
 
-  /** A machine behind a gateway has no profile here. If it is too old, it refuses its task. */
+  /**
+   * Whether a machine may be able to confirm a reboot. One behind a gateway has no profile here and
+   * is assumed to; if its release is too old, it refuses the task.
+   */
   private static boolean mayConfirm(SwarmNode node, Author machine, long nowMillis) {
     return new PeerAbilities(node, machine)
         .takes(new ActionName(Orders.REBOOT), Orders.CONFIRM)

@@ -40,14 +40,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the answers about one group. Its row has the fields of a task that lists and scripts read.
- * For one answer, on any thread but the node's own.
+ * Builds the API responses for one task group. A group's row has the same fields as a task's, for
+ * lists and scripts. Use one instance per response, and not on the driver thread.
  */
 final class GroupDocuments {
-  /** The entries of a task that are searched for the start of its last attempt. */
+  /** Maximum number of a task's entries that are searched for the start of its last attempt. */
   private static final int HISTORY_MAX = 64;
 
-  /** A machine that was reachable when the order came may be restarting its agent for so long. */
+  /** Time allowed for an agent restart on a machine that was reachable when the group was added. */
   private static final long RESTART_MILLIS = 120_000;
 
   private final NodeClient client;
@@ -84,14 +84,17 @@ final class GroupDocuments {
             node -> Contact.of(node, group.head().creator(), nowMillis) == Contact.REACHABLE);
   }
 
-  /** Returns {@code running} for as long as it is worth waiting: machines that are away are not. */
+  /**
+   * Returns the group's status. It is {@code running} as long as progress can be expected, which
+   * excludes waiting for absent machines.
+   */
   private ReportedStatus status() {
     boolean continues =
         group.notes().isContinuing()
             || !(roll.next().isEmpty() && roll.missing().isEmpty())
             || roll.receives()
             || roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable);
-    // The stop itself is a moment away.
+    // The leader is about to record the stop.
     boolean stops =
         isLed
             && roll.failure().isPresent()
@@ -169,7 +172,7 @@ final class GroupDocuments {
     int size = plan.machines().size();
     Map<String, String> parameters = new LinkedHashMap<>(plan.spec().parameters());
     if (plan.awaitsBoot()) {
-      parameters.remove(Orders.CONFIRM); // nobody typed it
+      parameters.remove(Orders.CONFIRM); // This parameter was added internally, not by the user.
     }
     return new TaskRow(
         group.head().id().toString(),
@@ -199,7 +202,7 @@ final class GroupDocuments {
         parameters);
   }
 
-  /** Adds to the answer of a cancel whether machines still run their tasks. */
+  /** Adds to a cancel response whether any machines are still running their tasks. */
   TaskChanged cancelled(TaskChanged answer) {
     return cancelling.isEmpty()
         ? answer
@@ -402,7 +405,8 @@ final class GroupDocuments {
     }
     List<String> usual = List.of(TaskCode.TARGET_NOT_STARTED.word(), TaskCode.TASK_NEXT.word());
     return brief
-        .filter(row -> !row.code().equals(TaskCode.TASK_RUNNING.word())) // began since the read
+        // The task has started since the group was read.
+        .filter(row -> !row.code().equals(TaskCode.TASK_RUNNING.word()))
         .filter(
             row ->
                 !usual.contains(row.code())
@@ -411,7 +415,7 @@ final class GroupDocuments {
         .orElseGet(() -> notStarted(described));
   }
 
-  /** Returns what people should know of a reachable machine that has its task. */
+  /** Explains the state of a reachable machine that has received its task but not started it. */
   private String notStarted(Optional<String> described) {
     if (isHalted && group.notes().cancel().isEmpty()) {
       return "already has its task and will still run it";

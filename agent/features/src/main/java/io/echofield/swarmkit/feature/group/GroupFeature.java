@@ -24,7 +24,7 @@ import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.util.List;
 import java.util.Optional;
 
-/** Supplies the groups for the calls about tasks, and runs this node's groups. */
+/** Provides task groups to the task API, and runs the groups that this node created. */
 final class GroupFeature implements Feature, TaskGroups {
   private final FeatureContext node;
   private final NodeClient client;
@@ -74,7 +74,7 @@ final class GroupFeature implements Feature, TaskGroups {
       return Optional.empty();
     }
     TaskKey key = head.id().key();
-    // Only the head can tell which further tasks must be read.
+    // Read the head first, because it lists the other tasks to read.
     Optional<GroupReader> group =
         GroupReader.of(client, hooks, key, new TaskEntries(archive.withParts(List.of(key))))
             .flatMap(
@@ -179,7 +179,8 @@ final class GroupFeature implements Feature, TaskGroups {
     }
 
     /**
-     * Refuses an answer if the group was forgotten while it was read, since parts may be missing.
+     * Returns the response, or throws if retention deleted the group while it was being read, since
+     * parts may be missing.
      */
     private <T> T whole(T answer) {
       if (group.entries().archived().isEmpty()

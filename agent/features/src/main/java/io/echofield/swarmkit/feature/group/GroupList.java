@@ -16,13 +16,16 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Lists the ledger for people: without internal tasks, and with one row for each group in the place
- * of its first task. For one answer, on any thread but the node's own.
+ * Lists tasks for users: omits internal tasks, and shows one row per group at the position of its
+ * first task. Use one instance per response, and not on the driver thread.
  */
 final class GroupList {
   private static final int PAGE_TASKS = 500;
 
-  /** A page ends early once its groups have so many machines for each row that was asked for. */
+  /**
+   * Maximum number of group machines per requested row. A page ends early when it reaches this
+   * limit.
+   */
   private static final int MACHINES_A_ROW = 20;
 
   private static final TaskFilter FILTER = TaskFilter.ALL.withoutInternal();
@@ -33,7 +36,7 @@ final class GroupList {
   private final List<TaskRow> rows = new ArrayList<>();
   private final Set<TaskKey> heads = new TreeSet<>();
 
-  /** The tasks of the groups that have a row. */
+  /** The tasks that are represented by their group's row. */
   private final Set<TaskKey> folded = new TreeSet<>();
 
   GroupList(NodeClient client, GroupHooks hooks, TaskCalls tasks) {
@@ -43,7 +46,8 @@ final class GroupList {
   }
 
   /**
-   * {@code unfinished}: this node's groups, which come first because they may have no open task.
+   * Returns one page. This node's {@code unfinished} groups come first, because they may have no
+   * open task.
    */
   ListPage<TaskRow> page(Optional<TaskSortKey> start, int limit, List<TaskKey> unfinished) {
     Optional<TaskSortKey> last = start;
@@ -74,8 +78,8 @@ final class GroupList {
   }
 
   /**
-   * Adds the rows of the first places, up to the first one of a group; returns how many places that
-   * were.
+   * Adds rows for the leading keys, up to the first that belongs to a group. Returns the number of
+   * keys consumed.
    */
   private int add(List<TaskSortKey> places) {
     List<TaskKey> head = new ArrayList<>();

@@ -7,19 +7,19 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.Optional;
 
 /**
- * How far one machine of a group is.
+ * The progress of one machine in a task group.
  *
- * @param index its place in the plan
- * @param hasTask whether its task was added
+ * @param index the machine's position in the plan
+ * @param hasTask whether the machine's task was added
  */
 record GroupMember(int index, Author machine, State state, boolean hasTask, Contact contact) {
-  /** The state of its task, or of the task that it is still to get. */
+  /** The state of a machine's task, which may not have been added yet. */
   enum State {
     DONE,
     FAILED,
     CANCELLED,
     EXPIRED,
-    /** The task that must be done first never will be. */
+    /** The prerequisite task can no longer succeed. */
     BLOCKED,
     REMOVED,
     /** The group's hook objects to its result, and the roll has stopped waiting for it. */
@@ -27,13 +27,13 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     RUNNING,
     /** It reported that it is done, but the proof that the roll needs is missing. */
     UNCONFIRMED,
-    /** It must follow its task of an earlier roll, which it does not have yet. */
+    /** The machine must first run its task of an earlier roll, which has not been added yet. */
     BEHIND,
     /** It gets its task once its input has arrived. */
     RECEIVING,
     WAITING;
 
-    /** Whether it may still become done without a person. */
+    /** Whether the task can still succeed without user intervention. */
     boolean isOpen() {
       return this == RUNNING
           || this == UNCONFIRMED
@@ -56,11 +56,11 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     }
   }
 
-  /** How this node hears of the machine. */
+  /** Whether and how this node can reach the machine. */
   enum Contact {
     REACHABLE,
     AWAY,
-    /** Only its entries arrive, for example on USB drives, so nobody can tell when it is there. */
+    /** Only the machine's entries arrive, for example on USB drives, so its presence is unknown. */
     INDIRECT;
 
     static Contact of(SwarmNode node, Author machine, long nowMillis) {
@@ -79,17 +79,17 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     return contact == Contact.REACHABLE;
   }
 
-  /** Whether it is still to get its task. */
+  /** Whether the machine is waiting for its task to be added. */
   boolean isDue() {
     return state == State.WAITING && !hasTask;
   }
 
-  /** Whether its task has ended without being done. */
+  /** Whether the machine's task has ended without success. */
   boolean hasEndedUndone() {
     return hasTask && !state.isOpen() && state != State.DONE;
   }
 
-  /** Whether it has a task that has not ended. */
+  /** Whether the machine has a task that has not ended. */
   boolean isUnderWay() {
     return hasTask && state.isOpen();
   }

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.ScriptTexts;
 import java.util.Set;
 
-/** Tasks for several machines, rolls, and the report after a reboot. */
+/** Guice module for multi-machine tasks, rolls and reboot confirmation. */
 public final class GroupModule extends FeatureModule {
   @ProvidesIntoSet
   Feature feature(

@@ -22,12 +22,12 @@ import java.util.TreeSet;
 /**
  * Follows the notes on a group's head: which tasks exist, and what people have decided.
  *
- * <p>A note has no signature of its own. One that lets more run applies only when it is verified;
- * one that holds something back applies immediately. One thread at a time.
+ * <p>A note has no signature of its own. A note that allows more tasks to run applies only once it
+ * is verified; a note that holds tasks back applies immediately. Not thread-safe.
  */
 final class GroupNotes {
 
-  /** Tasks in one note, and so in one step of the node's thread. */
+  /** Maximum number of tasks in one note, and therefore in one step of the driver thread. */
   static final int TASKS_MAX = 16;
 
   private static final int SKIPPED_MAX = 64;
@@ -67,12 +67,15 @@ final class GroupNotes {
     return texts.isPresent();
   }
 
-  /** Whether this text of a shared script may run. Only a roll names its texts. */
+  /** Whether this version of a shared script may run. Only rolls restrict the versions. */
   boolean accepts(String script) {
     return texts.map(accepted -> accepted.scripts().includes(script)).orElse(true);
   }
 
-  /** Like {@link #accepts}, for a machine whose signed task may arrive before a head signature. */
+  /**
+   * Like {@link #accepts}, but also considers unverified notes: a machine's signed task may arrive
+   * before the head signature.
+   */
   boolean mayAccept(String script) {
     return accepts(script)
         || unverified.stream()
@@ -85,18 +88,20 @@ final class GroupNotes {
     return new RollStop(Math.max(stops, continued) + 1, why).note();
   }
 
-  /** Returns the notes that end the newest stop, and let the roll pass these machines. */
+  /** Returns the notes that resume the roll after its latest stop and skip the given machines. */
   List<GroupNote> continuing(List<Integer> skipped) {
     List<GroupNote> notes = new ArrayList<>();
     for (List<Integer> some : PartChain.slices(skipped, SKIPPED_MAX)) {
-      // Only the last note continues, so that the roll never sees a part of the list.
+      // Only the last note resumes the roll, so that it never acts on a partial list.
       notes.add(new GroupNote.Continued(0, some));
     }
     notes.add(new GroupNote.Continued(stops, List.of()));
     return notes;
   }
 
-  /** Reads the next notes, on the node's thread; returns whether none is left. */
+  /**
+   * Reads the next page of notes and returns whether it was the last. Call on the driver thread.
+   */
   boolean follow(SwarmNode node, TaskEntries entries) {
     Ledger ledger = node.ledger();
     List<StoredEntry> page = entries.history(node, head.id().key(), arrival, PAGE_ENTRIES);
@@ -184,7 +189,10 @@ final class GroupNotes {
     return tasks.values();
   }
 
-  /** Whether a person has let the roll pass a machine. That ends when the machine gets its task. */
+  /**
+   * Whether a user has told the roll to skip a machine. The skip ends when the machine gets its
+   * task.
+   */
   boolean isSkipped(int index) {
     return skippedAt.getOrDefault(index, 0L) > addedAt.getOrDefault(index, 0L);
   }
@@ -219,7 +227,7 @@ final class GroupNotes {
     return !unverified.isEmpty();
   }
 
-  /** Whether a person has let the roll continue, in a note that waits for its head signature. */
+  /** Whether a user has resumed the roll in a note that is not verified yet. */
   boolean isContinuing() {
     GroupNote note = new GroupNote.Continued(stops, List.of());
     return !ended && unverified.stream().anyMatch(one -> one.note().equals(note));

@@ -28,13 +28,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What one {@code task add} for several machines has ordered. It is stored in the signed entries
- * that create a finished task, the group's head, and its parts.
+ * The plan of a {@code task add} for several machines. It is stored in the signed creation entries
+ * of already finished tasks: the group's head and its parts.
  *
  * @param after a task that must be done first, or the head of a group: then each machine waits for
  *     its own task of that group
- * @param batch machines that run it at a time; 0: all, so it is no roll
- * @param machines in the order in which they get their tasks
+ * @param batch the number of machines that run the task at a time; 0 for all at once, which is not
+ *     a roll
+ * @param machines the machines, in the order in which they get their tasks
  * @param present how many of the first machines were reachable when the order was given
  */
 record GroupPlan(
@@ -50,7 +51,7 @@ record GroupPlan(
 
   private static final String PARAMETER = "param.";
 
-  /** Enough for the 16,384 peers that a node knows at most. */
+  /** Splits the plan across records, with room for the maximum of 16,384 peers. */
   private static final PartChain CHAIN =
       new PartChain(List.of("plan"), Body.TEXT_BYTES_MAX, "more", 300);
 
@@ -62,7 +63,10 @@ record GroupPlan(
               facts -> "tasks for several machines" + facts.after(": ", "action"))
           .keeping(StoredGroups::needed);
 
-  /** Only its head reads a part, and says how long it is needed. */
+  /**
+   * A continuation record of a plan. It is read only through its head, which also determines how
+   * long it is retained.
+   */
   static final RecordType<Void> PART =
       RecordType.part(InternalTasks.GROUP_PART, "a part of a list of machines");
 
@@ -93,7 +97,8 @@ record GroupPlan(
   }
 
   /**
-   * Writes the parts, the last one first, and then the head. So a head is never without them.
+   * Writes the parts in reverse order and then the head, so that a head never exists without its
+   * parts.
    *
    * @param write writes a record and returns its ID
    * @return the head's ID
@@ -134,7 +139,8 @@ record GroupPlan(
   }
 
   /**
-   * Reads a head; empty if it is none, is not verified or malformed, or a part is missing.
+   * Parses the plan in a head task; empty if the task is not a head, is unverified or malformed, or
+   * a part is missing.
    *
    * @param tasks looks up a part
    */
@@ -146,7 +152,7 @@ record GroupPlan(
       String action = head.body().spec().parameters().getOrDefault("action", "");
       return CHAIN.follow(head, tasks).text().map(text -> parse(action, text));
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // any member can write a task with this action
+      return Optional.empty(); // Any member can write a malformed task with this action.
     }
   }
 

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.problem.ProblemKind;
 
-/** What can be wrong with the groups of this node. */
+/** Problems with this node's task groups. */
 enum GroupProblem implements ProblemKind {
   ROLL_STOPPED
 }

@@ -28,11 +28,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Computes the state of one group from the ledger, in small steps. A further read costs only what
- * can still change. One thread at a time, but not the node's.
+ * Computes the state of one group from the ledger, in small steps. Later reads recompute only what
+ * can still change. Use from one thread at a time, and not from the driver thread.
  */
 final class GroupReader {
-  /** Entries of a task that are searched for its DONE: enough for its 255 attempts. */
+  /**
+   * Maximum number of a task's entries that are searched for its DONE entry; enough for 255
+   * attempts.
+   */
   private static final int HISTORY_MAX = 1_024;
 
   private final NodeClient client;
@@ -110,7 +113,7 @@ final class GroupReader {
     client.untilTrue(node -> notes.follow(node, entries));
   }
 
-  /** Whether the creator has nothing left to do for it. */
+  /** Whether the group's creator has no work left for the group. */
   boolean isOver() {
     return notes.isEnded() || (!plan.isRoll() && notes.tasks().size() == plan.machines().size());
   }
@@ -122,7 +125,7 @@ final class GroupReader {
     return all;
   }
 
-  /** Reads the notes and the machines. */
+  /** Reads new notes and returns the current state of all machines. */
   Roll read() {
     readNotes();
     if (!isOver()) {
@@ -139,7 +142,7 @@ final class GroupReader {
     return new Roll(plan.batch(), plan.present(), now, skipped);
   }
 
-  /** Returns a machine's task, once it has arrived here. On the node's thread. */
+  /** Returns a machine's task, once it has arrived here. Call on the driver thread. */
   Optional<TaskView> task(SwarmNode node, int index) {
     return notes
         .task(index)
@@ -152,7 +155,7 @@ final class GroupReader {
     return indexes.containsKey(machine);
   }
 
-  /** Like {@link #task}, by the machine. */
+  /** Like {@link #task}, but looks up the task by machine. */
   Optional<TaskView> taskOf(SwarmNode node, Author machine) {
     return Optional.ofNullable(indexes.get(machine)).flatMap(index -> task(node, index));
   }
@@ -163,7 +166,9 @@ final class GroupReader {
     return earlier;
   }
 
-  /** Returns the task that a machine's own must wait for. On the node's thread, after a read. */
+  /**
+   * Returns the prerequisite of a machine's task. Call on the driver thread, after {@link #read}.
+   */
   Optional<TaskId> after(SwarmNode node, int index) {
     return task(node, index)
         .map(TaskView::after)
@@ -224,7 +229,7 @@ final class GroupReader {
     return plan.isRoll() && hook.proof() == GroupHook.Proof.CHECKED_RESULT;
   }
 
-  /** Returns what contradicts a machine's result. On the node's thread. */
+  /** Returns what contradicts a machine's result. Confined to the driver thread. */
   Optional<String> objection(SwarmNode node, int index) {
     if (!checksResults() || notes.isChecked(index)) {
       return Optional.empty();
@@ -242,7 +247,9 @@ final class GroupReader {
     return hook.isInput(task, plan.machines().get(index));
   }
 
-  /** Returns a put by which this node still sends input to a machine. On the node's thread. */
+  /**
+   * Returns a put by which this node still sends input to a machine. Confined to the driver thread.
+   */
   Optional<TaskView> arriving(SwarmNode node, int index) {
     return !needsInput() || notes.task(index).isPresent()
         ? Optional.empty()
@@ -256,7 +263,7 @@ final class GroupReader {
     if (!plan.isRoll() || hook.proof() == GroupHook.Proof.REPORT) {
       return !plan.isRoll();
     }
-    // Not the live entries: there a forged DONE may displace the true one.
+    // Search the history, not the live set, where a forged DONE may displace the real one.
     return entries.history(node, task.id().key(), 0, HISTORY_MAX).stream()
         .map(StoredEntry::entry)
         .filter(entry -> task.target().equals(Optional.of(entry.author())))

@@ -25,13 +25,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds the tasks of this node's groups: all at once, or batch by batch. It finds its work in the
- * ledger after a restart, and has no thread and no timer while no group is unfinished. Any thread
- * but the node's own.
+ * ledger after a restart, and has no thread and no timer while no group is unfinished. Must not be
+ * called on the driver thread.
  */
 final class GroupRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRunner.class);
 
-  // Head signatures and silence come without an entry, so the pause doubles between these bounds.
+  // Bounds of the poll interval, which doubles while nothing changes. Polling is needed because
+  // head signatures and silence create no entry.
   private static final long PAUSE_MILLIS_MIN = 200;
   private static final long PAUSE_MILLIS_MAX = 5_000;
 
@@ -42,7 +43,7 @@ final class GroupRunner implements AutoCloseable {
   private static final class Watched {
     final GroupReader group;
 
-    /** Since when each of {@link Roll#missing} is missing, by {@link System#nanoTime}. */
+    /** The {@link System#nanoTime} at which each machine in {@link Roll#missing} went missing. */
     final Map<Author, Long> missing = new TreeMap<>();
 
     Optional<Roll> last = Optional.empty();
@@ -52,7 +53,7 @@ final class GroupRunner implements AutoCloseable {
     }
   }
 
-  // fixed
+  // Set at construction.
   private final FeatureContext context;
   private final NodeClient client;
   private final GroupHooks hooks;
@@ -61,13 +62,13 @@ final class GroupRunner implements AutoCloseable {
   private final long silentAfterMillis;
   private final OnDemandTimer timer = new OnDemandTimer("groups", this::run);
 
-  // changed under the lock of this
+  // Modified only while holding this object's monitor.
   private final Map<TaskKey, Watched> unfinished = new ConcurrentSkipListMap<>();
   private volatile boolean recovered;
   private volatile List<Reason> problems = List.of();
   private long pauseMillis = PAUSE_MILLIS_MIN;
 
-  /** {@code silentAfterMillis}: a machine that is missing for so long stops a roll. */
+  /** Creates a runner. A machine that is missing for {@code silentAfterMillis} stops a roll. */
   GroupRunner(
       FeatureContext context,
       NodeClient client,
@@ -107,12 +108,15 @@ final class GroupRunner implements AutoCloseable {
     step(watched);
   }
 
-  /** Changes a group between two steps, so that none acts on what it read before. */
+  /** Runs a change to a group between two steps, so that no step acts on stale data. */
   synchronized <T> T between(Supplier<T> change) {
     return change.get();
   }
 
-  /** Finds the unfinished groups of earlier processes. All others are never listed again. */
+  /**
+   * Loads the groups that earlier sessions left unfinished, and marks finished ones so that they
+   * are not scanned again.
+   */
   void recover() {
     if (recovered) {
       return;
@@ -137,7 +141,7 @@ final class GroupRunner implements AutoCloseable {
     unfinished.remove(key);
     client.run(
         node -> {
-          // Else its newest note would make it a record again.
+          // Update the index first, or the group's latest note would list it as a record again.
           boolean unused = node.ledger().index().recentNext();
           node.ledger().index().outdate(key);
         });
@@ -200,7 +204,7 @@ final class GroupRunner implements AutoCloseable {
             ? Optional.empty()
             : cause(watched, roll).or(() -> texts.untried(group, roll.next()));
     if (notes.cancel().isPresent()) {
-      // The node that cancelled it may not have known the newest tasks.
+      // The node that cancelled the group may not have known the newest tasks.
       int unused = writer.cancel(group, roll.members(), notes.cancel().get());
       writer.note(group, GroupNote.Mark.ENDED);
     } else if (cause.isPresent()) {
@@ -233,7 +237,10 @@ final class GroupRunner implements AutoCloseable {
         .forEach(one -> writer.note(watched.group, new GroupNote.Checked(one.index())));
   }
 
-  /** Whether a stop needs no new look. A failure replaces a silence, which it often explains. */
+  /**
+   * Whether the recorded stop reason still applies. A failure supersedes a silence, which it often
+   * explains.
+   */
   private static boolean stands(String stop, Roll roll) {
     return !roll.isDone()
         && (!RollStop.Cause.SILENT.is(stop) || roll.in(GroupMember.State.FAILED).isEmpty());
@@ -255,7 +262,7 @@ final class GroupRunner implements AutoCloseable {
             // twice.
             return Optional.of("the data of " + context.name() + " was restored or copied");
           } else if (node.links().stream().noneMatch(LinkView::up)) {
-            // The silence is this node's own.
+            // All local links are down, so the silence says nothing about the other machines.
             watched.missing.replaceAll((machine, since) -> now);
           }
           List<GroupMember> overdue =
@@ -271,7 +278,10 @@ final class GroupRunner implements AutoCloseable {
         });
   }
 
-  /** By radio, a head signature may take long. */
+  /**
+   * Returns how long a machine may be missing before the roll stops. Over a radio link, a head
+   * signature may take a long time.
+   */
   private long patienceMillis(SwarmNode node, GroupReader group, GroupMember one) {
     if (one.isReachable() && group.objection(node, one.index()).isPresent()) {
       return Math.min(silentAfterMillis, OBJECTION_MILLIS_MAX);
@@ -319,8 +329,8 @@ final class GroupRunner implements AutoCloseable {
     }
     String id = group.key().brief();
     LOG.warn("roll={} state=stopped reason=\"{}\"", id, cause);
-    // A person who cancels a task or removes a machine needs no alert. It comes first: a crash may
-    // repeat it, but not lose it.
+    // Send no alert if a user cancelled the task or removed the machine. The alert is written
+    // before the note, so a crash may repeat it but cannot lose it.
     if (roll.failure()
         .filter(
             one ->

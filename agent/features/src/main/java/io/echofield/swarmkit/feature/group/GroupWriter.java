@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Writes the entries of groups. Any thread but the node's own. */
+/** Writes the entries of groups. Must not be called on the driver thread. */
 record GroupWriter(NodeClient client) {
 
   void note(GroupReader group, GroupNote note) {

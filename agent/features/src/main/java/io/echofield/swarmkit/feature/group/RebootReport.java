@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reports in the task of a reboot that this machine is back, if the task asks for that. A file
- * names the attempt and the boot in which it ran, so a restart of the agent alone reports nothing.
+ * Confirms in a reboot task that this machine is back, if the task requests it. A file records the
+ * attempt and the boot in which it ran, so a restart of the agent alone reports nothing.
  */
 record RebootReport(FeatureContext context) implements ExecutionHook {
   /** Begins the note of a machine that is back. Released nodes compare it. */
@@ -92,7 +92,10 @@ record RebootReport(FeatureContext context) implements ExecutionHook {
     return Files.exists(file());
   }
 
-  /** Writes the note if the machine has booted since. Call after a start. */
+  /**
+   * Writes the confirmation note if the machine has booted since the task ran. Call after the agent
+   * starts.
+   */
   void report() throws IOException {
     String[] words = PrivateText.read(file(), FILE_BYTES_MAX).strip().split(" ", 3);
     if (words.length == 3 && words[2].equals(ProcessTable.boot())) {
@@ -100,7 +103,7 @@ record RebootReport(FeatureContext context) implements ExecutionHook {
     }
     if (words.length == 3 && words[0].matches("[0-9a-f]{16}")) {
       TaskKey key = new TaskKey(Bytes.ofHex(words[0]));
-      // If its reboot was refused, something else has restarted the machine.
+      // If the task's reboot was refused, something else restarted the machine.
       if (context
           .client()
           .ask(node -> node.ledger().task(key))

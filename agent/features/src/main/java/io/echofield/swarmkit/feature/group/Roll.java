@@ -9,11 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The machines of a group at one time, and the rules by which they get their tasks. Pure.
+ * A snapshot of a group's machines, and the rules by which they get their tasks. Has no side
+ * effects.
  *
- * @param batch 0: all get them immediately, and nothing stops that
- * @param present as in {@link GroupPlan}
- * @param skipped the indexes of the machines that a person has let the roll pass
+ * @param batch the batch size; with 0, all machines get their tasks immediately and nothing stops
+ *     the group
+ * @param present how many of the first machines were reachable when the group was added
+ * @param skipped the indexes of the machines that a user has told the roll to skip
  */
 record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skipped) {
   List<GroupMember> in(State... states) {
@@ -39,8 +41,8 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
   }
 
   /**
-   * Returns the machines that the order may have harmed. They hold the roll, and stop it if that
-   * lasts.
+   * Returns the absent or unconfirmed machines that the task may have harmed. They pause the roll,
+   * and stop it after a timeout.
    *
    * <p>An order can also cut off a machine that has not run it yet. But once the roll waits only
    * for machines that were absent, which may take weeks, the others are free to leave.
@@ -100,7 +102,7 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
         .anyMatch(one -> !(isSkipped(one) && one.state() == State.UNCONFIRMED));
   }
 
-  /** Returns the machines that {@code task retry} lets the roll pass: it cannot run them again. */
+  /** Returns the machines that {@code task retry} skips because it cannot rerun their tasks. */
   List<Integer> toSkip() {
     Stream<GroupMember> ended =
         members.stream().filter(one -> one.hasEndedUndone() && one.state() != State.FAILED);
@@ -131,7 +133,7 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
     return skipped.contains(one.index());
   }
 
-  /** Whether every machine has done it, so that not even a stop is left to decide about. */
+  /** Whether the task has succeeded on every machine, which makes any stop irrelevant. */
   boolean isDone() {
     return members.stream().allMatch(one -> one.state() == State.DONE);
   }

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps a roll of a shared script to the texts that its first batch got, or that an operator has
- * accepted since. The leader checks before each batch. Each machine checks again before it runs its
- * task, which may have waited. Any thread but the node's own.
+ * Pins a roll of a shared script to the script versions that its first batch got, or that an
+ * operator has accepted since. The leader checks before each batch. Each machine checks again
+ * before it runs its task, which may have waited. Must not be called on the driver thread.
  */
 record RollTexts(FeatureContext context, ScriptTexts scripts) implements ExecutionHook {
 
@@ -36,14 +36,14 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
         .map(RollStop.Cause.UNTRIED::of);
   }
 
-  /** Returns the note that goes before the first batch. */
+  /** Returns the note that pins the script versions of the first batch. */
   GroupNote first(GroupReader group, List<GroupMember> batch) {
     return GroupNote.Scripts.of(texts(group, batch));
   }
 
   /**
-   * Returns the note of a retry. The failed machines try their texts. Other new texts are accepted
-   * only if the stop has told the operator about them.
+   * Returns the note that pins the script versions for a retry. It accepts the versions of the
+   * failed machines, and other new versions only if the stop reason told the operator about them.
    */
   GroupNote retried(GroupReader group, Roll roll) {
     boolean wasTold = group.notes().stop().filter(RollStop.Cause.UNTRIED::is).isPresent();
@@ -76,7 +76,10 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
     };
   }
 
-  /** An operator who retries or reopens a task asks for the newest text. */
+  /**
+   * Whether a task may run this script version. A task that an operator has retried or reopened
+   * always may.
+   */
   private boolean mayRun(TaskKey key, String text) {
     NodeClient client = context.client();
     return client

@@ -18,7 +18,7 @@ record StoredGroups(FeatureContext node) implements Groups {
     return readers(node.client()).map(GroupReader::tasks).toList();
   }
 
-  /** Returns what the groups need that still add tasks. */
+  /** Returns the tasks that retention must keep for unfinished groups. */
   static Set<TaskKey> needed(NodeClient client) {
     Set<TaskKey> needed = new HashSet<>();
     for (GroupReader group : readers(client).filter(one -> !one.isOver()).toList()) {

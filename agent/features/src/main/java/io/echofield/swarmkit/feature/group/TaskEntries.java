@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where the tasks of a group are read. On the node's thread.
+ * Reads a group's tasks from the archive or the ledger. Confined to the driver thread.
  *
  * @param archived the entries of forgotten tasks, numbered from 1; the ledger has all others
  */

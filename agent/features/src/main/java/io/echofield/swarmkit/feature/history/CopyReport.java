@@ -10,23 +10,21 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Describes when another node was away, and which of its history this node lacks.
- *
- * @param name of the other node
- * @param command what a person types to fetch the period over a metered link
+ * Describes when a peer was away, and which parts of its history this node lacks. {@code name} is
+ * the peer's name, and {@code command} is the command that fetches the period over a metered link.
  */
 public record CopyReport(HistoryCopy copy, String name, String command) {
-  /** What the summaries of a day need on a link, with some 30 readings; see HistorySliceTest. */
+  /** Transfer size of one day of summaries with about 30 readings; see HistorySliceTest. */
   static final long DAY_BYTES = 37_000;
 
-  /** Shorter times are not worth a line: the newest minute is nearly always missing. */
+  /** Minimum length of a gap that is reported. The latest minute is nearly always missing. */
   private static final long MISSING_MILLIS_MIN = TimeUnit.MINUTES.toMillis(1);
 
   /**
    * Adds to a document whether anything of a period is {@code known}, and the lists {@code away}
    * and {@code missing}, newest first.
    *
-   * @param why why the time that the other node still has was not fetched
+   * @param why the reason why history that the peer still has was not fetched
    */
   public void add(long spanMillis, long nowMillis, HistoryGap why, Map<String, Object> document)
       throws IOException {
@@ -39,7 +37,7 @@ public record CopyReport(HistoryCopy copy, String name, String command) {
 
     long keptFrom = Math.max(period.from(), nowMillis - HistoryExchange.KEPT_MILLIS);
     List<Window> lacking = copy.missing(new Window(keptFrom, nowMillis));
-    // Before its first summary the other node has nothing, as far as it has answered.
+    // As far as the peer has answered, it has no history before its first summary.
     long emptyUntil =
         Math.min(first.orElse(nowMillis), lacking.isEmpty() ? nowMillis : lacking.get(0).from());
     List<Window> gone = new ArrayList<>(List.of(new Window(period.from(), emptyUntil)));
@@ -71,7 +69,10 @@ public record CopyReport(HistoryCopy copy, String name, String command) {
     }
   }
 
-  /** A request begins up to 75 minutes before the missing time. */
+  /**
+   * Estimates the transfer size of a gap. A request begins up to 75 minutes before the missing
+   * time.
+   */
   private static long bytes(Window missing) {
     long minutes = TimeUnit.MILLISECONDS.toMinutes(missing.until() - missing.from()) + 75;
     return DAY_BYTES * minutes / TimeUnit.DAYS.toMinutes(1);

@@ -5,16 +5,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Joins the samples of a finer ring into samples of full clock periods, such as hours, for a
- * coarser ring.
- */
+/** Merges fine-grained samples into buckets aligned to the clock, such as hours. */
 final class Downsampler {
   private static final int WAITING_MAX = 1_000;
 
   private final long millis;
 
-  /** Complete ones that are not on disk yet, oldest first. */
+  /** Completed buckets that are not on disk yet, oldest first. */
   private final Deque<Sample> whole = new ArrayDeque<>();
 
   private Optional<Sample> begun = Optional.empty();
@@ -23,7 +20,7 @@ final class Downsampler {
     this.millis = millis;
   }
 
-  /** Takes the next sample; returns the joined one that it completes. */
+  /** Adds a sample. Returns the previous bucket if the sample starts a new one. */
   Optional<Sample> add(Sample next) {
     if (begun.isEmpty()) {
       begun = Optional.of(next);

@@ -25,34 +25,34 @@ import org.slf4j.LoggerFactory;
  * Stores the results of health cycles: each one for about a day, summaries of ten minutes for two
  * weeks and of hours for a year, in at most 3 MB.
  *
- * <p>Cycles are written every few minutes, to spare memory cards; a crash loses the unwritten ones.
- * Summaries are rebuilt from the finer samples, so a crash does not affect them further. While the
- * disk refuses writes, the history has a gap.
+ * <p>Cycles are written every few minutes, to reduce wear on SD cards; a crash loses the unwritten
+ * ones. Summaries are rebuilt from the finer samples, so a crash does not affect them further.
+ * While the disk refuses writes, the history has a gap.
  *
- * <p>Any thread. Only its own thread uses the files, and a health cycle never waits for it.
+ * <p>Thread-safe. Only its own thread uses the files, and a health cycle never waits for it.
  */
 public final class HealthHistory extends SampleStore implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthHistory.class);
 
-  /** How long cycles wait until they are written. A crash loses this much. */
+  /** Interval at which buffered cycles are written. A crash loses this much history. */
   static final long WRITE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
   /**
-   * The same after a reading became critical, or recovered: the last cycles may show why a machine
-   * crashed.
+   * Write interval after a reading became critical, or recovered: the last cycles may show why a
+   * machine crashed.
    */
   static final long WRITE_CHANGE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
-  /** Cycles are also written at this number. */
+  /** Number of buffered cycles that triggers a write. */
   static final int WRITE_CYCLES = 200;
 
-  /** Cycles that are kept while the disk refuses writes; older ones are dropped. */
+  /** Maximum number of cycles buffered while the disk refuses writes; older ones are dropped. */
   static final int WAITING_CYCLES_MAX = 1_000;
 
   /** Summaries are written in groups of this size. */
   private static final int WRITE_SUMMARIES = 6;
 
-  /** Files of a finer ring that are read to rebuild unwritten summaries. */
+  /** Number of files of a finer ring that are read to rebuild unwritten summaries. */
   private static final int RECENT_FILES = 2;
 
   private static final long CLOSE_MILLIS = 2_000;
@@ -64,7 +64,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   private final Ring hours;
   private final ThreadPoolExecutor thread;
 
-  // of the thread
+  // Confined to the executor's thread.
   private final List<Sample> waiting = new ArrayList<>();
   private final Downsampler tens = new Downsampler(TimeUnit.MINUTES.toMillis(10));
   private final Downsampler sixties = new Downsampler(TimeUnit.HOURS.toMillis(1));
@@ -76,7 +76,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   private Set<String> critical = Set.of();
   private boolean changed;
 
-  /** Does not touch the folder yet. */
+  /** Creates a history without accessing the folder yet. */
   public HealthHistory(Path folder) {
     this.cycles = new Ring(folder, "cycles", 3 << 19);
     this.minutes = new Ring(folder, "minutes", 1 << 19);
@@ -92,7 +92,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy());
   }
 
-  /** Takes the result of a cycle. Returns immediately. */
+  /** Records the result of a health cycle. Returns immediately. */
   public void add(long wallMillis, long monoMillis, Findings found) {
     thread.execute(() -> take(wallMillis, monoMillis, found));
   }
@@ -199,7 +199,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   }
 
   /**
-   * Passes on the summaries of ten minutes, and last the one that grows. Only from {@link #read}.
+   * Visits the ten-minute summaries, ending with the incomplete one. Call only from {@link #read}.
    */
   void forEachSummary(Consumer<Sample> use) throws IOException {
     load();
@@ -207,12 +207,12 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     tens.begun().ifPresent(use);
   }
 
-  /** Only from {@link #read}. */
+  /** Whether the current process recorded the sample. Call only from {@link #read}. */
   boolean isOfThisProcess(Sample sample) {
     return sample.run() == run;
   }
 
-  /** Passes on the finest samples of each time. */
+  /** Visits the samples, using the finest resolution available for each period. */
   @Override
   void forEach(Consumer<Sample> use) throws IOException {
     load();
@@ -225,10 +225,10 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   }
 
   /**
-   * Passes on samples of one ring.
+   * Visits the samples of one ring.
    *
    * @param before samples that begin with this cycle or later come from a finer ring
-   * @param told the last cycle that was passed on
+   * @param told holds the number of the last cycle visited
    */
   private static void each(
       Ring ring, List<Sample> unwritten, long before, long[] told, Consumer<Sample> use)
@@ -253,7 +253,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Writes the waiting samples, if the disk is fast enough. */
+  /** Writes the buffered samples, waiting at most two seconds for the disk. */
   @Override
   public void close() {
     thread.execute(

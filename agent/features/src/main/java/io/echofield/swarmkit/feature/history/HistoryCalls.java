@@ -18,15 +18,24 @@ record HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange 
   private static final long YEAR_SECONDS = TimeUnit.DAYS.toSeconds(366);
   private static final int POINTS_MAX = 1_000;
 
-  /** Wait for another node: long enough for three requests, shorter than a command's timeout. */
+  /**
+   * Default time to wait for a peer: long enough for three requests, shorter than a command's
+   * timeout.
+   */
   private static final long WAIT_SECONDS = 7;
 
   private static final long WAIT_SECONDS_MAX = 40;
 
-  /** Shorter gaps do not count as an absence: the node may have been busy. */
+  /**
+   * Minimum gap that is treated as an absence. During a shorter one, the node may just have been
+   * busy.
+   */
   private static final long GAP_MILLIS_MIN = TimeUnit.MINUTES.toMillis(3);
 
-  /** {@code paid}: whether the history of another node may come over metered links. */
+  /**
+   * Handles {@code health.history}. {@code paid} allows fetching a peer's history over metered
+   * links.
+   */
   Map<String, Object> answer(Arguments arguments, boolean paid) throws IOException {
     if (paid && arguments.optionalText("node").isEmpty()) {
       throw new CallRefusal(
@@ -66,12 +75,12 @@ record HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange 
         samples, node.isLive(), System.currentTimeMillis(), Math.max(GAP_MILLIS_MIN, 4 * interval));
   }
 
-  /** Adds to an answer of {@code why.health} since when each reading has been unwell. */
+  /** Adds the time at which each reading became unhealthy to a {@code why.health} response. */
   Optional<Record> withSince(HealthExplanation answer) {
     try {
       return Optional.of(answer.since(report(history).lasting(TimeUnit.DAYS.toMillis(1))));
     } catch (IOException e) {
-      return Optional.empty(); // the reasons are useful without a time
+      return Optional.empty(); // The response is still useful without the times.
     }
   }
 

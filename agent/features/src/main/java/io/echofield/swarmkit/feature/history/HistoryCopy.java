@@ -23,17 +23,17 @@ import java.util.stream.Stream;
  *
  * <p>Each excerpt is a file {@code part-FROM-UNTIL}, which appears complete or not at all. So the
  * names say which time is known, also after a crash. Empty files {@code away-FROM-UNTIL} say when
- * the node was out of contact, and {@code wanted} that its history is still to be fetched. Any
- * thread.
+ * the node was out of contact, and {@code wanted} that its history is still to be fetched.
+ * Thread-safe.
  */
 public final class HistoryCopy extends SampleStore {
-  /** Of one node; the oldest excerpts are deleted first. */
+  /** Maximum size of one node's history. The oldest excerpts are deleted first. */
   static final int BYTES_MAX = 1 << 20;
 
   static final int PARTS_MAX = 500;
   static final int ABSENCES_MAX = 32;
 
-  /** A further node takes the place of the one that sent nothing for the longest time. */
+  /** Maximum number of nodes whose history is stored. The least recently updated one is evicted. */
   static final int NODES_MAX = 100;
 
   private static final String PART = "part";
@@ -45,7 +45,7 @@ public final class HistoryCopy extends SampleStore {
   private final Path folder;
   private final Object lock;
 
-  /** {@code lock}: the same for all copies in {@code root}. */
+  /** Creates the copy for one node. All copies in {@code root} must share {@code lock}. */
   HistoryCopy(Path root, Author of, Object lock) {
     this.folder = root.resolve(of.bytes().hex());
     this.lock = lock;
@@ -119,7 +119,9 @@ public final class HistoryCopy extends SampleStore {
     }
   }
 
-  /** Deletes all excerpts if one ends after this time: the clock by which they came was wrong. */
+  /**
+   * Deletes all excerpts if one ends after this time: they were fetched while the clock was wrong.
+   */
   void forgetIfAfter(long millis) {
     synchronized (lock) {
       List<Window> parts = windows(PART);
@@ -155,7 +157,10 @@ public final class HistoryCopy extends SampleStore {
     }
   }
 
-  /** Where two excerpts overlap, the later one applies: the earlier one may end in a summary. */
+  /**
+   * Visits all samples. Where two excerpts overlap, the later one wins, because the earlier one may
+   * end in an incomplete summary.
+   */
   @Override
   void forEach(Consumer<Sample> use) throws IOException {
     List<Window> parts = windows(PART);
@@ -178,7 +183,7 @@ public final class HistoryCopy extends SampleStore {
     }
   }
 
-  /** Deletes a damaged file, so that its time is fetched again. */
+  /** Reads an excerpt's samples. Deletes a damaged file, so that its period is fetched again. */
   private List<Sample> samples(Window part) throws IOException {
     Path file = file(PART, part);
     boolean small = Files.size(file) <= HistoryMessenger.SUMMARIES_BYTES_MAX;
@@ -192,7 +197,7 @@ public final class HistoryCopy extends SampleStore {
     }
   }
 
-  /** The other node may check its health less often than this one. */
+  /** Returns at least an hour, because the peer may check its health less often than this node. */
   @Override
   long pauseMillis(long ownMillis) {
     return Math.max(ownMillis, TimeUnit.HOURS.toMillis(1));

@@ -27,27 +27,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exchanges summaries of past health with other nodes, beside the ledger: when a node returns, and
- * when a person looks. Its thread exists only while there is something to do. Any thread.
+ * Exchanges health history summaries with peers, outside the ledger: when a peer returns, and when
+ * a user requests them. Its thread exists only while there is work. Thread-safe.
  */
 public final class HistoryExchange implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryExchange.class);
 
-  /** How far back nodes keep summaries of ten minutes. */
+  /** How long nodes keep ten-minute summaries. */
   public static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(14);
 
-  /** A node was away if it was silent for this many maximum ages of health: an hour, by default. */
+  /**
+   * Length of silence, in multiples of {@code sync.max_age}, after which a node is considered to
+   * have been away: an hour by default.
+   */
   private static final int AWAY_AGES = 4;
 
-  /** A person who looks again within this time causes no request. */
+  /** Time for which fetched history is fresh, so that viewing it again sends no request. */
   private static final long FRESH_MILLIS = 10_000;
 
-  /** Size of the frames that wait for the thread; further ones are dropped and requested again. */
+  /** Maximum total size of the queued frames; further ones are dropped and requested again. */
   private static final int INBOX_BYTES_MAX = 1 << 20;
 
   private static final int FRAME_OVERHEAD_BYTES = 256;
 
-  // fixed
+  // Set at construction.
   private final Path folder;
   private final Author self;
   private final Supplier<HistoryWire> wire;
@@ -63,12 +66,12 @@ public final class HistoryExchange implements AutoCloseable {
 
   private volatile Optional<NodeDriver> driver = Optional.empty();
 
-  // of the thread, made when first needed
+  // Confined to the executor's thread, and created on first use.
   private HistoryMessenger post;
   private HistoryFetcher fetcher;
   private Optional<Future<?>> timer = Optional.empty();
 
-  /** Does not touch the folder yet. */
+  /** Creates an exchange without accessing the folder yet. */
   public HistoryExchange(
       Path folder,
       Author self,
@@ -88,7 +91,7 @@ public final class HistoryExchange implements AutoCloseable {
     thread.setRemoveOnCancelPolicy(true);
   }
 
-  /** Begins to ask and answer. Without this, only the stored copies can be read. */
+  /** Starts sending and answering requests. Until then, only the stored copies can be read. */
   public void start(NodeDriver running) {
     driver = Optional.of(running);
     if (folder.toFile().isDirectory()) {
@@ -96,12 +99,12 @@ public final class HistoryExchange implements AutoCloseable {
     }
   }
 
-  /** Returns what this node has of another one's history. */
+  /** Returns the local copy of a peer's history. */
   public HistoryCopy copy(Author of) {
     return new HistoryCopy(folder, of, this);
   }
 
-  /** Looks for nodes that returned. The node's thread; never blocks. */
+  /** Checks for peers that have returned. Call on the driver thread; never blocks. */
   public void attend(SwarmNode node, Now now) {
     returns.look(node, now, this::heard);
   }
@@ -117,7 +120,8 @@ public final class HistoryExchange implements AutoCloseable {
               copy(peer).returned(silence);
               wanted.add(peer);
             }
-            // An answer to a node whose clock is a little behind serves this one too.
+            // End the period slightly early, so that a reply to a node whose clock is a little
+            // behind also satisfies this one.
             long now = System.currentTimeMillis();
             long until = now - Math.min(maxAgeMillis, HistorySlice.CLOCK_MILLIS);
             fetcher.afterReturn(peer, new Window(now - KEPT_MILLIS, until), mono());
@@ -125,7 +129,7 @@ public final class HistoryExchange implements AutoCloseable {
     }
   }
 
-  /** Takes what a link received, if it is about past health. Never blocks. */
+  /** Handles an incoming frame if it carries health history. Never blocks. */
   public void coming(LinkName link, Incoming incoming) {
     if (FrameWire.hasHistory(incoming.payload()) && !incoming.retained()) {
       int bytes = incoming.payload().size() + FRAME_OVERHEAD_BYTES;
@@ -141,9 +145,9 @@ public final class HistoryExchange implements AutoCloseable {
   }
 
   /**
-   * Fetches what is missing of a node's last days.
+   * Fetches the missing parts of a peer's recent history.
    *
-   * @param paid whether a person has accepted the cost of metered links
+   * @param paid whether a user has accepted the cost of metered links
    * @return completes with the reason why something may still be missing
    */
   public CompletableFuture<HistoryGap> fetch(Author of, long spanMillis, boolean paid) {
@@ -188,7 +192,7 @@ public final class HistoryExchange implements AutoCloseable {
     try {
       copy(peer).notWanted();
     } catch (IOException e) {
-      // The next start asks once more.
+      // Harmless: the history is requested once more after the next start.
     }
   }
 
@@ -196,7 +200,7 @@ public final class HistoryExchange implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
-  /** Returns when nothing is written any more, if the disk is fast enough. */
+  /** Stops the exchange, waiting at most two seconds for writes in progress. */
   @Override
   public void close() {
     thread.shutdownNow();

@@ -30,7 +30,7 @@ final class HistoryFeature implements Feature {
     this.history = history;
     this.exchange = exchange;
     this.calls = new HistoryCalls(node, history, exchange);
-    // Not in start(): the links are up by then, and a peer may already have returned.
+    // Start here, not in start(): by then the links are up, and a peer may already have returned.
     if (node.isLive()) {
       exchange.start(node.driver());
     }

@@ -19,28 +19,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests what this node lacks of other nodes' histories, the newest part first, and stores the
- * answers. It also uses answers to other nodes, and does not ask while these come. One thread.
+ * Fetches the missing parts of peers' histories, newest first, and stores them. It also uses
+ * replies addressed to other nodes, and sends no requests while those arrive. Not thread-safe.
  */
 final class HistoryFetcher {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFetcher.class);
 
-  /** Wait for an answer, doubled after each request in vain. Metered links may be slow. */
+  /**
+   * Initial reply timeout, doubled after each unanswered request. Metered links may be slow and get
+   * a longer one.
+   */
   private static final long RETRY_MILLIS = 2_000;
 
   private static final long PAID_RETRY_MILLIS = 10_000;
 
-  /** Unanswered requests in a row for a person, and after a return: 14 s, and 17 minutes. */
+  /**
+   * Maximum number of consecutive unanswered requests for a user (14 s in total). After a peer's
+   * return, the limit is higher (17 minutes).
+   */
   private static final int TRIES = 3;
 
   private static final int TRIES_AFTER_RETURN = 9;
 
-  /** By then all nodes have noticed a return, so that they use the same answers. */
+  /**
+   * Time within which all nodes notice a peer's return. Waiting for it lets them share the same
+   * replies.
+   */
   private static final long NOTICE_MILLIS = 2 * SilenceTracker.LOOK_MILLIS;
 
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-  // fixed
+  // Set at construction.
   private final Author self;
   private final HistoryMessenger post;
   private final Function<Author, HistoryCopy> copies;
@@ -68,7 +77,10 @@ final class HistoryFetcher {
     }
   }
 
-  /** {@code settled}: gets the nodes that returned and are not to be asked again. */
+  /**
+   * Creates a fetcher. {@code settled} is called for each returned peer that need not be asked
+   * again.
+   */
   HistoryFetcher(
       Author self,
       HistoryMessenger post,
@@ -84,21 +96,22 @@ final class HistoryFetcher {
     return wishes.containsKey(about);
   }
 
-  /** Fetches a period of a node that returned, unless something of it is being fetched. */
+  /** Schedules a fetch from a peer that has returned, unless one is already in progress. */
   void afterReturn(Author about, Window period, long nowMono) {
     long spread = NOTICE_MILLIS + 500L * wishes.size();
     long dueMono = nowMono + NOTICE_MILLIS + ThreadLocalRandom.current().nextLong(spread);
     wishes.putIfAbsent(about, new Wish(period, false, true, dueMono));
   }
 
-  /** Fetches a period for a person who waits. */
+  /** Fetches a period for a waiting user. */
   CompletableFuture<HistoryGap> forPerson(Author about, Window period, boolean paid, long nowMono) {
     Wish wish = wishes.get(about);
     if (wish == null || (paid && !wish.paid)) {
       Optional.ofNullable(wish).ifPresent(before -> before.outcome.complete(HistoryGap.ASKING));
       wish = new Wish(period, paid, false, nowMono);
       wishes.put(about, wish);
-    } else if (paid == wish.paid) { // what nobody pays for must not widen a paid period
+      // A request that does not allow metered links must not widen one that does.
+    } else if (paid == wish.paid) {
       wish.period = new Window(Math.min(period.from(), wish.period.from()), period.until());
       if (wish.outcome.isDone() || wish.answers + wish.tries == 0) {
         wish.outcome = wish.outcome.isDone() ? new CompletableFuture<>() : wish.outcome;
@@ -109,13 +122,13 @@ final class HistoryFetcher {
     return wish.outcome;
   }
 
-  /** Takes a verified reply about a node for which {@link #wishes} holds. */
+  /** Handles a verified reply about a node for which {@link #wishes} returns true. */
   void take(HistoryMessage reply, long nowMillis, long nowMono) {
     Author about = reply.about();
     Wish wish = wishes.get(about);
     boolean mine = reply.to().equals(self);
     if (Math.abs(reply.clockMillis() - nowMillis) >= HistorySlice.CLOCK_MILLIS) {
-      return; // it is old, or its times are by another clock
+      return; // The reply is stale, or its times refer to a different clock.
     } else if (reply.kind() != Kind.ANSWER) {
       if (mine) {
         end(about, HistoryGap.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
@@ -169,8 +182,8 @@ final class HistoryFetcher {
       wish.outcome.complete(HistoryGap.NO_ANSWER);
     }
     Window newest = missing.get(missing.size() - 1);
-    // The summary in which the known time ends has grown since. From a full hour on, so that
-    // frequent requests replace each other's files.
+    // Refetch the last known summary, which has grown since. Start at a full hour, so that frequent
+    // requests replace each other's files.
     long from =
         Math.max(0, newest.from() - 3 * HistorySlice.CLOCK_MILLIS) / HOUR_MILLIS * HOUR_MILLIS;
     long until = newest.until() == wish.period.until() ? nowMillis : newest.until();
@@ -178,7 +191,8 @@ final class HistoryFetcher {
     try {
       if (post.isSlowToReach(about)) {
         if (wish.afterReturn) {
-          end(about, HistoryGap.METERED, false); // the line is needed for the backlog of tasks
+          // The slow link is needed for the backlog of tasks.
+          end(about, HistoryGap.METERED, false);
           return;
         }
         wish.dueMono += SlowLine.DELAY_MILLIS;
@@ -189,11 +203,14 @@ final class HistoryFetcher {
               nowMono)
           .ifPresent(why -> end(about, HistoryGap.valueOf(why.name()), false));
     } catch (IOException e) {
-      // The node is busy or stops: this counts as a request in vain.
+      // The node is busy or stopping; treat the request as unanswered.
     }
   }
 
-  /** {@code forGood}: otherwise a node that returned is asked when there is news of it. */
+  /**
+   * Ends a fetch. Unless {@code forGood} is set, a returned peer is asked again when it is next
+   * seen.
+   */
   private void end(Author about, HistoryGap why, boolean forGood) {
     Wish wish = wishes.remove(about);
     if (wish.afterReturn && forGood) {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.history;
 
 import java.util.Locale;
 
-/** Why this node lacks a part of another one's history. */
+/** The reason why part of a peer's history is missing on this node. */
 public enum HistoryGap {
   ASKING("It is being fetched from NODE. Try again in a moment."),
   NO_ANSWER(

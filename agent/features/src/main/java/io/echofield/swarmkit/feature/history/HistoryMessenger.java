@@ -26,41 +26,49 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Sends and receives messages about past health, answers requests for this node's own, and forwards
- * those of others. All that others can make it send is rate-limited. One thread.
+ * Sends and receives health history messages, answers requests for this node's history, and
+ * forwards other requests. All traffic that peers can trigger is rate-limited. Not thread-safe.
  */
 final class HistoryMessenger {
-  /** Leaves room for the other fields of a message. */
+  /** Maximum size of the summaries in a message, leaving room for its other fields. */
   static final int SUMMARIES_BYTES_MAX = HistoryWire.MESSAGE_BYTES_MAX - 256;
 
-  /** What others can make this node send: on metered links in a day, on others in an hour. */
+  /**
+   * Maximum traffic that peers can trigger per day on metered links. The limit for other links is
+   * per hour.
+   */
   static final int METERED_BYTES_MAX = 1_000_000;
 
   static final int FREE_BYTES_MAX = 4_000_000;
 
-  /** An answer is short, because a lost frame loses all of it. */
+  /** Target size of a reply. It is small, because one lost frame loses the whole reply. */
   private static final int ANSWER_BYTES = 16_384;
 
   private static final int ANSWER_FRAMES = 32;
 
-  /** Reading the history counts like sending this much, so that empty answers are limited too. */
+  /**
+   * Bytes charged to the rate limit for each read of the history, so that empty replies are limited
+   * too.
+   */
   private static final int READ_BYTES = 2_048;
 
-  /** For this long an answer is in transit to all that ask on its link. */
+  /** Time for which a reply is assumed to be in transit to all requesters on its link. */
   private static final long ANSWERED_MILLIS = 1_500;
 
-  /** Senders whose messages are incomplete; the oldest one is dropped and requested again. */
+  /**
+   * Maximum number of partially received messages; the oldest one is dropped and requested again.
+   */
   private static final int INCOMPLETE_MAX = 16;
 
   private static final long QUERY_SECONDS = 5;
 
-  // fixed
+  // Set at construction.
   private final Author self;
   private final HistoryWire wire;
   private final NodeDriver driver;
   private final HealthHistory history;
 
-  // what others may still cause
+  // Rate limits for work that peers trigger.
   private final TokenBucket checks = new TokenBucket(256, 16);
   private final TokenBucket free = new TokenBucket(FREE_BYTES_MAX, FREE_BYTES_MAX / 3_600);
   private final TokenBucket metered =
@@ -80,10 +88,11 @@ final class HistoryMessenger {
   }
 
   /**
-   * Takes a frame, and answers or forwards the message that it completes.
+   * Handles a frame, and answers or forwards the message that it completes.
    *
-   * @param wished whether this node waits for the history of a node
-   * @return a verified reply about such a node, whoever asked for it
+   * @param wished tests whether this node is fetching a given node's history
+   * @return a verified reply about a node whose history is being fetched, even if another node
+   *     requested it
    */
   Optional<HistoryMessage> take(LinkName link, Bytes frame, Predicate<Author> wished, long nowMono)
       throws IOException {
@@ -143,14 +152,14 @@ final class HistoryMessenger {
                         .isPresent());
   }
 
-  /** Forwards a message; returns why it cannot, if so. */
+  /** Forwards a message. Returns the reason if it cannot. */
   private Optional<Kind> pass(Signed signed, int hops, long nowMono) throws IOException {
     return hops > HistoryWire.HOPS_MAX
         ? Optional.of(Kind.UNREACHABLE)
         : send(signed.message(), signed.bytes(), hops, nowMono);
   }
 
-  /** Answers a request; returns a refusal if the asking node is to get one. */
+  /** Answers a request. Returns the refusal to send to the requester, if any. */
   private Optional<Kind> answer(HistoryMessage request, Author asker, Route route, long nowMono)
       throws IOException {
     if (route.refusal(request.paid()).isPresent()) {
@@ -195,7 +204,7 @@ final class HistoryMessenger {
     }
   }
 
-  /** Sends a request of this node; returns why it cannot, if so. */
+  /** Sends this node's own request. Returns the reason if it cannot. */
   Optional<Kind> request(HistoryMessage request, long nowMono) throws IOException {
     return send(request, wire.sign(request), 0, nowMono);
   }

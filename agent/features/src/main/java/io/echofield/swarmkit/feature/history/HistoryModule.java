@@ -15,9 +15,9 @@ import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HistoryWire;
 import jakarta.inject.Singleton;
 
-/** The health history of this node, and copies of those of its peers. */
+/** Guice module for this node's health history and its copies of peers' histories. */
 public final class HistoryModule extends FeatureModule {
-  /** May be removed while the node does not run. */
+  /** The history's directory. It may be deleted while the node is stopped. */
   private static final String FOLDER = "health-history";
 
   @Provides

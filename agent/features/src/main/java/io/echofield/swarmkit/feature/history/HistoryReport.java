@@ -12,10 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Builds documents from a health history.
- *
- * @param live whether the node is running, so that present problems continue
- * @param gapMillis a longer time without a cycle is an absence of the node
+ * Builds API responses from a health history. If {@code live} is set, the node is running and
+ * current problems are ongoing. A gap between cycles longer than {@code gapMillis} is reported as
+ * an absence.
  */
 public record HistoryReport(SampleStore history, boolean live, long nowMillis, long gapMillis) {
   private static final int PERIODS_MAX = 200;
@@ -45,7 +44,9 @@ public record HistoryReport(SampleStore history, boolean live, long nowMillis, l
     }
   }
 
-  /** Returns since when each unwell reading has been so, by name, as RFC 3339 times. */
+  /**
+   * Returns the RFC 3339 time at which each unhealthy reading became unhealthy, by reading name.
+   */
   public SortedMap<String, String> lasting(long spanMillis) throws IOException {
     SortedMap<String, String> since = new TreeMap<>();
     Map<String, Object> document = new LinkedHashMap<>();
@@ -59,7 +60,7 @@ public record HistoryReport(SampleStore history, boolean live, long nowMillis, l
     return since;
   }
 
-  /** The readings of a history. */
+  /** Collects the reading names and sample times of a history. */
   private static final class Known {
     final SampleTimes times = new SampleTimes();
     final SortedSet<String> names = new TreeSet<>();

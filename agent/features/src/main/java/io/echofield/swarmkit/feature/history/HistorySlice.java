@@ -9,15 +9,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** All summaries of a node that begin in a period, encoded, by the clock of a node that asked. */
+/**
+ * The encoded summaries of a node that begin within a period. Times refer to the requester's clock.
+ */
 record HistorySlice(Window window, Bytes summaries) {
-  /** Clocks that differ by less count as equal, because a request may take that long. */
+  /**
+   * Tolerated clock skew. Smaller differences are ignored, because a request may take that long.
+   */
   static final long CLOCK_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-  /** Largest content of an excerpt when it is inflated. */
+  /** Maximum size of a slice after decompression. */
   private static final int INFLATED_BYTES_MAX = 131_072;
 
-  /** Two days of ten minutes each. */
+  /** Maximum number of summaries in a slice: two days of ten-minute summaries. */
   private static final int SUMMARIES_MAX = 288;
 
   private static final long MINUTE_MILLIS = TimeUnit.MINUTES.toMillis(1);
@@ -26,8 +30,8 @@ record HistorySlice(Window window, Bytes summaries) {
   /**
    * Returns the newest part of a period of this node's own history.
    *
-   * @param clockMillis the present time by the asking node's clock
-   * @param bytesMax the excerpt is larger only if it has a single summary
+   * @param clockMillis the current time by the requester's clock
+   * @param bytesMax the size limit, which only a slice with a single summary may exceed
    */
   static HistorySlice of(
       HealthHistory history, Window asked, long clockMillis, long nowMillis, int bytesMax)
@@ -36,7 +40,7 @@ record HistorySlice(Window window, Bytes summaries) {
     int count = Math.min(found.size(), SUMMARIES_MAX);
     while (true) {
       long from = count == found.size() ? asked.from() : cut(found, found.size() - count);
-      // The period shrinks to a second at most, so that each answer is progress.
+      // Keep the window at least one second long, so that each reply makes progress.
       Window window = new Window(Math.min(from, asked.until() - 1_000), asked.until());
       List<Sample> part = found.subList(found.size() - count, found.size());
       part = part.stream().filter(sample -> window.has(sample.fromMillis())).toList();
@@ -52,8 +56,8 @@ record HistorySlice(Window window, Bytes summaries) {
   }
 
   /**
-   * Returns the second from which an excerpt has the summaries from an index on. It must not claim
-   * the time before the first of them, which the summary before covers.
+   * Returns the start time, in whole seconds, of a slice that begins with the summary at {@code
+   * index}. The slice must not claim the time that the previous summary covers.
    */
   private static long cut(List<Sample> found, int index) {
     long after = found.get(index - 1).fromMillis() + 1_000;
@@ -61,7 +65,7 @@ record HistorySlice(Window window, Bytes summaries) {
     return Math.max(after, first) / 1_000 * 1_000;
   }
 
-  /** Returns the newest summaries of a period, and one more than an excerpt can have. */
+  /** Returns the newest summaries of a period, up to one more than fit into a slice. */
   private static List<Sample> newest(
       HealthHistory history, Window asked, long clockMillis, long nowMillis) throws IOException {
     long ahead = clockMillis - nowMillis;
@@ -91,7 +95,7 @@ record HistorySlice(Window window, Bytes summaries) {
   /**
    * Returns the summaries, oldest first.
    *
-   * @throws IOException if they break a limit, or are something else
+   * @throws IOException if the summaries exceed a limit or are malformed
    */
   List<Sample> samples() throws IOException {
     List<Sample> samples = SampleCodec.decoded(summaries.toArray(), INFLATED_BYTES_MAX);
@@ -129,7 +133,7 @@ record HistorySlice(Window window, Bytes summaries) {
         && isShort(span.badToMillis());
   }
 
-  /** Negative if the clock was set back. */
+  /** Whether a duration is within an hour of zero. It is negative if the clock was set back. */
   private static boolean isShort(long millis) {
     return -HOUR_MILLIS <= millis && millis <= HOUR_MILLIS;
   }

@@ -11,13 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The history of another node, for a person who looks at it.
- *
- * @param heard whether the node was ever reachable
- */
+/** Fetches a peer's health history for a user. */
 record PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean heard) {
-  /** Even a caller that does not wait learns that there is no way to the node. */
+  /**
+   * Minimum wait, so that even a caller that does not want to wait learns that there is no route to
+   * the peer.
+   */
   private static final long WAIT_MILLIS_MIN = 200;
 
   /**
@@ -41,7 +40,7 @@ record PeerHistoryView(HistoryExchange exchange, Author author, String name, boo
   private static Optional<PeerHistoryView> find(
       FeatureContext own, HistoryExchange exchange, SwarmNode node, String typed) {
     Author author = new Lookup(node).node(typed, own.name());
-    // The name comes from another machine, and goes into a command that people copy.
+    // Validate the name: it comes from another machine, and goes into a command that users copy.
     String name = NodeId.isLegal(node.nameOf(author)) ? node.nameOf(author) : author.toString();
     boolean heard = node.board().peer(author).isPresent();
     return author.equals(node.self())
@@ -49,7 +48,7 @@ record PeerHistoryView(HistoryExchange exchange, Author author, String name, boo
         : Optional.of(new PeerHistoryView(exchange, author, name, heard));
   }
 
-  /** Fetches what this node lacks of a period, and adds to a document what it still lacks then. */
+  /** Fetches the missing parts of a period, and adds the remaining gaps to the document. */
   HistoryCopy fetch(long seconds, boolean paid, long waitSeconds, Map<String, Object> document)
       throws IOException {
     long spanMillis = seconds * 1_000;
@@ -70,7 +69,7 @@ record PeerHistoryView(HistoryExchange exchange, Author author, String name, boo
     return copy;
   }
 
-  /** Returns a time as it is typed, rounded up to hours. */
+  /** Formats a duration as a command-line argument, rounded up to hours. */
   private static String span(long seconds) {
     long hours = (seconds + 3_599) / 3_600;
     return hours % 24 == 0 ? hours / 24 + "d" : hours + "h";

@@ -7,9 +7,12 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
 
-/** A period in which one reading was not ok, or no cycle ended. Grows while it lasts. */
+/**
+ * A period in which one reading was unhealthy, or no health cycle completed. It is extended as
+ * samples are added.
+ */
 final class Period {
-  /** Replaces the state if the node did not run, or hung. */
+  /** The state reported for a period in which the node was stopped or hung. */
   static final String ABSENT = "absent";
 
   private final String name;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the periods with problems. Takes samples in their order. */
+/** Finds the periods with problems. Samples must be added in order. */
 final class Periods {
   private final SampleTimes times;
   private final long sinceMillis;
@@ -16,7 +16,7 @@ final class Periods {
   private final long pauseMillis;
   private final int max;
 
-  /** Ended and lasting periods, by their beginning; of too many the newest. */
+  /** Finished and ongoing periods, ordered by start. If there are too many, the newest are kept. */
   private final Deque<Period> found = new ArrayDeque<>();
 
   private final SortedMap<String, Period> open = new TreeMap<>();
@@ -24,11 +24,11 @@ final class Periods {
   private Optional<Sample> before = Optional.empty();
 
   /**
-   * Empty.
+   * Creates an empty collector.
    *
-   * @param sinceMillis periods that ended before are left out
-   * @param gapMillis a longer time without a sample is an absence of the node
-   * @param pauseMillis the same between two samples of one process
+   * @param sinceMillis periods that ended before this time are omitted
+   * @param gapMillis the gap between samples above which the node is considered absent
+   * @param pauseMillis the absence threshold between two samples of the same process
    */
   Periods(SampleTimes times, long sinceMillis, long gapMillis, long pauseMillis, int max) {
     this.times = times;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Summarises one reading in a limited number of equal steps. Takes samples in their order. */
+/** Summarises one reading in a limited number of equal steps. Samples must be added in order. */
 final class Points {
   private final SampleTimes times;
   private final String name;

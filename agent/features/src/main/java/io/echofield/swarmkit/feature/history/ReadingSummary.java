@@ -6,12 +6,12 @@ import io.echofield.swarmkit.core.health.Reading;
 /**
  * One reading during a {@link Sample}.
  *
- * @param low in thousandths, as {@code mean} and {@code high}
+ * @param low the minimum value, in thousandths like {@code mean} and {@code high}
  * @param looks the number of cycles, at least 1
  * @param state the worst state
- * @param badFromMillis when it was first not ok, from the start of the sample; 0 if it was always
- *     ok
- * @param badToMillis when it was last not ok
+ * @param badFromMillis when the reading was first unhealthy, relative to the start of the sample; 0
+ *     if it never was
+ * @param badToMillis when the reading was last unhealthy, relative to the start of the sample
  */
 record ReadingSummary(
     String name,
@@ -39,7 +39,7 @@ record ReadingSummary(
    */
   ReadingSummary and(ReadingSummary other, long laterMillis) {
     int all = looks + other.looks;
-    // The mean moves by a part of the difference: a sum of large values may not fit.
+    // Update the mean incrementally, because a sum of large values may overflow.
     long middle = mean + Math.round((other.mean - (double) mean) * other.looks / all);
     long badFrom = isBad() ? badFromMillis : other.badFromMillis + laterMillis;
     long badTo = other.isBad() ? other.badToMillis + laterMillis : badToMillis;

@@ -28,10 +28,12 @@ import java.util.zip.CRC32;
  * Not thread-safe.
  */
 final class Ring {
-  private static final int MAGIC = 0x45464800; // "EFH", and the version
+  private static final int MAGIC = 0x45464800; // "EFH", followed by a version byte.
   private static final int BLOCK_BYTES_MAX = 1 << 20;
 
-  /** Limits the number of files too, since crashes leave short ones. */
+  /**
+   * Maximum number of files. The size limit alone is not enough, because crashes leave short files.
+   */
   private static final int FILES_MAX = 64;
 
   private final Path folder;
@@ -41,7 +43,8 @@ final class Ring {
   private final long bytesMax;
 
   /**
-   * Whether the newest file can be continued; false until this process has started or checked one.
+   * Whether the newest file can be appended to; false until this process has started or checked
+   * one.
    */
   private boolean open;
 
@@ -58,7 +61,7 @@ final class Ring {
     void read(List<Sample> samples);
   }
 
-  /** Reads the newest files without damaged parts. */
+  /** Reads the newest files, each up to its first damaged block. */
   void read(int filesMax, Reader reader) throws IOException {
     List<Path> all = List.copyOf(files().values());
     for (Path file : all.subList(Math.max(0, all.size() - filesMax), all.size())) {
@@ -80,7 +83,7 @@ final class Ring {
   /** Reads a file; returns whether it is intact, of this version, and can be continued. */
   private static boolean read(Path file, Reader reader) throws IOException {
     if (Files.size(file) > 2L * BLOCK_BYTES_MAX) {
-      return false; // not ours
+      return false; // Too large to have been written by this class.
     }
     ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
     if (bytes.remaining() < Integer.BYTES || bytes.getInt() != MAGIC + SampleCodec.VERSION) {

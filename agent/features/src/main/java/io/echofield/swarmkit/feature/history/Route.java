@@ -8,22 +8,25 @@ import io.echofield.swarmkit.feature.Hops;
 import io.echofield.swarmkit.wire.HistoryMessage.Kind;
 import java.util.Optional;
 
-/** The first step of the way to a node; empty if the node is not reachable. */
+/** The first hop of the route to a node; empty if the node is not reachable. */
 record Route(Optional<Hop> hop) {
-  /** Finds the way: directly, or through the member that reports the node. The node's thread. */
+  /**
+   * Finds the route: direct, or through the member that reports the node. Call on the driver
+   * thread.
+   */
   static Route to(Author target, SwarmNode node) {
     return new Route(Hops.first(target, node, member -> node.hopTo(member, any -> true)));
   }
 
   /**
-   * Finds the way for a reply. A node that knows none, because it has just returned or hears little
-   * on a metered link, uses the way by which the request came. The node's thread.
+   * Finds the route for a reply. Falls back to the route of the request if none is known, as after
+   * a return or on a quiet metered link. Call on the driver thread.
    */
   static Route back(Author asker, LinkName link, Author sender, SwarmNode node) {
     return new Route(to(asker, node).hop().or(() -> node.hopTo(link, sender)));
   }
 
-  /** Returns why no history may go this way; empty if it may. */
+  /** Returns why history may not be sent over this route; empty if it may. */
   Optional<Kind> refusal(boolean paid) {
     if (hop.isEmpty()) {
       return Optional.of(Kind.UNREACHABLE);

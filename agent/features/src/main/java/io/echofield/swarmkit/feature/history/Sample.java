@@ -17,8 +17,8 @@ import java.util.TreeMap;
  * @param run the number of the first cycle of the same process
  * @param fromMillis when its first cycle ended, by the clock at that time
  * @param toMillis when its last cycle ended
- * @param monoMillis when its last cycle ended, by a clock that runs as long as the process
- * @param spans by name; each name once
+ * @param monoMillis when its last cycle ended, by the process's monotonic clock
+ * @param spans one summary per reading, sorted by name
  * @param reasons why a reading was not ok, by its name
  */
 record Sample(
@@ -30,7 +30,7 @@ record Sample(
     long monoMillis,
     List<ReadingSummary> spans,
     SortedMap<String, String> reasons) {
-  /** Readings of one cycle; further ones are dropped. */
+  /** Maximum number of readings per cycle; further ones are dropped. */
   static final int SPANS_MAX = 256;
 
   static final int REASON_CHARACTERS_MAX = 160;

@@ -32,10 +32,10 @@ final class SampleCodec {
   private static final List<HealthState> STATES =
       List.of(HealthState.OK, HealthState.DEGRADED, HealthState.CRITICAL, HealthState.OFFLINE);
 
-  /** More elements than any node writes in one block. */
+  /** Upper bound for a decoded count; larger than any that a node writes in one block. */
   private static final int COUNT_MAX = 1 << 20;
 
-  /** More than the cycles that wait for a failing disk, with all readings. */
+  /** Maximum decompressed size; larger than a full buffer of cycles with all readings. */
   private static final int INFLATED_BYTES_MAX = 64 << 20;
 
   private static final Sample NONE = new Sample(0, 0, 0, 0, 0, 0, List.of(), new TreeMap<>());
@@ -102,13 +102,13 @@ final class SampleCodec {
   /**
    * Reads the result of {@link #encoded}.
    *
-   * @throws IOException if it is something else
+   * @throws IOException if the data is malformed
    */
   static List<Sample> decoded(byte[] bytes) throws IOException {
     return decoded(bytes, INFLATED_BYTES_MAX);
   }
 
-  /** The same, if the content ends within so many bytes when it is inflated. */
+  /** Decodes samples whose decompressed size is at most {@code inflatedBytesMax}. */
   static List<Sample> decoded(byte[] bytes, int inflatedBytesMax) throws IOException {
     Inflater inflater = new Inflater(true);
     try (InputStream packed = new InflaterInputStream(new ByteArrayInputStream(bytes), inflater)) {

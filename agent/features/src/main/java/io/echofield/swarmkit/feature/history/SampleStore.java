@@ -11,15 +11,16 @@ public abstract class SampleStore {
   /**
    * Calls a reader while the files do not change.
    *
-   * @throws IOException if the disk does not answer
+   * @throws IOException if reading fails or times out
    */
   abstract <T> T read(Callable<T> reader) throws IOException;
 
-  /** Passes on all samples in the order of time. Only from {@link #read}. */
+  /** Visits all samples in time order. Call only from {@link #read}. */
   abstract void forEach(Consumer<Sample> use) throws IOException;
 
   /**
-   * Returns the longest usual interval between two cycles of one process, given this node's own.
+   * Returns the longest expected interval between two cycles of one process, given the value for
+   * the local node.
    */
   long pauseMillis(long ownMillis) {
     return ownMillis;

@@ -9,12 +9,12 @@ import java.util.TreeMap;
  * their time from the first one that the same process took with a valid clock.
  */
 final class SampleTimes {
-  /** Unknown, because the process ended before its clock was set. */
+  /** The time of a sample whose process ended before its clock was set. */
   static final long UNKNOWN = Long.MIN_VALUE;
 
   private final SortedMap<Long, Long> starts = new TreeMap<>();
 
-  /** Learns from a sample; takes all samples before the first query. */
+  /** Records a sample's clock offset. Call for all samples before the first query. */
   void learn(Sample sample) {
     if (WallTime.isPossible(sample.toMillis())) {
       starts.putIfAbsent(sample.run(), sample.toMillis() - sample.monoMillis());

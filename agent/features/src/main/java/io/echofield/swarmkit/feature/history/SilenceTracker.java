@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Reports for how long each peer was silent before its newest message. Only operators look, and all
- * nodes of an open swarm. It never wakes the node. The node's thread.
+ * Reports for how long each peer was silent before its newest message. Active only on operators,
+ * and on all nodes of an open swarm. It never wakes the node. Confined to the driver thread.
  */
 final class SilenceTracker {
   static final long LOOK_MILLIS = 2_000;
@@ -20,7 +20,10 @@ final class SilenceTracker {
   private final SortedMap<Author, Long> heard = new TreeMap<>();
   private long nextMono = Long.MIN_VALUE;
 
-  /** The first call sees what the store had, so a restart of this node hides no absence. */
+  /**
+   * Reports each peer seen since the last poll. The first call records the stored times, so a
+   * restart of this node hides no absence.
+   */
   void look(SwarmNode node, Now now, BiConsumer<Author, Window> silence) {
     if (now.monoMillis() < nextMono) {
       return;

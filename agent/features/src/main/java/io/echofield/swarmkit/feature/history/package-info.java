@@ -1,2 +1,5 @@
-/** What the health of this node and of others was, in bounded files, and how nodes exchange it. */
+/**
+ * The health history of this node and its peers, stored in size-limited files and exchanged between
+ * nodes.
+ */
 package io.echofield.swarmkit.feature.history;

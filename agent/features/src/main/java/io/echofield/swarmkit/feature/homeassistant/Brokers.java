@@ -5,19 +5,22 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import java.util.List;
 import java.util.Optional;
 
-/** Port: the brokers at which Home Assistant may listen. */
+/** Provides the MQTT brokers to which Home Assistant may be connected. */
 public interface Brokers {
   /**
    * A configured broker that is not the swarm's.
    *
-   * @param clientId of the node's link to it, if the configuration gives one
-   * @param topicRoot of the swarm there, with the link's prefix
+   * @param clientId the client ID of the node's link to the broker, if configured
+   * @param topicRoot the swarm's topic root on the broker, including the link's prefix
    */
   record External(MqttLinkSettings settings, Optional<String> clientId, String topicRoot) {}
 
-  /** Returns those that are neither metered nor a way to a radio. */
+  /** Returns the external brokers that are neither metered nor radio gateways. */
   List<External> external();
 
-  /** Lets a client into the node's own broker, if it has one. Only while features start. */
+  /**
+   * Grants a client access to the node's own broker, if there is one. Call only while features are
+   * starting.
+   */
   void admit(LocalClient client);
 }

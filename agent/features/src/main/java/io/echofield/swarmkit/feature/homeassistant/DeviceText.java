@@ -15,11 +15,11 @@ import java.util.SortedMap;
 
 /**
  * Builds the discovery message of one node: a device of Home Assistant 2024.11 or newer, whose
- * parts read the node's health topic. Equal arguments give equal bytes, so that several nodes can
- * publish it. Pure.
+ * components read the node's health topic. Equal arguments give equal bytes, so that several nodes
+ * can publish it. Has no side effects.
  */
 final class DeviceText {
-  /** Parts of every node; no reading can have these names. */
+  /** A component that every node has; no reading can have this name. */
   private static final String CONNECTED = "node-connected";
 
   private static final String PROBLEM = "node-problem";
@@ -41,11 +41,11 @@ final class DeviceText {
   /**
    * The data of a device.
    *
-   * @param id {@code [a-zA-Z0-9_-]+}; unique
-   * @param version of its program; empty if unknown
+   * @param id a unique ID matching {@code [a-zA-Z0-9_-]+}
+   * @param version the node's software version; empty if unknown
    * @param healthTopic the topic of its health document
-   * @param readings their names, and whether the node still has them
-   * @param expireSeconds after which a value that was not repeated expires
+   * @param readings whether the node still reports each reading, by name
+   * @param expireSeconds the time after which a value expires unless it is repeated
    */
   record Device(
       String id,
@@ -71,7 +71,7 @@ final class DeviceText {
     return of(about, device.healthTopic(), components(device));
   }
 
-  /** Returns the discovery message of any device whose parts read one topic. */
+  /** Returns the discovery message of any device whose components read one topic. */
   static Bytes of(Map<String, Object> about, String stateTopic, Map<String, Object> components) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put(DEVICE, about);
@@ -89,7 +89,7 @@ final class DeviceText {
     }
   }
 
-  /** Home Assistant refuses a device whose address has no host. */
+  /** Whether a URL has a host. Home Assistant rejects a device whose URL has none. */
   private static boolean isAddress(String page) {
     try {
       return new URI(page).getHost() != null;
@@ -125,7 +125,7 @@ final class DeviceText {
                 sensor.put("availability_template", AVAILABLE);
                 add(components, name, expiring(sensor, device), device);
               } else {
-                // A part with nothing but its platform is removed.
+                // Home Assistant removes a component that has only a platform field.
                 components.put(name, Map.of(PLATFORM, sensor.get(PLATFORM)));
               }
             });
@@ -150,7 +150,7 @@ final class DeviceText {
     components.put(name, sensor);
   }
 
-  /** Returns whether a part is a reading, and not one that every node has. */
+  /** Returns whether a component is a reading, and not one that every node has. */
   static boolean isReading(String component) {
     return !List.of(CONNECTED, PROBLEM, STATE, SCORE).contains(component);
   }

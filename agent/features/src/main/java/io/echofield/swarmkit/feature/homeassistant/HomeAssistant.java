@@ -33,24 +33,26 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Shows the swarm's nodes as devices in Home Assistant, at this node's own broker and at configured
- * ones that are not the swarm's. The brokers of other nodes are their owners' business.
+ * ones that are not the swarm's. It does not publish to the brokers of other nodes.
  */
 final class HomeAssistant implements AutoCloseable {
   private static final int EXPIRE_AGES = 9;
   private static final Logger LOG = LoggerFactory.getLogger(HomeAssistant.class);
 
-  /** Its account in the node's own broker; no account that people add can have this name. */
+  /**
+   * This feature's account on the node's own broker. No user-created account can have this name.
+   */
   private static final String ACCOUNT = "-home-assistant";
 
   private static final String PURPOSE = "-home";
 
-  /** Home Assistant announces its start here, whatever its discovery prefix is. */
+  /** The topic on which Home Assistant announces its start, regardless of its discovery prefix. */
   private static final String USUAL_STATUS = "homeassistant/status";
 
   private static final String STARTED = "online";
   private static final int SECRET_BYTES = 16;
 
-  // fixed
+  // Set at construction.
   private final FeatureContext context;
   private final String prefix;
   private final String clientId;
@@ -78,7 +80,7 @@ final class HomeAssistant implements AutoCloseable {
     brokers.admit(new LocalClient(account(), this::ownBroker));
   }
 
-  /** Returns its account in the node's own broker, valid while this process runs. */
+  /** Returns this feature's account in the node's own broker, valid while this process runs. */
   private ToolAccount account() {
     byte[] hash = SwarmHash.sha256().digest(password.getBytes(StandardCharsets.US_ASCII));
     HomeDevices devices = devices(context.topicRoot());
@@ -89,7 +91,7 @@ final class HomeAssistant implements AutoCloseable {
     return new ToolAccount(ACCOUNT, Bytes.copyOf(hash), read, write);
   }
 
-  /** Connects to the node's own broker, which listens now. */
+  /** Connects to the node's own broker, once it is listening. */
   private void ownBroker(String host, int port) {
     connect(
         MqttLinkSettings.of(OwnLinks.LOCAL, host, port, context.topicRoot())
@@ -104,7 +106,8 @@ final class HomeAssistant implements AutoCloseable {
   }
 
   private HomeDevices devices(String root) {
-    // Over a metered link a node renews its values after two maximum ages, with a budget later.
+    // On a metered link a node republishes its values after twice sync.max_age, or later if it has
+    // a data budget.
     long expireMillis = EXPIRE_AGES * context.maxAgeMillis();
     return new HomeDevices(prefix, root, TimeUnit.MILLISECONDS.toSeconds(expireMillis));
   }
@@ -123,7 +126,7 @@ final class HomeAssistant implements AutoCloseable {
     connections.forEach(SideConnection::close);
   }
 
-  /** The conversation at one broker. */
+  /** Handles the connection to one broker. */
   private final class Talk implements SideConnection.Talk {
     private final HomeDevices devices;
     private final ProblemSensor problems;
@@ -164,7 +167,8 @@ final class HomeAssistant implements AutoCloseable {
       try {
         Swarm swarm = NodeAnswers.await(context.driver().query(this::swarm));
         news.addAll(devices.look(swarm.known(), swarm.gone()::contains, monoMillis()));
-        // Last, because a broker that refuses its topic may end the connection.
+        // Publish the problems last, because a broker that rejects their topic may close the
+        // connection.
         if (devices.isSettled(monoMillis())) {
           news.addAll(problems.look(monoMillis()));
         }
@@ -190,7 +194,7 @@ final class HomeAssistant implements AutoCloseable {
   /**
    * What the node knows about other nodes.
    *
-   * @param known by name
+   * @param known the known nodes, by name
    * @param gone key IDs of nodes that were forgotten or removed
    */
   private record Swarm(Map<String, Member> known, Set<String> gone) {}
@@ -204,7 +208,7 @@ final class HomeAssistant implements AutoCloseable {
       Author author = new Author(Bytes.ofHex(key));
       return node.board().isForgotten(author) || node.roster().revoked().containsKey(author);
     } catch (IllegalArgumentException e) {
-      return false; // another program wrote that
+      return false; // Not a valid key ID, so another program published it.
     }
   }
 }

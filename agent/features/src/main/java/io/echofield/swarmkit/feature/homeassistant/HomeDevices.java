@@ -25,13 +25,13 @@ import java.util.stream.Collectors;
  *
  * <p>Several nodes may do this at one broker: they publish equal messages, and none reacts to the
  * others' messages. If Home Assistant loses a device, it also loses the names and rooms that people
- * gave it, so silent nodes stay. One thread.
+ * gave it, so silent nodes stay. Not thread-safe.
  */
 public final class HomeDevices {
-  /** Further nodes get no device. */
+  /** Maximum number of nodes that get a device. */
   static final int NODES_MAX = 1_000;
 
-  /** Readings of one node; further ones get no sensor. */
+  /** Maximum number of readings per node that get a sensor. */
   static final int READINGS_MAX = 64;
 
   /** A reading that a present node has not sent for this time is removed. */
@@ -53,19 +53,19 @@ public final class HomeDevices {
           "uptime_s",
           "session");
 
-  // fixed
+  // Set at construction.
   private final String deviceBeginning;
   private final String idBeginning;
   private final String healthBeginning;
   private final long expireSeconds;
 
-  // as the broker has it since the connection began
+  // The broker's state, as received on the current connection.
   private final SortedMap<String, Health> health = new TreeMap<>();
   private final SortedMap<String, Standing> standing = new TreeMap<>();
   private final SortedSet<String> cleared = new TreeSet<>();
   private long connectedMillis;
 
-  // by this process
+  // State that this process has recorded.
   private final Map<String, SortedMap<String, Long>> told = new HashMap<>();
   private final Map<String, DeviceText.Device> sent = new HashMap<>();
   private boolean again;
@@ -80,16 +80,16 @@ public final class HomeDevices {
    * A node of the swarm.
    *
    * @param key its key id
-   * @param page where browsers find its web page; empty if they do not
+   * @param page the URL of its dashboard; empty if it has none
    */
   public record Member(String key, String page) {}
 
   /**
-   * Knows no nodes yet.
+   * Creates an instance with no nodes.
    *
    * @param prefix Home Assistant's discovery prefix
    * @param root the part before {@code /health/} in the swarm's topics
-   * @param expireSeconds after which a node's health is too old to show
+   * @param expireSeconds the age at which a node's health is too old to show
    */
   public HomeDevices(String prefix, String root, long expireSeconds) {
     this.deviceBeginning = prefix + "/device/";
@@ -116,7 +116,7 @@ public final class HomeDevices {
     return deviceBeginning + id + "/config";
   }
 
-  /** Starts again: the broker now sends all retained messages. */
+  /** Resets the state for a new connection, on which the broker resends all retained messages. */
   public void connected(long monoMillis) {
     health.clear();
     standing.clear();
@@ -135,12 +135,12 @@ public final class HomeDevices {
     return standing.values().stream().map(Standing::key).collect(Collectors.toSet());
   }
 
-  /** Home Assistant has started and gets all devices again. */
+  /** Schedules all devices to be published again, because Home Assistant has started. */
   public void born() {
     again = true;
   }
 
-  /** Takes a message from one of the two topic filters. */
+  /** Handles a message from one of the two topic filters. */
   public void arrived(String topic, Bytes payload, long monoMillis) {
     if (topic.startsWith(healthBeginning)) {
       health(topic.substring(healthBeginning.length()), payload, monoMillis);
@@ -151,7 +151,7 @@ public final class HomeDevices {
   }
 
   private void health(String node, Bytes payload, long monoMillis) {
-    if (payload.size() == 0) { // a user had the broker forget
+    if (payload.size() == 0) { // A user has cleared the retained message.
       health.remove(node);
       cleared.add(node);
       return;
@@ -163,7 +163,7 @@ public final class HomeDevices {
     }
     Object version = document.getOrDefault("version", "");
     String before = health.containsKey(node) ? health.get(node).version() : "";
-    // A document that a broker wrote, as the will, has no version.
+    // A last will, which the broker publishes, has no version.
     health.put(node, new Health(version.equals("") ? before : String.valueOf(version)));
     cleared.remove(node);
     document.forEach(
@@ -259,7 +259,10 @@ public final class HomeDevices {
     sent.put(device.node(), device);
   }
 
-  /** Returns an empty map for anything but a JSON object: any client may publish there. */
+  /**
+   * Parses a JSON object. Returns an empty map for anything else, because any client may publish to
+   * these topics.
+   */
   private static Map<String, Object> read(Bytes payload) {
     try {
       return payload.size() == 0 ? Map.of() : JSON.std.mapFrom(payload.toArray());

@@ -14,15 +14,15 @@ import java.util.function.Supplier;
 
 /**
  * Shows this node's list of problems in Home Assistant: one sensor whose state is the number of
- * those that need a person, and whose attributes are the list. One thread.
+ * those that need a user, and whose attributes are the list. Not thread-safe.
  */
 public final class ProblemSensor {
   static final long LOOK_MILLIS = 10_000;
 
-  /** An unchanged list is repeated after this time, and expires after three such times. */
+  /** Interval at which an unchanged list is republished. The list expires after three intervals. */
   static final long REPEAT_MILLIS = 120_000;
 
-  /** Home Assistant records no attributes above 16 kB. */
+  /** Maximum number of problems listed. Home Assistant records no attributes above 16 kB. */
   static final int PROBLEMS_MAX = 20;
 
   private final String node;
@@ -30,17 +30,17 @@ public final class ProblemSensor {
   private final String beginning;
   private final Supplier<Optional<Overview>> overview;
 
-  /** Empty until the device was announced on this connection. */
+  /** The last published state; empty until the device has been announced on this connection. */
   private Bytes sent = Bytes.EMPTY;
 
   private long sentMillis;
   private long lookedMillis;
 
   /**
-   * Has announced nothing yet.
+   * Creates a sensor that has not been announced yet.
    *
    * @param prefix Home Assistant's discovery prefix
-   * @param root the beginning of the swarm's topics
+   * @param root the swarm's topic root
    */
   public ProblemSensor(
       String prefix, String root, String node, Supplier<Optional<Overview>> overview) {
@@ -55,7 +55,10 @@ public final class ProblemSensor {
     return beginning + "/problems";
   }
 
-  /** Call when the connection or Home Assistant has started. */
+  /**
+   * Makes the next poll announce the sensor again. Call after connecting and when Home Assistant
+   * starts.
+   */
   public void again() {
     sent = Bytes.EMPTY;
   }

@@ -6,14 +6,14 @@ import java.util.Map;
 
 /**
  * Describes how Home Assistant shows a reading, from its name and the unit at the end of the name.
- * Pure.
+ * Has no side effects.
  */
 final class ReadingSensor {
   private static final String UP = "_up";
 
   /**
-   * The number of links that are up. Every other name with this ending says whether something
-   * works.
+   * The reading that counts the links that are up. All other readings that end in {@code _up} are
+   * boolean.
    */
   private static final String LINKS_UP = "links_up";
 
@@ -33,7 +33,7 @@ final class ReadingSensor {
           "temp_c", "Temperature",
           "battery_pct", "Battery");
 
-  /** The end of a name, its unit, and its device class or an empty text. */
+  /** A reading-name suffix with its unit and device class, which may be empty. */
   private record Unit(String ending, String text, String deviceClass) {}
 
   private static final List<Unit> UNITS =
@@ -49,7 +49,7 @@ final class ReadingSensor {
 
   private ReadingSensor() {}
 
-  /** Returns the part for a reading, without the fields that all parts have. */
+  /** Returns the discovery component for a reading, without the fields common to all components. */
   static Map<String, Object> of(String reading) {
     Row sensor = new Row();
     if (reading.endsWith(UP) && !reading.equals(LINKS_UP)) {

@@ -11,10 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Does not run while its name is paused. Its readings are missing then, so that no rule acts on
- * them and nobody is alarmed; {@code NAME_pause} tells all nodes why.
- *
- * @param name empty for the whole node
+ * A health check that is skipped while it is paused. Its readings are then absent, so that they
+ * trigger no rule or alert, and the reading {@code NAME_pause} tells all nodes why. An empty name
+ * stands for the whole node.
  */
 record PausableCheck(Optional<String> name, HealthCheck check, Pauses pauses)
     implements HealthCheck {

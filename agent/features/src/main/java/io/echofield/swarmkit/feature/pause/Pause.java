@@ -15,14 +15,17 @@ import java.util.Optional;
 /**
  * A pause for maintenance.
  *
- * @param until when it ends by itself; empty: when somebody ends it
- * @param reason in one line, or empty
+ * @param until when the pause ends automatically; empty if a user must end it
+ * @param reason a one-line reason; may be empty
  */
 public record Pause(Optional<Instant> until, String reason) {
   private static final String UNTIL = "until ";
   private static final String REASON = "reason ";
 
-  /** Reads what {@link #text} wrote. Any other file, also an empty one, is a pause without end. */
+  /**
+   * Parses the output of {@link #text}. Any other content, even an empty file, is an indefinite
+   * pause.
+   */
   static Pause parse(String text) {
     Optional<Instant> until = Optional.empty();
     String reason = "";
@@ -41,22 +44,25 @@ public record Pause(Optional<Instant> until, String reason) {
         + (reason.isEmpty() ? "" : REASON + reason + "\n");
   }
 
-  /** {@code check}: empty for the whole node. */
+  /** Returns this pause as a problem. {@code check} is empty for a pause of the whole node. */
   Reason problem(String check) {
     return ReadingReasons.pause(check, until.map(Instant::toEpochMilli).orElse(0L), reason);
   }
 
-  /** Whether its time is over. */
+  /** Whether this pause has expired. */
   public boolean isOver(Instant now) {
     return until.filter(end -> !now.isBefore(end)).isPresent();
   }
 
-  /** Returns {@code web is paused until 14:00: new pump}, as far as it is known. */
+  /**
+   * Returns a sentence such as {@code web is paused until 14:00: new pump}, omitting a missing time
+   * or reason.
+   */
   public String said(String what, Instant now) {
     return what + end(now) + Texts.afterColon(reason);
   }
 
-  /** Returns {@code until 14:00: new pump}, as far as it is known. */
+  /** Returns a phrase such as {@code until 14:00: new pump}, omitting a missing time or reason. */
   String words(Instant now) {
     return until.isEmpty() ? reason : said("", now).strip();
   }
@@ -67,7 +73,10 @@ public record Pause(Optional<Instant> until, String reason) {
         .orElse("");
   }
 
-  /** Returns the reading that tells all nodes how many minutes are left; 0: there is no end. */
+  /**
+   * Returns the reading that tells all nodes how many minutes are left, or 0 for an indefinite
+   * pause.
+   */
   Reading reading(String name, Instant now) {
     long minutes =
         until

@@ -80,7 +80,10 @@ record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
     return node.driver().query(n -> n.roster().paused()).join();
   }
 
-  /** Tells the other nodes why, as far as the ledger takes it: the pause itself does not wait. */
+  /**
+   * Announces the pause and its reason to other nodes. The pause applies even if the ledger refuses
+   * the entry.
+   */
   private void announce(Announcement.State state, Pause pause) {
     Author self = node.driver().query(SwarmNode::self).join();
     long until = pause.until().map(Instant::toEpochMilli).orElse(0L);
@@ -89,8 +92,8 @@ record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
   }
 
   /**
-   * Pauses or resumes this node, or one check of it with the rules that use its readings, by a file
-   * that needs no agent.
+   * Pauses or resumes this node, or one check together with the rules that use its readings. The
+   * pause is stored in a file, so it works without a running agent.
    */
   Map<String, Object> ofNode(String call, boolean paused, Arguments arguments) throws IOException {
     Optional<String> service = arguments.optionalText("service");
@@ -123,14 +126,14 @@ record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
       document.put("changed", changed);
     }
     Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
-    // Otherwise a resumed node would do nothing, and nobody would know why.
+    // Report a swarm-wide pause, or the user would not know why a resumed node does nothing.
     return document.with("swarm_paused", isPaused());
   }
 
   /**
    * Carries out an operator's request.
    *
-   * @throws CallRefusal if it names an unknown check, or the pause was begun on this machine
+   * @throws CallRefusal if the request names an unknown check, or the pause was started locally
    */
   void apply(PauseRequest request) throws IOException {
     Optional<String> check = request.service().map(this::check);

@@ -85,7 +85,10 @@ final class PauseFeature implements Feature {
     receiver.close();
   }
 
-  /** Only the node with the authority key can end it: if that is away, the pause lasts. */
+  /**
+   * Ends an expired swarm pause. Only the node with the authority key can do so; while it is away,
+   * the pause continues.
+   */
   private void endSwarmPause() {
     if (pauses.ofSwarm().filter(pause -> pause.isOver(pauses.now())).isEmpty()) {
       return;

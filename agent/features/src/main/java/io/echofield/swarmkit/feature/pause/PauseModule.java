@@ -12,7 +12,7 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import jakarta.inject.Singleton;
 
-/** Pauses of a check, of the node and of the swarm. */
+/** Guice module for pausing a check, the node or the swarm. */
 public final class PauseModule extends FeatureModule {
   @Provides
   @Singleton

@@ -2,7 +2,10 @@ package io.echofield.swarmkit.feature.pause;
 
 import io.echofield.swarmkit.api.problem.ProblemKind;
 
-/** A failure of this node's pauses. A pause itself has a code of the API: peers report it too. */
+/**
+ * Errors in reading this node's pauses. The code for a pause itself is in the API module, because
+ * peers report it too.
+ */
 enum PauseProblem implements ProblemKind {
   PAUSES_UNREADABLE
 }

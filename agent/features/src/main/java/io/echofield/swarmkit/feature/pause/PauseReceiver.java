@@ -29,7 +29,7 @@ final class PauseReceiver implements AutoCloseable {
   private final PauseCalls calls;
   private final OnDemandTimer timer = new OnDemandTimer("pause-requests", this::follow);
 
-  /** By service: the time of the newest request that was applied. An older one may arrive later. */
+  /** The time of the latest applied request, by service. An older request may arrive later. */
   private final Map<Optional<String>, HybridTime> newest = new HashMap<>();
 
   PauseReceiver(FeatureContext node, PauseCalls calls) {

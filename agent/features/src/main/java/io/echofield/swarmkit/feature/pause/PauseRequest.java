@@ -25,14 +25,14 @@ import java.util.TreeMap;
  * An operator's request that machines pause or resume. It travels in a finished task, and each
  * machine answers with a note.
  *
- * @param service empty for the whole node
- * @param pause empty to resume
+ * @param service the service whose check is affected; empty for the whole node
+ * @param pause the pause to start; empty to resume
  */
 record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pause> pause) {
-  /** Machines in one task, so that it fits into an entry. */
+  /** Maximum number of machines per request, so that it fits into an entry. */
   static final int MACHINES_MAX = 30;
 
-  /** A request is needed until all its machines have answered (G-5). */
+  /** The record type. A request is retained until all its machines have answered (G-5). */
   static final RecordType<PauseRequest> TYPE =
       RecordType.released(
               "swarm-pause",
@@ -91,7 +91,7 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
     return open;
   }
 
-  /** Returns the members that have not answered a request. On the node's thread. */
+  /** Returns the members that have not answered a request. Call on the driver thread. */
   static List<Author> awaited(SwarmNode node, StoredRecord<PauseRequest> request) {
     Set<Author> answered = MemberAnswer.to(request.key(), node).keySet();
     return request.value().machines().stream()

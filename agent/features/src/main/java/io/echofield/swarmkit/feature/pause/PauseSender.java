@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Asks other machines to pause or resume, and reports their answers. Any thread but the node's own.
+ * Asks other machines to pause or resume, and reports their answers. Must not be called on the
+ * driver thread.
  */
 final class PauseSender {
 
@@ -35,7 +36,10 @@ final class PauseSender {
     this.client = node.client();
   }
 
-  /** Returns a row for each machine, whose {@code state} is applied, refused, away or sent. */
+  /**
+   * Sends the request and returns a row for each machine, whose {@code state} is applied, refused,
+   * away or sent.
+   */
   List<Row> send(MachineChoice choice, Optional<String> service, Optional<Pause> pause) {
     client.run(this::requireOperator);
     List<Author> machines = client.ask(choice::among).machines();

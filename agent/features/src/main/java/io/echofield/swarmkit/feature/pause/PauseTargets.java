@@ -4,7 +4,9 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import java.io.IOException;
 import java.util.List;
 
-/** Port: what can be paused besides the node itself. Any thread but the node's. */
+/**
+ * Provides the checks and the swarm as targets of a pause. Must not be called on the driver thread.
+ */
 public interface PauseTargets {
   /** Returns the checks that the configuration and shared settings name now. */
   List<NamedCheck> checks();

@@ -20,10 +20,13 @@ import java.util.TreeMap;
 /**
  * The pauses of one node, each a file in its data folder: {@code STOP} for the node, {@code
  * STOP-web} for the check {@code web}. They survive a restart, and people can make and remove them
- * without an agent. Any thread and process.
+ * without an agent. Safe to use from any thread or process.
  */
 public final class Pauses {
-  /** Room for any reason that a call may give. A longer file is a pause without end. */
+  /**
+   * Maximum size of a pause file, enough for any reason that a call can supply. A larger file is an
+   * indefinite pause.
+   */
   private static final int FILE_BYTES_MAX = 4 << 20;
 
   /** A line in the file of a pause that an operator has requested. */
@@ -52,7 +55,7 @@ public final class Pauses {
     return read(node);
   }
 
-  /** Returns the pause of a check, or else of the node. */
+  /** Returns the pause of a check, or of the node if {@code check} is empty. */
   public Optional<Pause> of(Optional<String> check) {
     return read(file(check));
   }
@@ -69,7 +72,7 @@ public final class Pauses {
   }
 
   /**
-   * Returns the pause of the swarm that this node has to end; it may be over. The roster decides
+   * Returns the swarm pause that this node must end, even if it has expired. The roster decides
    * whether the swarm is paused.
    */
   public Optional<Pause> ofSwarm() {
@@ -88,7 +91,7 @@ public final class Pauses {
     return problems;
   }
 
-  /** Returns the pause in a file, which is removed once it is over. */
+  /** Returns the pause in a file. Deletes the file if the pause has expired. */
   private Optional<Pause> read(Path file) {
     Optional<Pause> pause = parsed(file);
     if (pause.filter(one -> one.isOver(clock.instant())).isEmpty()) {
@@ -97,7 +100,8 @@ public final class Pauses {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      return Optional.empty(); // of another user; its time is over all the same
+      // The file may belong to another user; the pause has expired regardless.
+      return Optional.empty();
     }
     return Optional.empty();
   }
@@ -108,17 +112,17 @@ public final class Pauses {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      // Damaged, or of another user: it was made to pause something, so it does.
+      // The file is damaged or belongs to another user. Treat it as an indefinite pause.
       return Optional.of(new Pause(Optional.empty(), ""));
     }
   }
 
-  /** Pauses a check with the rules that use its readings, or else the node. */
+  /** Pauses a check with the rules that use its readings, or the node if {@code check} is empty. */
   public void begin(Optional<String> check, Pause pause) throws IOException {
     write(file(check), pause.text());
   }
 
-  /** Notes a pause of the swarm that this node has to end. */
+  /** Records a swarm pause that this node must end. */
   public void beginOfSwarm(Pause pause) throws IOException {
     write(swarm, pause.text());
   }
@@ -128,12 +132,14 @@ public final class Pauses {
     AtomicFile.delete(swarm);
   }
 
-  /** Begins the pause of a check, or else of the node, for an operator on another machine. */
+  /** Begins the pause of a check, or of the node, for an operator on another machine. */
   void beginRequested(Optional<String> check, Pause pause) throws IOException {
     write(file(check), REQUESTED + pause.text());
   }
 
-  /** Whether a check, or else the node, has a pause that was begun on this machine. */
+  /**
+   * Whether the check, or the node if {@code check} is empty, has a pause that was started locally.
+   */
   boolean isLocal(Optional<String> check) throws IOException {
     Path file = file(check);
     return read(file).isPresent()
@@ -142,17 +148,20 @@ public final class Pauses {
   }
 
   private static void write(Path file, String content) throws IOException {
-    // Complete or not at all: half a pause would have no end.
+    // Write atomically, because a truncated file would be an indefinite pause.
     Path hidden = file.resolveSibling("." + file.getFileName() + ".tmp");
     AtomicFile.write(hidden, file, content.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Ends the pause of a check, or else of the node; returns whether there was one. */
+  /**
+   * Ends the pause of a check, or of the node if {@code check} is empty; returns whether there was
+   * one.
+   */
   public boolean end(Optional<String> check) throws IOException {
     return AtomicFile.delete(file(check));
   }
 
-  /** Returns the time by which pauses end. */
+  /** Returns the current time of the clock that determines expiry. */
   public Instant now() {
     return clock.instant();
   }

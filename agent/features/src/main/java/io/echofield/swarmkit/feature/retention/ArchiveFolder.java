@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * The archive in the data folder: for each floor a bundle, and beside it the keys of its tasks.
  *
  * <p>Each volume is complete in itself, so people may move or delete old ones. A missing or damaged
- * file of keys only costs time. Any thread; one writer.
+ * file of keys only costs time. Thread-safe; one writer.
  */
 public final class ArchiveFolder implements Archive {
   private static final String BUNDLE = ".bundle";
@@ -64,7 +64,7 @@ public final class ArchiveFolder implements Archive {
     this.signer = signer;
   }
 
-  /** Returns the archive's place in a data folder. */
+  /** Returns the archive's path in a data folder. */
   public static Path in(Path dataDir) {
     return dataDir.resolve("archive");
   }
@@ -77,7 +77,7 @@ public final class ArchiveFolder implements Archive {
         .toList();
   }
 
-  /** Returns the numbers of the floors up to this one that have no volume here. */
+  /** Returns the floor numbers up to {@code floorNumber} that have no volume in this archive. */
   List<SeqRanges.Range> missing(long floorNumber) throws IOException {
     List<Long> numbers =
         volumes().stream()
@@ -89,7 +89,7 @@ public final class ArchiveFolder implements Archive {
     return SeqRanges.ofAscending(numbers).missing(1, floorNumber, Integer.MAX_VALUE);
   }
 
-  /** Reads all volumes, and returns what is wrong with each that cannot be read to its end. */
+  /** Reads all volumes, and returns an error message for each that is unreadable or damaged. */
   public List<String> faults(Progress progress) {
     List<String> faults = new ArrayList<>();
     List<Path> volumes = List.of();
@@ -110,9 +110,9 @@ public final class ArchiveFolder implements Archive {
   }
 
   /**
-   * Passes on the entries of a volume, those of each task together.
+   * Passes the entries of a volume to the consumer, one task at a time.
    *
-   * @throws IOException also if it is damaged
+   * @throws IOException if the volume is unreadable or damaged
    */
   void read(Path volume, Consumer<List<Entry>> task) throws IOException {
     List<Entry> run = new ArrayList<>();
@@ -143,7 +143,10 @@ public final class ArchiveFolder implements Archive {
     return entries(wanted, entry -> false);
   }
 
-  /** {@code beside}: selects further tasks of the same volumes, by one of their entries. */
+  /**
+   * Returns the entries of the wanted tasks, and of other tasks in the same volumes that have an
+   * entry matching {@code beside}.
+   */
   List<Entry> entries(LongPredicate wanted, Predicate<Entry> beside) throws IOException {
     Set<Entry> found = new LinkedHashSet<>();
     List<Path> volumes = volumes();
@@ -162,7 +165,10 @@ public final class ArchiveFolder implements Archive {
     return List.copyOf(found);
   }
 
-  /** A damaged volume must not stop the floors: what it would have let go just stays. */
+  /**
+   * Returns an empty list if a volume is damaged, so that retention continues and merely keeps the
+   * affected entries.
+   */
   @Override
   public List<Entry> creates(Set<TaskKey> tasks) {
     long[] wanted = tasks.stream().mapToLong(key -> key.bytes().longAt(0)).sorted().toArray();
@@ -183,7 +189,10 @@ public final class ArchiveFolder implements Archive {
     return volume.resolveSibling(volume.getFileName().toString().replace(BUNDLE, KEYS));
   }
 
-  /** The file has the keys in ascending order as signed numbers, then their CRC-32C. */
+  /**
+   * Reads a volume's key file: the keys in ascending order as signed numbers, then their CRC-32C.
+   * Empty if it is missing or damaged.
+   */
   private static Optional<long[]> keys(Path volume) {
     try {
       ByteBuffer all = ByteBuffer.wrap(Files.readAllBytes(keysFile(volume)));
@@ -250,7 +259,10 @@ public final class ArchiveFolder implements Archive {
       removeRepeated(volume, sorted);
     }
 
-    /** A crash before a floor was signed leaves a volume whose tasks this one has too. */
+    /**
+     * Deletes volumes of the same floor whose tasks are all in the new one. A crash before a floor
+     * is signed leaves such a volume.
+     */
     private void removeRepeated(Path volume, long[] sorted) throws IOException {
       for (Path other : volumes()) {
         if (!other.equals(volume)

@@ -37,16 +37,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads tasks from the archive. Any thread but the node's. */
+/** Reads tasks from the archive. Must not be called on the driver thread. */
 final class ArchivedTasks implements Feature, TaskArchive {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{4,32}");
   private static final Pattern PLACE = Pattern.compile("(.+\\.bundle):([0-9]{1,9})");
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
 
-  /** Entries of one task that are read from the ledger. */
+  /** Maximum number of late entries that are read from the ledger for an archived task. */
   private static final int LATE_MAX = 1_000;
 
-  /** Volumes that one call reads, in some seconds; a further call continues there. */
+  /**
+   * Maximum number of volumes read per call, which takes a few seconds. The next call continues
+   * from there.
+   */
   private static final int VOLUMES_MAX = 4;
 
   private record Listed(int index, TaskView task) {}
@@ -105,7 +108,10 @@ final class ArchivedTasks implements Feature, TaskArchive {
     }
   }
 
-  /** Returns the entries of a task that only the archive has, with those that came late. */
+  /**
+   * Returns the entries of a task that only the archive has, including entries that arrived after
+   * it was archived.
+   */
   private Optional<List<StoredEntry>> byPrefix(String prefix) throws IOException {
     if (!ID.matcher(prefix).matches() || client.ask(core -> !mayBeArchived(core, prefix))) {
       return Optional.empty();
@@ -130,7 +136,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
     return Optional.of(byTask(found).get(keys.get(0)));
   }
 
-  /** Sorts archived entries by task, and adds those that came late. */
+  /** Groups archived entries by task, and adds entries that arrived after archiving. */
   private Map<TaskKey, List<StoredEntry>> byTask(List<Entry> archived) {
     Map<TaskKey, List<StoredEntry>> tasks = new TreeMap<>();
     archived.stream()
@@ -160,7 +166,10 @@ final class ArchivedTasks implements Feature, TaskArchive {
     return stored;
   }
 
-  /** Lists the newest first. A place is a volume and the number of tasks before it there. */
+  /**
+   * Lists archived tasks, newest first. A cursor consists of a volume name and a task's position in
+   * that volume.
+   */
   private ListPage<TaskView> list(Predicate<TaskView> wanted, Optional<Matcher> after, int limit)
       throws IOException {
     List<Path> volumes = archive.volumes();

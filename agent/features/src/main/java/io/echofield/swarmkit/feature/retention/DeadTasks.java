@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 
 /**
  * Finds unsettled tasks that can never start. They are cancelled, so that a later floor forgets
- * them like any finished task. The node's thread.
+ * them like any finished task. Confined to the driver thread.
  */
 final class DeadTasks {
-  /** Cancels for one floor; further ones follow with the next. */
+  /** Maximum number of tasks cancelled per retention floor. The rest follow with the next floor. */
   static final int TASKS_MAX = 16_384;
 
   private final Map<TaskKey, String> reasons = new LinkedHashMap<>();
@@ -28,7 +28,8 @@ final class DeadTasks {
 
   DeadTasks(SwarmNode node) {
     long now = node.now().wallMillis();
-    // One clock may read 2099, so an entry of another member must show that the time has come.
+    // The local clock may be far ahead, so another member's entry must confirm that the time has
+    // passed.
     this.surelyMillis =
         node.roster().members().size() > 1 ? Math.min(now, othersMillis(node)) : now;
   }
@@ -49,7 +50,10 @@ final class DeadTasks {
         .orElse(0);
   }
 
-  /** Looks at an old task; call in the order of arrival, so that whole chains are found. */
+  /**
+   * Checks whether an old task can never start; call in the order of arrival, so that whole chains
+   * are found.
+   */
   void look(SwarmNode node, TaskView task) {
     if (task.settled() || !task.counts()) {
       return;

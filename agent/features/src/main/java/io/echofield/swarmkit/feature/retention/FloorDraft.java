@@ -29,19 +29,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Computes a floor in steps (O-9): first which tasks go, then the mark of each log. Each step
- * returns the entries that must be archived. The node's thread.
+ * Computes a retention floor in steps (O-9): first which tasks to delete, then the mark of each
+ * log. Each step returns the entries that must be archived. Confined to the driver thread.
  */
 final class FloorDraft {
   private static final int STEP_TASKS = 64;
   private static final int STEP_SEQS = 512;
 
-  /** A mark while its log is read. */
+  /** Builds a log's floor mark while the log is read. */
   private static final class Growing {
     final long end;
     final SortedMap<EntryId, Long> kept;
 
-    /** Known beforehand only in a forked log. */
+    /** The chain hash at the end of the mark. Known in advance only for a forked log. */
     final Optional<Bytes> endChain;
 
     long seq;
@@ -77,7 +77,7 @@ final class FloorDraft {
     }
   }
 
-  // fixed
+  // Set at construction.
   private final Floor from;
   private final long lastArrival;
   private final Set<TaskKey> needed;
@@ -94,8 +94,9 @@ final class FloorDraft {
   /**
    * Begins a floor.
    *
-   * @param needed finished tasks that stay
-   * @param forgotten tasks whose create an earlier floor took, so that their late entries may go
+   * @param needed the finished tasks that must be kept
+   * @param forgotten tasks whose creation entry an earlier floor deleted, so that their late
+   *     entries may be deleted too
    */
   FloorDraft(SwarmNode node, FloorSurvey survey, Set<TaskKey> needed, Set<TaskKey> forgotten) {
     Ledger ledger = node.ledger();
@@ -113,7 +114,10 @@ final class FloorDraft {
     this.walk = new LogWalk(ledger.reader(), ends, STEP_SEQS);
   }
 
-  /** A mark covers only entries that are verified and have no gap before them. */
+  /**
+   * Raises a log's mark towards {@code wanted}. A mark covers only verified entries with no gap
+   * before them.
+   */
   private void raise(SwarmNode node, LogState log, long wanted) {
     Floor.Mark before = from.mark(log.log());
     long end = log.held().runAfter(before.seq(), Math.min(wanted, log.provenSeq()));
@@ -137,7 +141,7 @@ final class FloorDraft {
     return goingTasks;
   }
 
-  /** Whether a task is in the ledger and would stay. */
+  /** Whether a task is in the ledger and this floor would keep it. */
   boolean keeps(SwarmNode node, TaskKey key) {
     List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
     boolean isFree =
@@ -145,7 +149,7 @@ final class FloorDraft {
     return node.ledger().taskOf(history).filter(task -> !isFree || !isOver(node, task)).isPresent();
   }
 
-  /** Lets further tasks stay; before the first step. */
+  /** Marks additional tasks to be kept. Call before the first step. */
   void keep(List<TaskKey> tasks) {
     needed.addAll(tasks);
   }
@@ -160,7 +164,7 @@ final class FloorDraft {
     } else {
       walk.next().forEach(stored -> cover(node, stored, gone));
     }
-    // Readers of the archive check no signatures, so a forgery does not get there.
+    // Omit unverified entries, because readers of the archive do not check signatures.
     return gone.stream()
         .filter(stored -> !stored.entry().body().isSkind() || node.ledger().proven(stored))
         .map(StoredEntry::entry)
@@ -173,7 +177,8 @@ final class FloorDraft {
     }
     List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
     Optional<TaskView> task = node.ledger().taskOf(history);
-    // An end that arrived before its create stays, or the task would run again.
+    // Keep a task's final entry if it arrived before the creation entry, or the task would run
+    // again.
     boolean over = task.map(one -> isOver(node, one)).orElseGet(() -> forgotten.contains(key));
     if (over && history.stream().allMatch(this::isCovered)) {
       going.add(key);
@@ -201,13 +206,14 @@ final class FloorDraft {
       mark.add(entry, node.hash());
     }
     boolean ofTask = isCovered(stored) && entry.key().filter(going::contains).isPresent();
-    // Below a floor nobody could tell any more which branch of a removed author is accepted.
+    // Drop a removed author's rejected entries: below a floor, nodes can no longer tell which side
+    // of a fork is accepted.
     boolean refused =
         node.roster().revoked().containsKey(entry.author()) && !node.ledger().counts(entry);
     if (refused && !ofTask) {
       gone.add(stored);
     }
-    // This floor includes all earlier ones that are here.
+    // The notes of earlier floors are dropped too, because this floor supersedes them.
     if (ofTask || refused || (FloorNotes.isOne(entry) && isCovered(stored))) {
       mark.kept.remove(entry.id());
     } else {

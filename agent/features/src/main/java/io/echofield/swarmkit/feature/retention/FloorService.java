@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the question of {@code swarm keep} on every member, and writes floors on the base. It has
- * no thread while no entries arrive.
+ * Answers the {@code swarm keep} poll on every member, and writes retention floors on the base. It
+ * has no thread while no entries arrive.
  */
 final class FloorService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FloorService.class);
@@ -39,10 +39,13 @@ final class FloorService implements AutoCloseable {
   private static final long INDEX_MILLIS = 5_000;
   private static final long FAILED_MILLIS = 60_000;
 
-  /** A member that was away has the head of a floor long before this time has passed. */
+  /**
+   * Time after which a member that does not follow the floor is reported. A returning member
+   * receives a floor's head much sooner.
+   */
   private static final Duration IGNORED = Duration.ofMinutes(10);
 
-  // fixed
+  // Set at construction.
   private final FeatureContext node;
   private final NodeClient client;
   private final RetentionPort port;
@@ -50,14 +53,14 @@ final class FloorService implements AutoCloseable {
   private final Archive archive;
   private final OnDemandTimer timer = new OnDemandTimer("floors", this::run);
 
-  // the timer's thread
+  // Confined to the timer thread.
   private Optional<FloorWriter> writer = Optional.empty();
   private List<Object> answered = List.of();
   private long pausedUntilNanos = System.nanoTime();
 
   private volatile Optional<Reason> problem = Optional.empty();
 
-  /** Since when members do not say that they follow the floor, by {@link System#nanoTime}. */
+  /** The {@link System#nanoTime} since which each member has not reported following the floor. */
   private final Map<Author, Long> withoutFloor = new ConcurrentSkipListMap<>();
 
   FloorService(
@@ -76,7 +79,7 @@ final class FloorService implements AutoCloseable {
   private void run() {
     client.untilTrue(core -> core.ledger().index().recentNext());
     if (client.ask(core -> core.ledger().index().unreadEntries() > 0)) {
-      timer.plan(INDEX_MILLIS); // the question may be among the tasks that are not computed yet
+      timer.plan(INDEX_MILLIS); // The poll may be among the tasks that are not indexed yet.
       return;
     } else if (!client.ask(core -> KeepPoll.of(core).isAsked())) {
       return;
@@ -94,7 +97,10 @@ final class FloorService implements AutoCloseable {
     }
   }
 
-  /** An earlier base leaves floors to the present one, so that the archive stays in one place. */
+  /**
+   * Whether another node is the base and is reachable. A former base then leaves floors to it, so
+   * that the archive stays in one place.
+   */
   private static boolean reachesAnotherBase(SwarmNode core) {
     return core.roster()
         .base()
@@ -104,7 +110,10 @@ final class FloorService implements AutoCloseable {
         .isPresent();
   }
 
-  /** Reads the answers of all members only if there is a new question or log. */
+  /**
+   * Answers the poll if necessary. Reads the members' answers only if the poll, log epoch or roster
+   * has changed.
+   */
   private void answer() {
     List<Object> now =
         client.ask(

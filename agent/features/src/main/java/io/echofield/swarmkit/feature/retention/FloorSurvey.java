@@ -22,30 +22,37 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds in steps where the next floor lies: at the point in this node's order of arrival that
- * leaves the wanted number of finished tasks. No clock decides. The node's thread.
+ * Finds the cut-off for the next retention floor in steps: the point in this node's arrival order
+ * that leaves the configured number of finished tasks. It does not depend on any clock. Confined to
+ * the driver thread.
  */
 final class FloorSurvey {
   private static final int PAGE_ENTRIES = 256;
   private static final int PAGE_TASKS = 128;
 
-  // fixed
+  // Set at construction.
   private final int tasksMax;
   final DeadTasks dead;
 
-  /** The highest sequence number of each log up to the cut. */
+  /** The highest sequence number of each log up to the cut-off. */
   final SortedMap<LogId, Long> ends = new TreeMap<>();
 
-  /** The keys of all entries up to the cut, oldest first, and whether a create was among them. */
+  /**
+   * The task keys of all entries up to the cut-off, oldest first, and whether each task's creation
+   * entry is among them.
+   */
   final Map<TaskKey, Boolean> keys = new LinkedHashMap<>();
 
-  /** The tasks that unsettled ones must follow, or whose output they fetch. */
+  /** The tasks that unfinished tasks depend on, or whose output they fetch. */
   final Set<TaskKey> awaited = new HashSet<>();
 
-  /** Waiting tasks, each with the unknown one that it must follow. */
+  /** Maps each waiting task to its prerequisite, if that is not in the ledger. */
   final SortedMap<TaskKey, TaskKey> behindUnknown = new TreeMap<>();
 
-  /** A finished task can go only once the cut has passed its last entry. */
+  /**
+   * The arrival number of each finished task's last entry. A task can be deleted only once the
+   * cut-off has passed it.
+   */
   private final Queue<Long> endArrivals = new PriorityQueue<>();
 
   private long finishedLeft;
@@ -53,7 +60,7 @@ final class FloorSurvey {
   private long readArrival;
   private Optional<TaskKey> readUnsettled = Optional.empty();
 
-  /** {@code tasksMax}: the cut comes earlier if it would pass more tasks. */
+  /** Creates a survey whose cut-off passes at most {@code tasksMax} tasks. */
   FloorSurvey(SwarmNode node, long keep, int tasksMax) {
     this.tasksMax = tasksMax;
     this.dead = new DeadTasks(node);
@@ -61,12 +68,12 @@ final class FloorSurvey {
     this.finishedLeft = oldLeft - node.ledger().index().openTasks();
   }
 
-  /** Whether more tasks are to go than one floor takes. */
+  /** Whether there are more tasks to delete than fit into one floor. */
   boolean isPartial() {
     return keys.size() >= tasksMax;
   }
 
-  /** Returns the keys of which this node may lack the create. */
+  /** Returns the tasks whose creation entry this node may lack. */
   Set<TaskKey> unknown() {
     Set<TaskKey> unknown = new HashSet<>(behindUnknown.values());
     keys.entrySet().stream()
@@ -75,7 +82,7 @@ final class FloorSurvey {
     return unknown;
   }
 
-  /** Reads the next of the oldest entries; returns whether none is left. */
+  /** Reads the next page of old entries. Returns true when finished. */
   boolean nextOld(SwarmNode node) {
     List<StoredEntry> page = node.ledger().reader().arrivals(readArrival, PAGE_ENTRIES);
     for (StoredEntry stored : page) {
@@ -119,7 +126,7 @@ final class FloorSurvey {
     }
   }
 
-  /** Reads the next unsettled tasks; returns whether none is left. */
+  /** Reads the next page of unsettled tasks. Returns true when finished. */
   boolean nextUnsettled(SwarmNode node) {
     Ledger ledger = node.ledger();
     List<TaskKey> page = ledger.index().mayBeUnsettled(readUnsettled, PAGE_TASKS);

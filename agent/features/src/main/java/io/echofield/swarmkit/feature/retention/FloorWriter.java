@@ -18,19 +18,23 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Writes a floor when enough finished tasks have gathered: archives what will go, then signs.
+ * Writes a retention floor when enough finished tasks have accumulated: archives the entries to be
+ * deleted, then signs the floor.
  *
- * <p>Nothing of its work is durable but the archive and the floor, in this order. So after a crash
- * it simply begins again. One thread, not the node's.
+ * <p>Only the archive and the floor are persisted, in that order, so after a crash the work simply
+ * starts again. Use from one thread, which must not be the driver thread.
  */
 public final class FloorWriter {
-  /** A floor is due when this part of the wanted number has gathered beyond it. */
+  /** A floor is due when the task count exceeds the limit by the limit divided by this number. */
   private static final int STEP_DIVISOR = 4;
 
-  /** Bounds the heap and the size of an archive's volume; a longer backlog takes several floors. */
+  /**
+   * Maximum number of tasks per floor, which bounds heap use and the size of an archive volume; a
+   * longer backlog takes several floors.
+   */
   private static final int TASKS_MAX = 40_000;
 
-  /** A floor must forget so many entries for each of its own. */
+  /** Minimum number of entries that a floor must delete for each entry that it adds. */
   private static final int GAIN_MIN = 2;
 
   /** The node that has the authority's key. */
@@ -49,11 +53,11 @@ public final class FloorWriter {
     }
   }
 
-  /** The result of one look. */
+  /** The result of one run. */
   public enum Result {
-    /** Too few tasks can go, or a member has not answered. */
+    /** Too few tasks can be deleted, or a member has not answered. */
     NOT_DUE,
-    /** Look again soon. */
+    /** The work is incomplete; run again soon. */
     UNFINISHED,
     WRITTEN,
     /** More old entries must stay than a floor can list. */
@@ -62,7 +66,10 @@ public final class FloorWriter {
 
   private record Start(Ledger ledger, Floor floor, long keep, long tasks, long open) {}
 
-  /** After a floor, the number of tasks that it left, and what that depends on. */
+  /**
+   * The task counts and result after the last run, and the limit and floor for which they are
+   * valid.
+   */
   private record Rest(long keep, long floorNumber, long tasks, long open, Result result) {}
 
   private final Base base;
@@ -100,7 +107,8 @@ public final class FloorWriter {
                     node.ledger().index().taskCount(),
                     node.ledger().index().openTasks()));
     boolean same = rest.keep() == start.keep() && rest.floorNumber() == start.floor().number();
-    // The open tasks of a burst stay in one floor, and make the next one due when they end.
+    // Also check the finished tasks alone: open tasks survive one floor, and make the next one due
+    // when they end.
     boolean due =
         hasGrown(start, start.tasks(), same ? rest.tasks() : 0)
             || hasGrown(start, start.tasks() - start.open(), same ? rest.tasks() - rest.open() : 0);
@@ -116,11 +124,15 @@ public final class FloorWriter {
 
   private static boolean hasGrown(Start start, long tasks, long before) {
     long step = Math.max(1, Math.min(start.keep() / STEP_DIVISOR, TASKS_MAX * 3L / 4));
-    // A few tasks that must stay do not raise the limit; with many, floors still keep a distance.
+    // A few tasks that must be kept do not raise the threshold. With many, floors are still at
+    // least half a step apart.
     return tasks >= Math.max(start.keep() + step, before + (step + 1) / 2);
   }
 
-  /** A floor on its way goes first, unless it takes so long that its author must be gone. */
+  /**
+   * Whether this node may write a floor. A partially received floor takes precedence, unless it
+   * takes so long that its author must be gone.
+   */
   private static boolean mayWrite(SwarmNode node, Start start) {
     return node.ledger().mayWrite(node.self())
         && KeepPoll.of(node).missing().isEmpty()
@@ -160,7 +172,8 @@ public final class FloorWriter {
 
     boolean written = result == Result.WRITTEN;
     if (survey.isPartial()) {
-      // If nothing could go, the oldest tasks may have ended beyond the cut.
+      // If nothing could be deleted, the oldest tasks may have ended after the cut-off, so widen
+      // it.
       tasksMax = written ? TASKS_MAX : 2 * tasksMax;
       return written ? result : Result.UNFINISHED;
     }
@@ -177,7 +190,10 @@ public final class FloorWriter {
     return result;
   }
 
-  /** At most a few dozen, so a wrong clock keeps little. */
+  /**
+   * Returns the stalled tasks that are still shown to users. There are at most a few dozen, so a
+   * wrong clock retains little.
+   */
   private static List<TaskKey> shownFailures(SwarmNode node) {
     return StalledTask.all(node, node.now().wallMillis() - StalledTask.FAILED_SHOWN_MILLIS).stream()
         .map(StalledTask::task)

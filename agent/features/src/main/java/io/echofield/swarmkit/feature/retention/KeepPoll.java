@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How many finished tasks the swarm keeps. The task that says so also asks members whether they
- * know floors (O-8). The node's thread, after {@code TaskIndex.recentNext}.
+ * Reads and sets how many finished tasks the swarm keeps. The record that sets the limit also asks
+ * members whether they support retention floors (O-8). Use on the driver thread, after {@code
+ * TaskIndex.recentNext}.
  */
 public final class KeepPoll {
-  /** The number that lets the swarm keep everything. */
+  /** The limit that means "keep all tasks". */
   public static final long ALL = 0;
 
   public static final long TASKS_MIN = 100;
@@ -29,7 +30,10 @@ public final class KeepPoll {
 
   private static final String TASKS = "tasks";
 
-  /** {@link FloorWriter} keeps the questions itself, so that no floor loses the limit. */
+  /**
+   * The record type of the poll. {@link FloorWriter} retains these records itself, so that no floor
+   * loses the limit.
+   */
   public static final RecordType<Long> TYPE =
       RecordType.released(
               "swarm-keep",

@@ -1,6 +1,9 @@
 package io.echofield.swarmkit.feature.retention;
 
-/** Ends the work on a floor: another floor or a fork arrived, or the store was opened again. */
+/**
+ * Aborts the computation of a retention floor because another floor or a fork arrived, or the store
+ * was opened again.
+ */
 final class LedgerChanged extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -24,11 +24,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Answers {@code swarm.keep}, and adds to {@code status}. */
+/** Handles {@code swarm.keep}, and adds to {@code status}. */
 final class RetentionFeature implements Feature {
   private static final String CALL = "swarm.keep";
 
-  /** Those of some 100,000 tasks, which take 80 MB. */
+  /** Number of live entries at which a limit is suggested: about 100,000 tasks, or 80 MB. */
   private static final long SUGGESTED_FROM_LIVE_ENTRIES = 300_000;
 
   private final FeatureContext node;
@@ -61,7 +61,10 @@ final class RetentionFeature implements Feature {
         Call.ofRecord(keep.changing("set how many finished tasks the swarm keeps"), this::keep));
   }
 
-  /** Without {@code tasks} it only reports, and with {@code check} it only refuses or not. */
+  /**
+   * Handles {@code swarm.keep}. Without {@code tasks} it only reports the state, and with {@code
+   * check} it only validates.
+   */
   private RetentionState keep(Arguments arguments) throws IOException {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
@@ -80,7 +83,7 @@ final class RetentionFeature implements Feature {
         && !arguments.flag("check")
         && tasks != client.<Long>ask(KeepPoll::tasks)) {
       client.command(client.ask(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
-      // The answer reads the new limit from the index.
+      // Update the index, because the response reads the new limit from it.
       client.untilAllTasks(core -> core.ledger().index().listNext());
     }
     return state();
@@ -110,7 +113,7 @@ final class RetentionFeature implements Feature {
         });
   }
 
-  /** Returns the numbers in the names of the files, such as {@code 10 to 21}. */
+  /** Returns the number ranges of the missing archive volumes, such as {@code 10 to 21}. */
   private List<String> missingVolumes() throws IOException {
     return archive.missing(client.ask(core -> core.ledger().floor().number())).stream()
         .map(gap -> gap.from() + (gap.to() > gap.from() ? " to " + gap.to() : ""))
@@ -126,7 +129,10 @@ final class RetentionFeature implements Feature {
     return advice.isPresent() && port.authority().isPresent() ? advice : Optional.empty();
   }
 
-  /** Does not wait for the index: until that is built, it advises nothing. */
+  /**
+   * Returns the retention suggestion, if any. Returns none until the index is built, instead of
+   * waiting.
+   */
   private static Optional<Suggestion> advice(SwarmNode core) {
     if (core.ledger().index().unreadEntries() > 0) {
       return Optional.empty();
@@ -154,7 +160,10 @@ final class RetentionFeature implements Feature {
     return Stream.concat(floors.problems().stream(), lostByRestore().stream()).toList();
   }
 
-  /** At other times a gap is no problem: people move old files, and a second base has its own. */
+  /**
+   * Reports missing archive volumes, but only after a restore. Otherwise gaps are normal: users
+   * move old files, and a second base has its own.
+   */
   private Optional<Reason> lostByRestore() {
     boolean restored =
         client.ask(

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.Groups;
 
-/** {@code swarm keep}, floors and the archive. */
+/** Guice module for {@code swarm keep}, retention floors and the archive. */
 public final class RetentionModule extends FeatureModule {
   @ProvidesIntoSet
   Feature archive(FeatureContext node) {

@@ -4,7 +4,10 @@ import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.ledger.Signer;
 import java.util.Optional;
 
-/** Port: what only the composition knows. Any thread but the node's. */
+/**
+ * Provides the authority key and the record types that retention needs from the application. Must
+ * not be called on the driver thread.
+ */
 public interface RetentionPort {
   /** Returns the authority's key, if this node has it and is a member. */
   Optional<Signer> authority();

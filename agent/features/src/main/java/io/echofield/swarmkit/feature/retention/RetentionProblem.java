@@ -2,7 +2,10 @@ package io.echofield.swarmkit.feature.retention;
 
 import io.echofield.swarmkit.api.problem.ProblemKind;
 
-/** Why a swarm that is to forget old tasks does not, not everywhere, or without a whole archive. */
+/**
+ * Problems that prevent old tasks from being deleted on some or all nodes, or that leave the
+ * archive incomplete.
+ */
 enum RetentionProblem implements ProblemKind {
   ARCHIVE_FAILS,
   ARCHIVE_INCOMPLETE,

@@ -16,20 +16,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The five time fields of a crontab line. Pure.
+ * The five time fields of a crontab line. Has no side effects.
  *
  * <p>The rules are those of Debian's cron 3.0pl1 (entry.c and cron.c). What it ignores silently is
- * refused here: a range that runs backwards, and characters behind a field.
+ * refused here: a range that runs backwards, and characters after a field.
  *
- * @param text as written, with single spaces
- * @param values of each field, never changed; no fields for {@code @reboot}
+ * @param text the line as written, with single spaces
+ * @param values the matching values of each field, never modified; empty for {@code @reboot}
  * @param eitherDay whether the day of the month or the weekday is enough: neither begins with *
  * @param wildcard whether the minute or the hour begins with *, so that it has no fixed times
  */
 public record CronLine(String text, List<BitSet> values, boolean eitherDay, boolean wildcard) {
   private static final String REBOOT = "@reboot";
 
-  /** The line must fit into the note of a task. */
+  /** Maximum length of a line, which must fit into a task note. */
   private static final int CHARACTERS_MAX = 400;
 
   private static final Map<String, String> NICKNAMES =
@@ -46,11 +46,14 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
   private static final Pattern PART =
       Pattern.compile("(?:\\*|(\\w+)(?:-(\\w+))?)(?:/0*([1-9][0-9]{0,5}))?");
 
-  /** A sixth word that is no user and no command. */
+  /** Matches a sixth word that looks like a time field rather than a user or command. */
   private static final Pattern TIME_FIELD =
       Pattern.compile("(?i)(?:[-*?,/#L0-9]|sun|mon|tue|wed|thu|fri|sat){1,40}");
 
-  /** {@code names}: those of the values from {@code first} on. */
+  /**
+   * A crontab field and its range. {@code names} lists the names of its values, starting at {@code
+   * first}.
+   */
   private record Field(String word, int first, int last, String names) {
     /** Returns the value of a number or a name; -1 if this field has no such value. */
     int value(String text) {
@@ -62,7 +65,10 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
       return number >= first && number <= last ? number : -1;
     }
 
-    /** Adds the values of one part of a list; returns what to write instead, or an empty text. */
+    /**
+     * Adds the values of one list item. Returns advice if the item is invalid, and otherwise an
+     * empty string.
+     */
     String add(String text, BitSet values) {
       Matcher part = PART.matcher(text);
       if (!part.matches()) {
@@ -81,7 +87,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
       } else if (single && part.group(3) != null) {
         return "a step needs a range, so write " + from + "-" + last + "/" + step;
       } else if (from > to) {
-        // Sunday is 7 too.
+        // Sunday can be written as 0 or 7.
         String rest = last == 7 && to == 0 ? "" : "," + first + "-" + to;
         return "a range must ascend, so write " + from + "-" + last + rest;
       }
@@ -153,7 +159,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
     return values.isEmpty();
   }
 
-  /** Returns its times of day; none for {@code @reboot}. */
+  /** Returns the times of day at which the line fires; none for {@code @reboot}. */
   List<LocalTime> times() {
     List<LocalTime> times = new ArrayList<>();
     if (!atBoot()) {
@@ -165,7 +171,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
     return times;
   }
 
-  /** Whether it fires on a day. Not for {@code @reboot}. */
+  /** Whether the line fires on the given day. Must not be called for {@code @reboot}. */
   boolean matches(LocalDate day) {
     int weekday = day.getDayOfWeek().getValue();
     boolean ofWeek = values.get(4).get(weekday) || values.get(4).get(weekday % 7);

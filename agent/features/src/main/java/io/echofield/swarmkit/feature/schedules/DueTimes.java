@@ -14,37 +14,39 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * Decides when one schedule starts on one machine. One thread.
+ * Decides when one schedule starts on one machine. Not thread-safe.
  *
- * <p>Only the latest due time counts, so missed runs never pile up. A clock that goes back applies
- * immediately, since the earlier one may have been years ahead; the due times that were handled
- * last are remembered, so that they do not count twice.
+ * <p>Only the latest due time applies, so missed runs never pile up. A clock that is set back takes
+ * effect immediately, since it may have been years ahead; recently handled due times are remembered
+ * so that they do not run twice.
  */
 final class DueTimes {
   /** A due time that is noticed later than this was missed. */
   private static final long MISSED_MILLIS = 60_000;
 
-  /** Machines that get power together make up their runs within this time. */
+  /** Time over which catch-up runs are spread, for machines that power up together. */
   private static final long CATCH_UP_SPREAD_MILLIS = 60_000;
 
-  /** Least real time from a start to a run that is made up, however the clock jumps. */
+  /**
+   * Minimum monotonic time between a run's start and a catch-up run, however the wall clock jumps.
+   */
   private static final long REST_MILLIS = 3_600_000;
 
-  /** As in Debian's cron, a larger change of the time zone is taken for a correction. */
+  /** Time zone shift at which a change is treated as a correction, as in Debian's cron. */
   private static final long ZONE_SHIFT_MILLIS_MAX = 3 * 3_600_000;
 
-  /** A new {@code @reboot} schedule runs in this boot only if that is more recent. */
+  /** Maximum uptime at which a new {@code @reboot} schedule still runs for the current boot. */
   private static final long BOOTING_MILLIS = 10 * 60_000;
 
   private static final long NONE = Long.MIN_VALUE;
 
-  // fixed
+  // Set at construction.
   private final Timetable when;
 
   private final long delayMillis;
   private final long catchUpMillis;
 
-  // durable
+  // Persistent state.
   private ZoneId zone;
 
   /** The due time up to which nothing is left to do. */
@@ -52,21 +54,22 @@ final class DueTimes {
 
   private final List<Long> handled = new ArrayList<>();
 
-  // while the process runs
+  // In-memory state.
   private long latestMillis = Long.MAX_VALUE;
   private long nextMillis = NONE;
   private long startedMono = NONE;
   private Optional<Due> due = Optional.empty();
 
   /**
-   * A run that is to be made.
+   * A run that is due.
    *
-   * @param missed whether its time passed while the node was stopped, or by a jump of the clock
+   * @param missed whether the due time passed while the node was stopped, or was skipped by a clock
+   *     jump
    * @param fromMillis when it may start; {@code fromMono} is the same by the monotonic clock
    */
   record Due(long millis, boolean missed, long fromMillis, long fromMono) {}
 
-  /** Continues from what {@link #row} returned, unless that was for other times. */
+  /** Restores the state that {@link #row} returned, unless it belongs to a different timetable. */
   DueTimes(Timetable when, ZoneId zone, NodeId machine, Map<?, ?> stored) {
     this.when = when;
     String last = String.valueOf(stored.get("times")).replaceFirst(".* ", "");
@@ -74,7 +77,7 @@ final class DueTimes {
     this.delayMillis = when.delayMillis(machine);
     this.catchUpMillis =
         Timetable.delayMillis(machine, Math.min(when.spreadMillis(), CATCH_UP_SPREAD_MILLIS));
-    // The zone's rules may have been updated since.
+    // Compare only the zone's name, because its rules may have been updated.
     String before = MachineZone.nameOf(String.valueOf(stored.get("times")));
     if (MachineZone.nameOf(times()).equals(before)
         && stored.get("handled") instanceof List<?> list) {
@@ -87,7 +90,7 @@ final class DueTimes {
     return when.text() + " +" + Spans.text(delayMillis) + (when.needsClock() ? " " + zone : "");
   }
 
-  /** Returns the durable part. */
+  /** Returns the persistent state. */
   Row row() {
     return new Row()
         .with("times", times())
@@ -96,8 +99,8 @@ final class DueTimes {
   }
 
   /**
-   * Follows the machine's time zone; returns whether the durable part has changed. The local times
-   * that have run stay the same, so a ship that sails on neither skips nor repeats one.
+   * Switches to another time zone and returns whether the persistent state has changed. Handled due
+   * times keep their local time, so a machine that crosses zones neither skips nor repeats a run.
    */
   boolean moveTo(ZoneId other) {
     if (other.equals(zone) || !when.needsClock()) {
@@ -119,11 +122,11 @@ final class DueTimes {
       }
     }
     zone = other;
-    latestMillis = Long.MAX_VALUE; // so that the next look starts again
+    latestMillis = Long.MAX_VALUE; // Forces the next update to recompute the due times.
     return true;
   }
 
-  /** Follows the clock; returns whether the durable part has changed. */
+  /** Updates the due run for the current time. Returns whether the persistent state has changed. */
   boolean look(long millis, long mono) {
     if (millis >= latestMillis && millis < nextMillis) {
       return false;
@@ -171,7 +174,10 @@ final class DueTimes {
     return false;
   }
 
-  /** An interval counts real time: once half of it has passed, no due time is a repeat. */
+  /**
+   * Whether the latest due time was already handled. For an interval this is never so once half of
+   * it has passed on the monotonic clock.
+   */
   private boolean isRepeat(long mono) {
     boolean rested =
         when.at().isEmpty() && startedMono != NONE && mono - startedMono >= when.everyMillis() / 2;
@@ -185,22 +191,22 @@ final class DueTimes {
     return missed ? REST_MILLIS : 0;
   }
 
-  /** Returns the run that is to be made, as of the last {@link #look}. */
+  /** Returns the run that is due, as of the last {@link #look}. */
   Optional<Due> due() {
     return due;
   }
 
-  /** Ends the latest due time, whether or not it has a run. */
+  /** Marks the latest due time as handled, whether or not it was run. */
   void settle() {
     due = Optional.empty();
     settledMillis = latestMillis;
     handled.add(latestMillis);
-    // More would leave out runs for days after a clock was ahead.
+    // Remembering more due times would skip runs for days after the clock was ahead.
     int kept = when.hasFixedTimes() ? 2 * Math.min(when.at().size(), ScheduleReader.TIMES_MAX) : 1;
     handled.subList(0, Math.max(0, handled.size() - kept)).clear();
   }
 
-  /** Settles the due time for a run; returns what undoes that if the run cannot start. */
+  /** Marks the due run as started. Returns an action that undoes this if the run cannot start. */
   Runnable start(long mono) {
     Optional<Due> dueBefore = due;
     long settledBefore = settledMillis;
@@ -217,7 +223,10 @@ final class DueTimes {
     };
   }
 
-  /** Returns when the next run is to start, which is past while it waits. After a {@link #look}. */
+  /**
+   * Returns the start time of the next run, which is in the past while the run is waiting. Call
+   * after {@link #look}.
+   */
   long nextRunMillis() {
     long next = nextMillis;
     while (handled.contains(next)) {

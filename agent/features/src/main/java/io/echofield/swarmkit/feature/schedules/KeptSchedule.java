@@ -6,17 +6,23 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A schedule with its state, which says when it is late. One thread. */
+/** A schedule and its runtime state, including delayed and skipped runs. Not thread-safe. */
 final class KeptSchedule {
-  /** A run becomes a task at twice its usual length, within these bounds. */
+  /**
+   * Minimum duration before a run is recorded as a task. That normally happens at twice its typical
+   * duration.
+   */
   private static final long SHOWN_MILLIS_MIN = 10_000;
 
   private static final long SHOWN_MILLIS_MAX = 5 * 60_000;
 
-  /** Runs that are dropped in a shorter delay are no problem: a schedule may be due each second. */
+  /**
+   * Minimum delay for which a dropped run is reported as skipped. A schedule may be due every
+   * second.
+   */
   private static final long DELAY_MILLIS_MIN = 20_000;
 
-  /** A script without a timeout has recovered when it has run this long. */
+  /** Running time after which a script without a timeout is considered to have recovered. */
   private static final long STEADY_MILLIS = 60_000;
 
   final ScheduledAction schedule;
@@ -24,7 +30,7 @@ final class KeptSchedule {
   final RunLog log;
   Optional<Reason> waits = Optional.empty();
 
-  /** Whether the current run makes up for a time of day. */
+  /** Whether the current run is catching up on a missed time of day. */
   boolean makesUp;
 
   /** Whether a due time has passed during the current run. */
@@ -33,10 +39,10 @@ final class KeptSchedule {
   /** The due time that last waited for another job. */
   private OptionalLong queuedMillis = OptionalLong.empty();
 
-  /** Since when it waits for another job, or its run lasts, as far as this process has seen. */
+  /** Monotonic time at which the current wait or run began, as far as this process has seen. */
   private long sinceMono;
 
-  /** Whether the current run has lasted so long that it cost another one. */
+  /** Whether the current run has lasted so long that another run was skipped. */
   private boolean overran;
 
   KeptSchedule(ScheduledAction schedule, DueTimes times, RunLog log, long mono) {
@@ -55,15 +61,18 @@ final class KeptSchedule {
   }
 
   /**
-   * Returns the time that gives a due run its place. An interval keeps its place while it waits, or
-   * a slower one could starve it.
+   * Returns the time that determines a due run's position in the queue. An interval schedule keeps
+   * its position while it waits, or a slower one could starve it.
    */
   long placeMillis(long clockMillis, long mono) {
     long due = times.due().orElseThrow().millis();
     return hasTimeOfDay() ? due : Math.min(due, clockMillis - queuedFor(mono));
   }
 
-  /** Notes why the due run waits. If another job still runs at the next due time, it is dropped. */
+  /**
+   * Records why the due run is waiting. The run is dropped if another job is still running at the
+   * next due time.
+   */
   void waitsFor(Reason reason, long mono) {
     long due = times.due().orElseThrow().millis();
     if (queuedMillis.isEmpty()) {
@@ -76,12 +85,12 @@ final class KeptSchedule {
         reason.is(WaitCode.WAIT_OTHER_ACTION) ? OptionalLong.of(due) : OptionalLong.empty();
   }
 
-  /** Returns how long it has waited for other jobs, in milliseconds. */
+  /** Returns how long the due run has waited for other jobs, in milliseconds. */
   long queuedFor(long mono) {
     return queuedMillis.isPresent() && times.due().isPresent() ? mono - sinceMono : 0;
   }
 
-  /** Drops the due run. That is no problem if a person or a power cut has held it up. */
+  /** Drops the due run. It is not reported as skipped if a user or a power cut delayed it. */
   void drop(long mono, boolean endless) {
     overran = !endless && log.running.isPresent() && mono - sinceMono >= DELAY_MILLIS_MIN;
     if (overran
@@ -100,13 +109,16 @@ final class KeptSchedule {
     sinceMono = mono;
   }
 
-  /** Whether the current run should be a task by now. */
+  /** Whether the current run has lasted long enough to be recorded as a task. */
   boolean lastsLong(long mono) {
     return mono - sinceMono
         >= Math.max(SHOWN_MILLIS_MIN, Math.min(2 * log.usualMillis, SHOWN_MILLIS_MAX));
   }
 
-  /** Ends the problems of a script without a timeout that keeps running; returns whether it did. */
+  /**
+   * Clears the failures and skipped runs of a script without a timeout that keeps running; returns
+   * whether it did.
+   */
   boolean recoverIfSteady(long mono) {
     if (log.failures + log.leftOut == 0 || mono - sinceMono < STEADY_MILLIS) {
       return false;

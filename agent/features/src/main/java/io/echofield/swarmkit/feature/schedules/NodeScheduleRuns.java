@@ -21,7 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 
-/** Runs schedules through the node's core, which applies the rules of orders to them. */
+/** Runs schedules through the node's core, which applies the same rules to them as to tasks. */
 record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements ScheduleRuns {
   private static final List<String> RESTARTS =
       List.of(RestartHandler.NAME, PowerHandler.REBOOT, PowerHandler.POWEROFF);
@@ -130,7 +130,10 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
             || refused.kind() == Reply.Refused.Kind.STORE_FAILED));
   }
 
-  /** Waits however long the disk takes: after a timeout, the command might still be carried out. */
+  /**
+   * Sends a command and waits without a timeout, because a command that timed out might still be
+   * executed.
+   */
   private Reply.Result send(Command command) {
     try {
       return node.driver().command(command).join();

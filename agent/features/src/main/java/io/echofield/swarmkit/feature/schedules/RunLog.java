@@ -8,19 +8,21 @@ import io.echofield.swarmkit.core.ledger.Body;
 import java.util.Map;
 import java.util.Optional;
 
-/** The current and the last run of one schedule, and what the ledger says of them. One thread. */
+/**
+ * The current and the last run of one schedule, and what the ledger says of them. Not thread-safe.
+ */
 final class RunLog {
-  /** A schedule that keeps failing and recovering writes one failure in this time. */
+  /** Rate limit for a flapping schedule: it records one failure in the ledger per this interval. */
   private static final long FAILURE_MILLIS = 3_600_000;
 
-  /** So many failures may follow each other sooner. */
+  /** Number of failures that may be recorded in a burst. */
   private static final int FAILURES_AT_ONCE = 3;
 
-  // all durable
+  // All fields are persistent.
   /** The run that was started and has not ended. */
   Optional<TaskId> running;
 
-  /** The task that this run got because it lasts long. */
+  /** The task that represents the current run because it is taking long. */
   Optional<TaskId> shown;
 
   /** The task that stands for a run, on a machine where runs need approval. */
@@ -31,19 +33,19 @@ final class RunLog {
 
   long startedMillis;
 
-  /** When the last run that has ended began; -1 before the first. */
+  /** Start time of the last finished run; -1 if there is none. */
   long lastMillis;
 
   /** The text of the last run; after a failure the reason, and its output in further lines. */
   String result;
 
-  /** Runs in a row that have failed. */
+  /** Number of consecutive failed runs. */
   long failures;
 
-  /** Runs that were dropped since the last one that ended in time. */
+  /** Number of runs skipped since the last one that ended in time. */
   long leftOut;
 
-  /** How long the longer ones of the recent runs took. */
+  /** Typical run duration: a decaying maximum of recent runs. */
   long usualMillis;
 
   /** Whether the last run is a task, so that the ledger shows it already. */
@@ -52,7 +54,7 @@ final class RunLog {
   /** When the rate limit of failures has recovered completely. */
   private long limitedMillis;
 
-  /** Continues from what {@link #row} returned. */
+  /** Restores the state that {@link #row} returned. */
   RunLog(Map<?, ?> stored) {
     running = id(stored.get("running"));
     shown = id(stored.get("shown"));
@@ -99,7 +101,8 @@ final class RunLog {
   }
 
   /**
-   * Whether the schedule fails, the ledger does not say so, and the rate limit allows to write it.
+   * Whether the schedule is failing, the ledger does not show that yet, and the rate limit allows
+   * recording it.
    */
   boolean owesFailure(long millis) {
     return failures > 0
@@ -107,7 +110,7 @@ final class RunLog {
         && limitLeft(millis) <= (FAILURES_AT_ONCE - 1) * FAILURE_MILLIS;
   }
 
-  /** Notes the task that shows the failure. */
+  /** Records the task that shows the failure. */
   void failedAs(TaskId task, long millis) {
     failure = Optional.of(task);
     limitedMillis = millis + limitLeft(millis) + FAILURE_MILLIS;
@@ -115,7 +118,7 @@ final class RunLog {
 
   private long limitLeft(long millis) {
     long left = limitedMillis - millis;
-    // More than is possible: the clock went back.
+    // An impossibly long remainder means that the clock was set back.
     return left < 0 || left > FAILURES_AT_ONCE * FAILURE_MILLIS ? 0 : left;
   }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores what a machine knows of its schedules: one JSON object, replaced as a whole. */
+/** Stores the state of a machine's schedules as one JSON object, which is replaced atomically. */
 final class ScheduleFile implements Scheduler.Store {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduleFile.class);
   private static final int BYTES_MAX = 1 << 20;
@@ -21,7 +21,10 @@ final class ScheduleFile implements Scheduler.Store {
     this.file = dataDir.resolve("schedules.json");
   }
 
-  /** Without the file all schedules are new, so damage loses at most a run that was missed. */
+  /**
+   * Returns an empty state if the file is missing or damaged. All schedules are then new, so at
+   * most a missed run is lost.
+   */
   @Override
   public Map<?, ?> read() {
     try {

@@ -24,14 +24,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Answers {@value #CALL}: this machine's schedules, and those in the health reports of others. */
+/** Handles {@value #CALL}: this machine's schedules, and those in the health reports of others. */
 record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
   static final String CALL = "schedule.list";
 
-  /** Each node with a link has this reading, and a report that was shortened lacks it. */
+  /** A reading that every node with a link reports. If it is missing, the report was truncated. */
   private static final String LINKS = "links";
 
-  /** {@code only}: the name or key of one machine. */
+  /** Lists the schedules of all machines, or only of the one whose name or key is {@code only}. */
   Map<String, Object> of(Optional<String> only) {
     return node.client().ask(core -> document(core, only));
   }
@@ -85,7 +85,7 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
         .with("incomplete", incomplete.stream().sorted(NaturalOrder.NAMES).toList());
   }
 
-  /** Adds the task of a run that lasts long. */
+  /** Adds the task of a long-running run to the row. */
   private static Row withRun(Row row, Author machine, BlockingJobs jobs) {
     return jobs.runOf(machine, row.get("schedule").toString())
         .map(
@@ -175,7 +175,7 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
         .with("failures", failures);
   }
 
-  /** Leaves out the times of a clock that was not set. */
+  /** Formats a time; empty if it comes from a clock that was not set. */
   private static Optional<String> time(long millis) {
     return WallTime.isPossible(millis)
         ? Optional.of(Documents.time(millis - millis % 1_000))

@@ -2,7 +2,10 @@ package io.echofield.swarmkit.feature.schedules;
 
 import io.echofield.swarmkit.api.problem.ProblemKind;
 
-/** Why schedules do not start. A run that fails is a reading, which all nodes see. */
+/**
+ * Problems that prevent schedules from starting. A failed run is instead reported as a reading,
+ * which all nodes see.
+ */
 enum ScheduleProblem implements ProblemKind {
   SCHEDULES_NEED_CLOCK,
   SCHEDULES_NOT_RECORDED

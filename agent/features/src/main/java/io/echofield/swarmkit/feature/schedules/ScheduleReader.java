@@ -22,19 +22,19 @@ import java.util.stream.Stream;
 
 /** Reads {@code schedules} of a machine's own file, or of a shared one. */
 public final class ScheduleReader {
-  /** The key that lets a script run beside others. */
+  /** The key that lets a script run in parallel with others. */
   public static final String PARALLEL = "parallel";
 
   /** The key of a crontab line. */
   public static final String CRON = "cron";
 
-  /** The key that says whether a missed run is made up. */
+  /** The key that controls whether a missed run is caught up. */
   public static final String CATCH_UP = "catch_up";
 
   static final int TIMES_MAX = 24;
   private static final int PARAMETERS_MAX = 8;
 
-  /** The task of a failed run must fit into one entry. */
+  /** Maximum total size of the parameters. The task of a failed run must fit into one entry. */
   private static final int PARAMETER_BYTES_MAX = 600;
 
   private static final long EVERY_MILLIS_MAX = 366 * Timetable.DAY_MILLIS;

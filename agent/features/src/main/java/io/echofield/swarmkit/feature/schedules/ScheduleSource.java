@@ -5,11 +5,11 @@ import io.echofield.swarmkit.remedy.Action;
 import java.util.List;
 import java.util.Optional;
 
-/** Port: the schedules and actions that a node has now. Any thread. */
+/** Provides a node's current schedules and actions. Thread-safe. */
 public interface ScheduleSource {
-  /** Returns the machine's own schedules, then shared ones. Quick. */
+  /** Returns the machine's own schedules, then shared ones. Must be fast. */
   List<ScheduledAction> schedules();
 
-  /** Returns an action or an order. */
+  /** Returns the action or order with the given name. */
   Optional<Action> action(ActionName name);
 }

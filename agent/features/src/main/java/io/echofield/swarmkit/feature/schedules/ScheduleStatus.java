@@ -14,10 +14,10 @@ import java.util.TreeMap;
 /**
  * The state of a schedule on this machine at one moment.
  *
- * @param lastMillis when the last run that has ended began; -1 before the first
- * @param nextMillis 0 while the clock is not set
- * @param failures runs in a row that have failed
- * @param leftOut see {@link ScheduleReading#LEFT_OUT}
+ * @param lastMillis the start time of the last finished run; -1 if there is none
+ * @param nextMillis the time of the next run; 0 while the clock is not set
+ * @param failures the number of consecutive failed runs
+ * @param leftOut the number of skipped runs; see {@link ScheduleReading#LEFT_OUT}
  * @param waits why a run that is due has not started
  */
 record ScheduleStatus(
@@ -29,10 +29,10 @@ record ScheduleStatus(
     OptionalLong leftOut,
     boolean running,
     Optional<Reason> waits) {
-  /** Stands for the next boot in place of a time, also in health reports. */
+  /** Sentinel for a next-run time that means "at the next boot". Also used in health reports. */
   static final long AT_BOOT_MILLIS = 1_000;
 
-  /** Returns its part of the health report. */
+  /** Returns this schedule's readings for the health report. */
   Findings findings() {
     String name = schedule.name();
     List<Reading> readings = new ArrayList<>();

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 /**
  * An action that a machine starts at set times.
  *
- * @param name unique on its machine; see {@link #among}
+ * @param name a name that is unique on the machine; see {@link #among}
  * @param shared whether it comes from shared settings
- * @param parallel whether its script runs beside orders and other schedules
- * @param catchUp whether a missed run is made up
+ * @param parallel whether its script runs in parallel with orders and other schedules
+ * @param catchUp whether a missed run is caught up
  */
 public record ScheduledAction(
     String name,
@@ -29,7 +29,7 @@ public record ScheduledAction(
     boolean shared,
     boolean parallel,
     boolean catchUp) {
-  /** Most schedules of one machine. */
+  /** Maximum number of schedules per machine. */
   public static final int COUNT_MAX = 16;
 
   public ScheduledAction {
@@ -70,7 +70,7 @@ public record ScheduledAction(
     return action.equals(other.action) && parameters.equals(other.parameters);
   }
 
-  /** Returns why it must not run an action that has its action's name. */
+  /** Returns why this schedule may not run the resolved action; empty if it may. */
   public Optional<String> forbidden(Action found) {
     if (shared && ProgramHandler.isAsRoot(found.fixed())) {
       return Optional.of(action + " runs as root, which only the machine's own file may schedule");
@@ -82,7 +82,7 @@ public record ScheduledAction(
         : Optional.empty();
   }
 
-  /** Returns {@code restart service=web at 03:00 on sun}. */
+  /** Returns a description such as {@code restart service=web at 03:00 on sun}. */
   public String text() {
     StringBuilder text = new StringBuilder(action.text());
     parameters.forEach((key, value) -> text.append(' ').append(key).append('=').append(value));
@@ -93,7 +93,7 @@ public record ScheduledAction(
         + (catchUp ? "" : ", no catch-up");
   }
 
-  /** Returns the note of its tasks. */
+  /** Returns the note that is attached to this schedule's tasks. */
   String note() {
     return ScheduleNote.text(name, when.text(), parallel);
   }

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the schedules of one machine: starts the runs that are due, each after it is on disk, and
- * writes the first failure and the recovery into the ledger. It is told the time.
+ * Runs one machine's schedules. It persists each due run before starting it, and records the first
+ * failure and the recovery in the ledger. The caller supplies the time.
  *
  * <p>One thread at a time, except for {@link #ended} and the getters.
  */
@@ -43,23 +43,23 @@ final class Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
   /**
-   * A run that cannot begin within this time is made up. A restart is left out: its moment was
-   * chosen.
+   * Delay after which a run is late and becomes a catch-up run. A late restart is skipped, because
+   * its time was chosen deliberately.
    */
   private static final long LATE_MILLIS = 15 * 60_000;
 
-  /** While the clock is not set, its substitute is stored this often. */
+  /** Interval at which the substitute clock is saved while the wall clock is not set. */
   private static final long CLOCK_STORED_MILLIS = 10 * 60_000;
 
-  /** Port: the durable state. */
+  /** Persists the scheduler's state. */
   interface Store {
     Map<?, ?> read();
 
-    /** Returns when the state is durable. */
+    /** Writes the state, blocking until it is durable. */
     void write(Map<String, Object> state) throws IOException;
   }
 
-  /** A run or a task has ended on this machine; a {@code resumed} one perhaps long ago. */
+  /** The result of a run or task on this machine. A {@code resumed} one may have ended long ago. */
   record Ended(
       TaskId id,
       ActionName action,
@@ -67,13 +67,13 @@ final class Scheduler {
       RunResult result,
       boolean resumed) {}
 
-  // fixed
+  // Set at construction.
   private final NodeId machine;
   private final Supplier<ZoneId> zone;
   private final Store store;
   private final ScheduleRuns runs;
 
-  // durable
+  // Persistent state.
   private final List<KeptSchedule> kept = new ArrayList<>();
 
   /** By name: the stored state of schedules that are no longer configured. */
@@ -82,7 +82,7 @@ final class Scheduler {
   /** The wall clock; while that is not set, its last good value plus the time that the node ran. */
   private long clockMillis;
 
-  // while the process runs
+  // In-memory state.
   private List<ScheduledAction> configured = List.of();
   private final Queue<Ended> ends = new ConcurrentLinkedQueue<>();
   private Now now;
@@ -93,7 +93,7 @@ final class Scheduler {
   private volatile List<ScheduleStatus> statuses = List.of();
   private volatile Optional<String> storeFault = Optional.empty();
 
-  /** Reads the store, and does nothing else. */
+  /** Loads the stored state without starting any run. */
   Scheduler(
       NodeId machine,
       Supplier<ZoneId> zone,
@@ -119,7 +119,7 @@ final class Scheduler {
     return statuses;
   }
 
-  /** Returns why the state cannot be stored, so that no run starts. */
+  /** Returns the error that prevents saving the state, and therefore starting runs. */
   Optional<String> storeFault() {
     return storeFault;
   }
@@ -129,21 +129,22 @@ final class Scheduler {
     return !removed.isEmpty();
   }
 
-  /** Takes the end of any action of this node. */
+  /** Receives the result of any action on this node. */
   void ended(Ended end) {
     if (!statuses.isEmpty()) {
       ends.add(end);
     }
   }
 
-  /** Does what is due. Call about once a second. */
+  /** Processes results and starts due runs. Call about once a second. */
   void work(List<ScheduledAction> schedules, Now time) {
     follow(schedules, time);
     if (!resumed) {
       resume();
       resumed = true;
     }
-    // Before the ends, so that a task which is settled without one was cancelled.
+    // Collect the settled tasks before processing results, so that a settled task without a result
+    // is known to be cancelled.
     List<KeptSchedule> settled =
         kept.stream()
             .filter(one -> one.log.asked.filter(task -> !runs.isOpen(task)).isPresent())
@@ -217,16 +218,19 @@ final class Scheduler {
     resumed = false;
   }
 
-  /** Ends the failure of a schedule that was removed; returns false if that must be repeated. */
+  /**
+   * Cancels the failure and approval tasks of a removed schedule. Returns false if that must be
+   * retried.
+   */
   private boolean forget(String name, Map<?, ?> stored) {
     RunLog log = new RunLog(ScheduleFile.object(stored.get("runs")));
-    // Its script runs on, so operators must be able to cancel it.
+    // The removed schedule's script is still running, so give it a task that operators can cancel.
     log.running.ifPresent(run -> runs.show(run, ScheduleNote.text(name, "removed", false)));
     return Stream.concat(log.failure.stream(), log.asked.stream())
         .allMatch(task -> runs.cancel(task, "its schedule was removed"));
   }
 
-  /** Fails the runs that have ended with an earlier process. */
+  /** Marks the runs that died with an earlier process as failed. */
   private void resume() {
     List<KeptSchedule> over =
         kept.stream()
@@ -243,7 +247,7 @@ final class Scheduler {
       for (KeptSchedule one : kept) {
         take(one, end);
       }
-      ends.remove(); // only now, as the node may not have answered
+      ends.remove(); // Remove the result last, so that it is retried if a call to the node throws.
     }
   }
 
@@ -254,7 +258,8 @@ final class Scheduler {
       finish(one, end.result());
     } else if (log.asked.equals(id)
         || (log.failures > 0 && end.result().done() && isSame(one, end))) {
-      // Whoever has corrected a script and tried it need not wait for the next run.
+      // A successful manual run also clears the failure, so a user who fixed the script need not
+      // wait for the next run.
       log.ended(now.wallMillis(), end.result(), true);
       if (!end.result().done() && log.failure.isEmpty()) {
         log.failedAs(end.id(), clockMillis);
@@ -273,12 +278,13 @@ final class Scheduler {
   private void finish(KeptSchedule one, RunResult result) {
     Optional<TaskId> failed = result.done() ? Optional.empty() : one.log.shown;
     if (closed && failed.isPresent()) {
-      return; // only the next node can look at its task
+      return; // The node has stopped, so the task can be inspected only after the next start.
     }
     boolean cancelled = failed.filter(runs::isCancelled).isPresent();
     one.ended(result, cancelled, now.monoMillis());
     if (runs.isEndless(one.schedule)) {
-      one.log.usualMillis = 0; // so that its next run becomes a task soon
+      // Reset the typical duration, so that the next run soon becomes a task.
+      one.log.usualMillis = 0;
     }
     if (failed.isPresent() && !cancelled && one.log.failure.isEmpty()) {
       one.log.failedAs(failed.get(), clockMillis);
@@ -289,8 +295,8 @@ final class Scheduler {
   }
 
   /**
-   * Starts the due runs in the order of their times, so that those which are made up leave the
-   * machine as they would have on time: the lights go on before they go off.
+   * Starts the due runs in the order of their times, so that catch-up runs leave the machine as
+   * they would have on time: the lights go on before they go off.
    */
   private void attendDue() {
     long mono = now.monoMillis();
@@ -300,7 +306,7 @@ final class Scheduler {
             .filter(this::isDue)
             .sorted(Comparator.comparingLong(one -> one.placeMillis(clockMillis, mono)))
             .toList();
-    // The spread of runs that are made up must not delay one that is on time.
+    // The spread of catch-up runs must not delay a run that is on time.
     boolean hurries =
         due.stream().anyMatch(one -> one.hasTimeOfDay() && !one.times.due().orElseThrow().missed());
     List<KeptSchedule> waiting = new ArrayList<>();
@@ -317,10 +323,10 @@ final class Scheduler {
     }
   }
 
-  /** Whether a run that could start must leave the turn to one of an earlier time of day. */
+  /** Whether a run that could start must yield to one with an earlier time of day. */
   private boolean mustYield(KeptSchedule one, List<KeptSchedule> earlier) {
     if (isLate(one)) {
-      // Runs in one lane wait for each other anyway.
+      // Runs that are not parallel wait for each other anyway.
       return earlier.stream().anyMatch(other -> !runs.restarts(other.schedule))
           || kept.stream()
               .anyMatch(
@@ -329,14 +335,16 @@ final class Scheduler {
                           && other.log.running.isPresent()
                           && (one.schedule.parallel() || other.schedule.parallel()));
     }
-    // What held it up may have ended a moment ago. A cron line keeps its minute all the same.
+    // An earlier run may just have become able to start. A parallel cron schedule starts on time
+    // regardless.
     return !(one.schedule.when().cron().isPresent() && one.schedule.parallel())
         && earlier.stream()
             .anyMatch(other -> runs.judge(other.schedule) instanceof ExecutionGate.Run);
   }
 
   private boolean isDue(KeptSchedule one) {
-    // A run of the last boot is over, although root's process may not have said so yet.
+    // Wait for the result of the previous boot's run, which the root helper may not have reported
+    // yet.
     boolean ofLastBoot = one.schedule.when().atBoot() && one.log.running.isPresent();
     return one.times.due().isPresent() && hasClock(one) && !ofLastBoot;
   }
@@ -348,9 +356,7 @@ final class Scheduler {
         .isPresent();
   }
 
-  /**
-   * Leaves a run out if the one before it has not ended, or if it is late and must not be made up.
-   */
+  /** Skips a run if the previous one has not ended, or if it is late and must not be caught up. */
   private void dropIfLate(KeptSchedule one) {
     boolean overlaps = one.log.running.isPresent() || one.log.asked.isPresent();
     if (overlaps || (isLate(one) && (!one.schedule.catchUp() || runs.restarts(one.schedule)))) {
@@ -364,7 +370,7 @@ final class Scheduler {
       }
       one.overlapped = overlaps;
       one.drop(now.monoMillis(), runs.isEndless(one.schedule));
-      changed |= !overlaps; // else it is stored with the end of that run
+      changed |= !overlaps; // An overlap is saved when the previous run ends.
     }
   }
 
@@ -439,7 +445,7 @@ final class Scheduler {
     }
   }
 
-  /** Returns whether the state is durable. */
+  /** Saves the state and returns whether that succeeded. */
   private boolean save() {
     Map<String, Object> all = new TreeMap<>(removed);
     kept.forEach(one -> all.put(one.schedule.name(), one.row()));
@@ -485,8 +491,8 @@ final class Scheduler {
   }
 
   /**
-   * See {@link ScheduleReading#LEFT_OUT}. It is usual to wait for the usual runs of other
-   * schedules.
+   * Returns the value of {@link ScheduleReading#LEFT_OUT}. A wait for the typical duration of other
+   * schedules is not reported.
    */
   private OptionalLong leftOut(KeptSchedule one) {
     long queued = one.queuedFor(now.monoMillis());

@@ -43,7 +43,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
   private volatile boolean started;
   private volatile boolean stopping;
 
-  /** The names of the readings at the last work. */
+  /** The reading names at the last tick. */
   private List<String> reported = List.of();
 
   SchedulesFeature(FeatureContext node, ScheduleSource source) {
@@ -73,7 +73,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     followSettings();
   }
 
-  /** Starts the timer once the node has a schedule. Any thread; quick. */
+  /** Starts the timer once the node has a schedule. Thread-safe and fast. */
   void followSettings() {
     if (started && !hasTimer.get() && !source.schedules().isEmpty()) {
       startTimer();
@@ -91,7 +91,8 @@ final class SchedulesFeature implements Feature, ExecutionHook {
       return;
     }
     scheduler.work(source.schedules(), now());
-    // Not after each run: rules count health cycles.
+    // Trigger a health cycle only when the set of readings changes, not after each run, because
+    // rules count cycles.
     List<String> names = readingNames();
     if (!names.equals(reported)) {
       reported = names;
@@ -118,7 +119,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
             job,
             result -> {
               Function<Now, Event> event = result.andThen(SchedulesFeature::failedByStrays);
-              // Here, because a node that stops no longer applies the event.
+              // Report the result here, because a stopping node no longer applies the event.
               if (job instanceof Job.RunRemedy remedy
                   && event.apply(now()) instanceof Event.RemedyFinished end) {
                 finished(remedy, end);
@@ -134,7 +135,10 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     };
   }
 
-  /** Nobody reads the output of a run that succeeds, so one whose processes were stopped fails. */
+  /**
+   * Turns a successful run into a failure if its leftover processes had to be stopped, because
+   * nobody reads the output of a successful run.
+   */
   private static Event failedByStrays(Event event) {
     if (event instanceof Event.RemedyFinished end
         && end.done()
@@ -156,7 +160,8 @@ final class SchedulesFeature implements Feature, ExecutionHook {
   }
 
   private void finished(Job.RunRemedy job, Event.RemedyFinished end) {
-    // A stop only ends the wait for root's process; the next start learns the result.
+    // Ignore failures during shutdown: it only ends the wait for the root helper, and the next
+    // start learns the real result.
     if (end.done() || !stopping) {
       RunResult result =
           job.dryRun() && end.done()

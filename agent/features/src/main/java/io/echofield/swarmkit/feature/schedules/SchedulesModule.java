@@ -11,7 +11,7 @@ import io.echofield.swarmkit.setting.Setting;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** The schedules of a machine. */
+/** Guice module for scheduled actions. */
 public final class SchedulesModule extends FeatureModule {
   /** The machine's own schedules, then shared ones. */
   public static final Setting.Structured<ScheduledAction> SCHEDULES =

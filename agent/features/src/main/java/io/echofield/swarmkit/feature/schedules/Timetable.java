@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * When a schedule is due. Pure.
+ * When a schedule is due. Has no side effects.
  *
  * <p>Times of day are local and follow cron: a time that daylight saving skips is due at the
  * change, and one that it repeats is due the first time. A cron line with a wildcard for the minute
@@ -34,7 +34,7 @@ import java.util.stream.LongStream;
  * @param at times of day, ascending; empty for an interval and for {@code @reboot}
  * @param everyMillis the interval, at most a day unless all weekdays are allowed; 0 for times of
  *     day
- * @param weekdays not empty
+ * @param weekdays the allowed days of the week; never empty
  * @param spreadMillis machines start at different moments within this time
  * @param cron the line that gave the times of day, and that selects the days
  */
@@ -49,10 +49,16 @@ public record Timetable(
 
   public static final long DAY_MILLIS = 86_400_000;
 
-  /** A longer pause is for ever: 29 February falls on each weekday within 40 years. */
+  /**
+   * Search horizon beyond which a schedule is considered never due. 29 February falls on each
+   * weekday within 40 years.
+   */
   private static final long NEVER_MILLIS = 50 * 365 * DAY_MILLIS;
 
-  /** Limits are checked against the starts of four years, but no more than these of a timetable. */
+  /**
+   * Maximum number of starts per timetable, within four years, that are checked against rate
+   * limits.
+   */
   private static final int STARTS_COUNTED_MAX = 10_000;
 
   public Timetable {
@@ -68,32 +74,38 @@ public record Timetable(
         line.times(), 0, EnumSet.allOf(DayOfWeek.class), spreadMillis, Optional.of(line));
   }
 
-  /** Returns an interval. The starts of a fleet are spread over all of it. */
+  /**
+   * Returns a timetable with a fixed interval. The starts of a fleet are spread over the whole
+   * interval.
+   */
   public static Timetable every(long millis, Set<DayOfWeek> weekdays) {
     return new Timetable(List.of(), millis, weekdays, millis, Optional.empty());
   }
 
   /**
-   * Returns how much later than written a machine starts: whole seconds that depend on its name.
+   * Returns how long after the configured time a machine starts: whole seconds that depend on its
+   * name.
    */
   public long delayMillis(NodeId machine) {
     return delayMillis(machine, spreadMillis);
   }
 
   static long delayMillis(NodeId machine, long spreadMillis) {
-    // A digest, because the hash codes of van-1 and van-2 are neighbours.
+    // Use a digest, because the hash codes of names such as van-1 and van-2 are adjacent.
     long bits =
         UUID.nameUUIDFromBytes(machine.text().getBytes(StandardCharsets.UTF_8))
             .getMostSignificantBits();
     return (bits >>> 32) * (spreadMillis / 1_000) / (1L << 32) * 1_000;
   }
 
-  /** Whether it needs the date or the time of day, so a clock that is set. */
+  /**
+   * Whether this timetable depends on the date or time of day, and so requires the clock to be set.
+   */
   boolean needsClock() {
     return !at.isEmpty() || hasDaysOff();
   }
 
-  /** Whether it is due once for each boot, so that it has no latest or next time. */
+  /** Whether this timetable is due once per boot, and so has no latest or next time. */
   boolean atBoot() {
     return cron.filter(CronLine::atBoot).isPresent();
   }
@@ -195,8 +207,8 @@ public record Timetable(
   }
 
   /**
-   * Returns the most starts that timetables have together in any span of this length, both ends
-   * included: a start that comes a moment late shortens the pause before the next.
+   * Returns the maximum combined number of starts of the timetables in any span of this length,
+   * both ends included: a start that comes a moment late shortens the pause before the next.
    */
   public static long startsMax(List<Timetable> all, long spanMillis, NodeId machine) {
     long starts = 0;

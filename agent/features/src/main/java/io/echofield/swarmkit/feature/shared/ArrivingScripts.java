@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.Optional;
 
 /**
- * Finds scripts that were shared with a machine so lately that its reports cannot list them yet.
+ * Finds scripts that were shared with a machine so recently that its reports cannot list them yet.
  */
 public final class ArrivingScripts {
   /** A machine reports its actions within 30 s after they have changed. */
@@ -16,7 +16,7 @@ public final class ArrivingScripts {
 
   private ArrivingScripts() {}
 
-  /** Whether a script of this name is on its way to a member. On the node's thread. */
+  /** Whether a script of this name is on its way to a member. Call on the driver thread. */
   public static boolean include(SwarmNode node, Author target, ActionName script) {
     Optional<Member> member = node.roster().member(target);
     return member.isPresent()

@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
 final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerWatch.class);
 
-  /** Entries that arrive together are read together. */
+  /** Delay before a poll, so that entries that arrive together are read together. */
   private static final long GATHER_MILLIS = 200;
 
   /** With more new entries than this, it is cheaper to run the job than to read them. */
   private static final int ENTRIES_MAX = 500;
 
-  /** Pause after a job that had to wait, or after very many entries. */
+  /** Delay before the next poll if the job had to wait or very many entries arrived. */
   private static final long AGAIN_MILLIS = 2_000;
 
   private static final long FAILED_MILLIS = 30_000;
@@ -43,14 +43,14 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
 
   /** Brings the node up to date. */
   interface Job {
-    /** Returns false if it must run again soon. */
+    /** Runs the job. Returns false if it must run again soon. */
     boolean run() throws IOException, InterruptedException;
 
-    /** Whether the last run found settings with scripts of which parts have not arrived. */
+    /** Whether the last run found settings whose scripts have not fully arrived. */
     boolean lacksScripts();
   }
 
-  // fixed
+  // Set at construction.
   private final NodeClient client;
   private final Job job;
   private final ScriptWait orders;
@@ -59,12 +59,12 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Daemons.named("shared-settings"), new ThreadPoolExecutor.DiscardPolicy());
 
-  // the node's thread
+  // Confined to the driver thread.
   private long noticed = -1;
   private long read = -1;
   private volatile long pauseMillis = GATHER_MILLIS;
 
-  // the thread of the job, or the node's while that waits for it
+  // Used by the job's thread, and by the driver thread while the job's thread waits for it.
   private boolean due;
 
   LedgerWatch(NodeDriver driver, Job job, ScriptWait orders) {
@@ -84,7 +84,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
     return Long.MAX_VALUE;
   }
 
-  /** Looks soon, also if no entry arrives. */
+  /** Schedules a poll even if no entry arrives. */
   void lookSoon() {
     plan(GATHER_MILLIS);
   }
@@ -113,7 +113,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
         plan(FAILED_MILLIS);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the node stops
+      Thread.currentThread().interrupt(); // The node is stopping.
     }
   }
 
@@ -124,13 +124,13 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
     return new Start(news, orders.begin(news));
   }
 
-  /** Returns whether orders still wait. */
+  /** Releases the orders that need not wait any longer. Returns whether any still wait. */
   private boolean release(List<ScriptWait.Order> covered, boolean current) {
     return client.ask(
         node -> {
           Ledger ledger = node.ledger();
-          // Settings that arrived during the job close the gap before an order, but do not apply
-          // yet.
+          // Check again: settings that arrived during the job fill the log gap before an order, but
+          // are not applied yet.
           due |= hasNews(node);
           orders.end(
               covered,
@@ -154,7 +154,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
     read = node.ledger().arrivals();
     boolean many = from >= 0 && read - from > ENTRIES_MAX;
     pauseMillis = many ? AGAIN_MILLIS : GATHER_MILLIS;
-    // After a fault of the store, there may also be fewer entries than before.
+    // After a store failure, there may also be fewer entries than before.
     return from < 0
         || from > read
         || many
@@ -162,7 +162,10 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
             .anyMatch(stored -> matters(stored.entry(), node));
   }
 
-  /** An entry of a removed member may show which of its other entries are accepted. */
+  /**
+   * Whether an entry may affect the shared settings. A removed member's entry may show which of its
+   * other entries are accepted.
+   */
   private static boolean matters(Entry entry, SwarmNode node) {
     return entry.body() instanceof Body.RosterItem
         || (entry.body() instanceof Body.Create create && SettingsTasks.has(create))

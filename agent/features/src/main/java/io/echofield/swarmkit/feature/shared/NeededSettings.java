@@ -11,17 +11,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the tasks of shared settings that no floor may forget. Any thread but the node's. */
+/**
+ * Finds the tasks of shared settings that retention must keep. Must not be called on the driver
+ * thread.
+ */
 final class NeededSettings {
   /**
-   * For each label the current settings, and the earlier ones for {@code config share --previous}.
+   * Number of versions kept per label: the current one, and earlier ones for {@code config share
+   * --previous}.
    */
   private static final int NEWEST = 3;
 
   private NeededSettings() {}
 
   static Set<TaskKey> of(NodeClient client) {
-    // A part stays until its head is known and goes: that may still be on its way.
+    // Keep a part until its head is known and can be deleted, because the head may not have arrived
+    // yet.
     Set<TaskKey> needed = new HashSet<>();
     client.eachTask(
         SettingsTasks.PART,
@@ -35,7 +40,7 @@ final class NeededSettings {
         (node, head) ->
             Rollout.of(head).ifPresent(share -> share.tasks(node).forEach(needed::remove)));
     for (List<Rollout> shares : SharedVersions.read(client).byLabel().values()) {
-      // A machine that refuses the newest ones goes on with the last that it has applied.
+      // A machine that refuses the latest settings continues with the last ones that it applied.
       Set<Author> served = new HashSet<>();
       for (int i = 0; i < shares.size(); i++) {
         Rollout share = shares.get(i);

@@ -6,20 +6,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 
-/** Port: reads shared texts as settings of this machine, and reloads the node with them. */
+/** Parses shared settings for this machine, and reloads the node with them. */
 public interface NodeConfiguration {
   /**
-   * What a text has.
+   * The errors in a settings file, and its numbers of checks, rules and schedules.
    *
-   * @param faults as documents, in the order of the text; the counts are useless if there is one
+   * @param faults the errors as documents, in file order; the counts are meaningless if there are
+   *     any
    */
   record Checked(List<Map<String, Object>> faults, int checks, int rules, int schedules) {}
 
-  /** The node cannot run with some texts, and keeps its settings. */
+  /** Thrown if the node cannot run with the given shared settings. It keeps its current ones. */
   final class Unusable extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** {@code reason}: one short line for the operator. */
+    /** Creates an exception with a one-line reason for the operator. */
     public Unusable(String reason, Throwable cause) {
       super(reason, cause);
     }
@@ -29,10 +30,10 @@ public interface NodeConfiguration {
   SortedMap<String, String> labels();
 
   /**
-   * Checks a text before it is shared.
+   * Validates a settings file before it is shared.
    *
-   * @param elsewhere whether rules may name an action that this machine does not have
-   * @param allowsSecrets whether the operator has overruled the guess at secrets
+   * @param elsewhere tests whether rules may name a given action that this machine does not have
+   * @param allowsSecrets whether the operator has overridden the detection of secrets
    */
   Checked check(
       String file, SharedContent content, Predicate<String> elsewhere, boolean allowsSecrets);
@@ -46,23 +47,26 @@ public interface NodeConfiguration {
   /** Returns the keys of a text that releases up to 0.2.0 do not see. */
   List<String> maskedKeys(String yaml);
 
-  /** Returns what release 3775dedd does not do of the schedules of a text, in phrases. */
+  /** Describes the schedule features in a settings file that release 3775dedd does not support. */
   List<String> lacking(String yaml);
 
-  /** Returns a fault about a whole file, in the form of {@link Checked#faults}. */
+  /** Returns an error about a whole file, in the form of {@link Checked#faults}. */
   Map<String, Object> fileFault(String file, String message);
 
-  /** Returns what a text has, whatever machine reads it; without faults. */
+  /**
+   * Counts the checks, rules and schedules in a settings file, independently of any machine.
+   * Reports no errors.
+   */
   Checked count(String yaml);
 
-  /** Returns the first fault of a text, whatever machine reads it. */
+  /** Returns the first error in the settings that does not depend on the machine. */
   Optional<String> fault(SharedText text);
 
-  /** Returns what the operator should know about each of these texts on this machine. */
+  /** Returns what the operator should know about each of these shared settings on this machine. */
   Map<SharedText, List<String>> remarks(List<SharedText> texts);
 
   /**
-   * Runs the node with these texts over its own settings, the last one on top.
+   * Applies the shared settings over the node's own. Later ones take precedence.
    *
    * @return false if nothing was changed, because an action runs
    */

@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What one {@code config share} has announced. Only the signed entry that created its task counts,
- * so nothing that happens to the task later changes it.
+ * One version of shared settings, as announced by {@code config share}. It is read only from the
+ * signed entry that created its task, so later changes to the task do not affect it.
  *
- * @param label {@code NAME=VALUE} of the machines that it is for; empty: all
+ * @param label {@code NAME=VALUE} of the target machines; empty for all
  * @param parts the tasks with the text; none if the sharing for these machines ends
  * @param lines the first part of {@link SplitText#newer}
  * @param scripts the first part of {@link SharedContent#packedScripts}
@@ -54,7 +54,10 @@ record Rollout(
           .numbered()
           .keeping(NeededSettings::of);
 
-  /** Only its rollout reads a part, and says how long it is needed. */
+  /**
+   * A record that holds part of the settings. It is read only through its rollout, which also
+   * determines how long it is retained.
+   */
   static final RecordType<Void> PART =
       RecordType.part(SettingsTasks.PART, "a part of the shared settings");
 
@@ -65,7 +68,10 @@ record Rollout(
 
   static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}=\\P{Cntrl}{1,64}");
 
-  /** For all, then for labels with the newest last, then for single nodes. */
+  /**
+   * Orders settings by ascending precedence: those for all machines, then for labels (newest last),
+   * then for single nodes.
+   */
   static final Comparator<Rollout> LAYERS =
       Comparator.comparing((Rollout share) -> !share.label().isEmpty())
           .thenComparing(share -> share.label().startsWith(NodeSettings.NODE_LABEL + "="))
@@ -123,7 +129,10 @@ record Rollout(
     return parts.isEmpty();
   }
 
-  /** Whether a label, or none, means a machine with this name and these labels. */
+  /**
+   * Whether a label selects the machine with this name and these labels. An empty label selects
+   * all.
+   */
   static boolean isFor(String label, String name, Map<String, String> labels) {
     Map<String, String> all = new TreeMap<>(labels);
     all.putIfAbsent(NodeSettings.NODE_LABEL, name);
@@ -131,7 +140,9 @@ record Rollout(
     return label.isEmpty() || wanted[1].equals(all.get(wanted[0]));
   }
 
-  /** Returns the content; empty while a part is missing or not verified. On the node's thread. */
+  /**
+   * Returns the content; empty while a part is missing or not verified. Call on the driver thread.
+   */
   Optional<Decoded<SharedContent>> content(SwarmNode node) {
     List<SortedMap<String, String>> found =
         parts.stream()
@@ -160,7 +171,10 @@ record Rollout(
     return content(node).flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()));
   }
 
-  /** Returns its own task and those of all parts that can be found. On the node's thread. */
+  /**
+   * Returns this rollout's task and those of all parts that can be found. Call on the driver
+   * thread.
+   */
   List<TaskKey> tasks(SwarmNode node) {
     List<TaskKey> all = new ArrayList<>(parts);
     all.add(key);

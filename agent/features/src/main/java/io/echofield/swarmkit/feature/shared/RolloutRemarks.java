@@ -10,17 +10,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes and reads the detail of a machine's answer to shared settings. Released nodes decide by
- * the phrases that are made here, so their words never change (S-4). Pure.
+ * Writes and reads the detail of a machine's answer to shared settings. Released nodes parse these
+ * phrases, so their wording must never change (S-4). Has no side effects.
  */
 public final class RolloutRemarks {
-  /** The first remark about a text whose rules act because of {@code accept.repairs}. */
+  /** The first remark about settings whose rules are enabled by {@code accept.repairs}. */
   public static final String REPAIRS = "accepted repairs run";
 
   /** The remark that a machine has seen the keys which are masked for earlier releases. */
   public static final String READ_MASKED = "settings of 0.3 read";
 
-  /** Begins the detail if there are scripts or schedules, which earlier releases never see. */
+  /**
+   * Marker that starts the detail if the settings have scripts or schedules, which earlier releases
+   * never see.
+   */
   private static final String READ_ALL = "scripts and schedules read";
 
   private static final String LACKS = "lacks ";
@@ -30,7 +33,7 @@ public final class RolloutRemarks {
 
   private RolloutRemarks() {}
 
-  /** Returns the remark that a machine takes none of the scripts and schedules of a text. */
+  /** Returns the remark that a machine accepts none of the shared scripts and schedules. */
   public static String lacksAll(List<ActionName> scripts, boolean schedules, String why) {
     List<String> all = new ArrayList<>(scripts.stream().map(name -> SCRIPT + name).toList());
     if (schedules) {
@@ -39,12 +42,12 @@ public final class RolloutRemarks {
     return LACKS + String.join(", ", all) + ": " + why;
   }
 
-  /** Returns the remark that a machine does not take one script. */
+  /** Returns the remark that a machine does not accept one script. */
   public static String leftOut(ActionName script, String why) {
     return SCRIPT + script + " is left out: " + why;
   }
 
-  /** Returns the answer of a machine that runs with a text. */
+  /** Returns the answer of a machine that has applied the settings. */
   static MemberAnswer applied(boolean hasLines, List<String> remarks) {
     Stream<String> marks = hasLines ? Stream.of(READ_ALL) : Stream.empty();
     return new MemberAnswer(
@@ -52,7 +55,7 @@ public final class RolloutRemarks {
         Stream.concat(marks, remarks.stream()).collect(Collectors.joining(SEPARATOR)));
   }
 
-  /** Returns an answer that fits into a note. */
+  /** Truncates an answer so that it fits into a note. */
   static MemberAnswer fitting(MemberAnswer answer) {
     int room = Body.TEXT_BYTES_MAX - (answer.state().word() + ": ").length();
     return Utf8.clip(answer.detail(), room).equals(answer.detail())
@@ -75,7 +78,7 @@ public final class RolloutRemarks {
     return phrases(answer).anyMatch(REPAIRS::equals);
   }
 
-  /** Whether the machine says that it has taken none of the scripts, or not this one. */
+  /** Whether the machine reports that it rejected this script or all scripts. */
   static boolean lacks(MemberAnswer answer, ActionName script) {
     return phrases(answer)
         .anyMatch(one -> one.startsWith(LACKS + SCRIPT) || one.startsWith(leftOut(script, "")));

@@ -8,23 +8,23 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The next step from the texts with which a node has run well to those that it should have.
+ * The next step from a node's known-good shared settings towards the desired ones.
  *
- * <p>New texts are tried together, because the node should not run with a mixture that nobody
- * shared. If that fails, they are tried one at a time, so that only the cause is refused.
+ * <p>New settings files are tried together, because the node should not run with a mixture that
+ * nobody shared. If that fails, they are tried one at a time, so that only the cause is refused.
  *
- * @param texts what the node runs with in this step, the last one on top
- * @param suspects those of them that are blamed for a failure
+ * @param texts the settings to apply in this step; later ones take precedence
+ * @param suspects the settings that are blamed if the step fails
  */
 record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
-  /** As {@link Rollout#LAYERS}. */
+  /** Orders settings by ascending precedence, like {@link Rollout#LAYERS}. */
   private static final Comparator<SharedText> LAYERS =
       Comparator.comparing((SharedText text) -> !text.label().isEmpty())
           .thenComparing(text -> text.label().startsWith(NodeSettings.NODE_LABEL + "="))
           .thenComparingLong(SharedText::number);
 
   /**
-   * Plans the step. Both lists have the last text on top.
+   * Plans the next step. In both lists, later settings take precedence.
    *
    * @param hasFailed whether a text was a suspect in a trial that failed
    */
@@ -47,7 +47,10 @@ record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
     return new RolloutStep(List.copyOf(texts), List.of(text));
   }
 
-  /** A text that is taken away may have replaced a harmful setting of one below it. */
+  /**
+   * Returns the settings to blame if a removal fails: the removed layer may have overridden a
+   * harmful value in the one below.
+   */
   private static Optional<SharedText> uncovered(List<SharedText> proven, List<SharedText> wanted) {
     int gone =
         topmost(proven.stream().filter(text -> !wanted.contains(text)).toList())

@@ -22,18 +22,26 @@ import java.util.function.LongSupplier;
  * Lets an order wait for the shared settings that were written before it. A machine that returns
  * receives both together, and would otherwise refuse a new script, or run an old version.
  *
- * <p>All on the node's thread, so that orders are released together and keep their sequence.
+ * <p>Confined to the driver thread, so that orders are released together and keep their sequence.
  */
 final class ScriptWait implements ExecutionHook {
   static final String REASON = "shared settings may bring or change its script";
 
-  /** How long earlier entries of an order's author may be missing; a radio may never bring them. */
+  /**
+   * Maximum wait for missing earlier entries of an order's author. A radio link may never deliver
+   * them.
+   */
   static final long KNOWN_MILLIS_MAX = 120_000;
 
-  /** The same for an action that the machine does not have, so that the task would fail. */
+  /**
+   * Maximum wait for missing entries if the machine does not have the action, so that the task
+   * would otherwise fail.
+   */
   static final long UNKNOWN_MILLIS_MAX = 1_800_000;
 
-  /** Further tasks wait until there is room, or are examined again. */
+  /**
+   * Maximum number of tracked tasks. Further tasks wait until there is room, or are examined again.
+   */
   private static final int TASKS_MAX = 4_096;
 
   /** A task as it was last added, reopened, retried or approved. */
@@ -45,12 +53,12 @@ final class ScriptWait implements ExecutionHook {
   private final Map<Order, Waiting> waiting = new LinkedHashMap<>();
   private final Set<Order> released = new LinkedHashSet<>();
 
-  /** For each log, up to where missing entries are no longer awaited. */
+  /** The sequence number in each log up to which missing entries are no longer awaited. */
   private final Map<LogId, Long> givenUp = new TreeMap<>();
 
   private boolean applying;
 
-  // any thread
+  // Accessed from any thread.
   private volatile boolean used = true;
   private volatile Runnable look = () -> {};
 
@@ -58,12 +66,15 @@ final class ScriptWait implements ExecutionHook {
     this.monoMillis = monoMillis;
   }
 
-  /** Sets what asks for a look at the ledger. Orders wait from the node's start until then. */
+  /**
+   * Sets the callback that requests a poll of the ledger. Orders wait from the node's start until
+   * it is set.
+   */
   void onWaiting(Runnable plan) {
     look = plan;
   }
 
-  /** For a node that gets no shared settings. */
+  /** Disables waiting, for a node that receives no shared settings. */
   void switchOff() {
     used = false;
   }
@@ -97,7 +108,7 @@ final class ScriptWait implements ExecutionHook {
   }
 
   /**
-   * Begins a look at the ledger, and returns the orders that it covers.
+   * Begins a poll of the ledger, and returns the orders that it covers.
    *
    * @param news whether the settings may change
    */
@@ -107,7 +118,7 @@ final class ScriptWait implements ExecutionHook {
   }
 
   /**
-   * Ends the look.
+   * Ends a poll, and releases the covered orders that need not wait any longer.
    *
    * @param current whether the node runs with the newest settings that it knows of
    * @param held returns the entries that the node has of a log
@@ -134,7 +145,7 @@ final class ScriptWait implements ExecutionHook {
     }
   }
 
-  /** Whether some order waits, so that further looks are needed. */
+  /** Whether any order is waiting, so that further polls are needed. */
   boolean hasWaiting() {
     return !waiting.isEmpty();
   }

@@ -30,7 +30,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Answers {@code config.share} and {@code config.shared}. Any thread but the node's own. */
+/**
+ * Handles {@code config.share} and {@code config.shared}. Must not be called on the driver thread.
+ */
 final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
   private static final String TOO_LONG =
@@ -50,7 +52,7 @@ final class ShareCalls {
     this.configuration = configuration;
   }
 
-  /** Answers {@code config.shared}. */
+  /** Handles {@code config.shared}. */
   Map<String, Object> shared(Arguments arguments) {
     requireClosedSwarm();
     SharedVersions versions = SharedVersions.read(client);
@@ -59,9 +61,9 @@ final class ShareCalls {
   }
 
   /**
-   * Answers {@code config.share}: shares {@code text} of {@code file} with its {@code scripts}, or
-   * the {@code previous} one, or with {@code stop} none. With {@code check} it writes nothing. A
-   * text with mistakes gets an answer with {@code faults}.
+   * Handles {@code config.share}: shares {@code text} of {@code file} with its {@code scripts}, or
+   * the {@code previous} one, or with {@code stop} none. With {@code check} it writes nothing. An
+   * invalid file gets an answer with {@code faults}.
    */
   synchronized Map<String, Object> share(Arguments arguments) {
     requireClosedSwarm();
@@ -74,7 +76,7 @@ final class ShareCalls {
     } else if (byLabel) {
       return share(arguments, label(arguments), versions, new HashMap<>());
     }
-    // Released nodes know one label for a text, so each machine gets a head of its own.
+    // Released nodes support only one label per rollout, so each machine gets its own head record.
     List<String> names =
         client.ask(node -> choice.among(node).machines().stream().map(node::nameOf).toList());
     List<String> changed =
@@ -102,7 +104,8 @@ final class ShareCalls {
   }
 
   /**
-   * {@code written}: the parameters of a head for each content whose parts this call has written.
+   * Shares settings for one label. {@code written} holds the head parameters of each content whose
+   * parts this call has already written.
    */
   private Map<String, Object> share(
       Arguments arguments,
@@ -157,7 +160,7 @@ final class ShareCalls {
         .with("stronger", isTop ? List.of() : stronger(label, Set.copyOf(nodes), versions));
   }
 
-  /** Returns the labels whose settings win over new ones for a label on some of its machines. */
+  /** Returns the labels whose settings override the new ones on some of the target machines. */
   private List<String> stronger(String label, Set<String> nodes, SharedVersions versions) {
     return versions
         .newest()
@@ -178,13 +181,13 @@ final class ShareCalls {
   /**
    * What is to be shared.
    *
-   * @param content empty: the sharing ends
-   * @param again what had the same text before
+   * @param content the settings; empty to stop sharing
+   * @param again the earlier rollout whose content is shared again, if any
    */
   private record Draft(String file, Optional<SharedContent> content, Optional<Rollout> again) {}
 
   private Draft draft(Arguments arguments, List<Rollout> earlier) {
-    // Before the first text, nothing was shared.
+    // Going back from the first version means sharing nothing.
     if (arguments.flag("stop") || (arguments.flag("previous") && earlier.size() < 2)) {
       if (earlier.isEmpty() || earlier.get(0).isStop()) {
         throw failure("nothing is shared for these machines", "see: echofield config shared");
@@ -204,7 +207,10 @@ final class ShareCalls {
         before.file(), before.isStop() ? Optional.empty() : content, Optional.of(before));
   }
 
-  /** Returns the faults of a text, and adds to the document what it has. */
+  /**
+   * Validates the draft and returns its errors. Adds the numbers of checks, rules, scripts and
+   * schedules to the document.
+   */
   private List<Map<String, Object>> check(
       Draft draft, boolean allowsSecrets, Map<String, Object> document) {
     SharedContent content = draft.content().orElseThrow();
@@ -243,7 +249,10 @@ final class ShareCalls {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** Returns the first part. Scripts that this node has just shared do not travel again. */
+  /**
+   * Writes the scripts and returns the key of their first part. Reuses scripts that this node has
+   * just shared.
+   */
   private Optional<TaskKey> writeScripts(SharedContent content, List<Rollout> earlier) {
     return earlier.stream()
         .limit(2)
@@ -261,7 +270,9 @@ final class ShareCalls {
             .equals(Optional.of(content.scripts()));
   }
 
-  /** Returns the first part; none for an empty text. */
+  /**
+   * Writes a text as a chain of parts and returns the first part's key; empty for an empty text.
+   */
   private Optional<TaskKey> writeChained(String text) {
     if (text.isEmpty()) {
       return Optional.empty();

@@ -9,22 +9,22 @@ import java.util.stream.Collectors;
 /**
  * A file to share, with the scripts that it names.
  *
- * @param scripts their texts, by the names of their actions
+ * @param scripts the script texts, by action name
  */
 public record SharedContent(String yaml, SortedMap<String, String> scripts) {
-  /** Most bytes of all scripts together. */
+  /** Maximum total size of the scripts. */
   public static final int SCRIPTS_BYTES_MAX = 60_000;
 
   static final SharedContent NONE = new SharedContent("", new TreeMap<>());
 
-  /** A script has no zero byte, so one separates names and texts. */
+  /** Separates script names and texts. A script never contains a zero byte. */
   private static final String SEPARATOR = "\0";
 
   public SharedContent {
     scripts = Collections.unmodifiableSortedMap(new TreeMap<>(scripts));
   }
 
-  /** Returns the scripts as they travel; empty if there are none. */
+  /** Encodes the scripts as one string for transfer; empty if there are none. */
   String packedScripts() {
     return scripts.entrySet().stream()
         .map(script -> script.getKey() + SEPARATOR + script.getValue())

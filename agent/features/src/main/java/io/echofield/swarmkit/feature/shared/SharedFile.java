@@ -15,15 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shared settings with which a node has run well, so that it starts with them. New ones get
- * here only after their trial, so a node that dies during one starts with the old ones.
+ * The stored known-good shared settings, with which a node starts. New settings are stored only
+ * after their trial, so a node that dies during a trial starts with the old ones.
  *
- * @param tries how many trials of a text began and did not end, by its ID
+ * @param tries the number of unfinished trials, by settings ID
  */
 public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> tries) {
   private static final Logger LOG = LoggerFactory.getLogger(SharedFile.class);
 
-  /** A text for all and one for each of 17 labels, with every character escaped. */
+  /**
+   * Maximum file size: the settings for all machines and for 17 labels, with every character
+   * escaped.
+   */
   private static final int BYTES_MAX =
       18 * 7 * (SharedText.BYTES_MAX + SharedContent.SCRIPTS_BYTES_MAX);
 
@@ -55,7 +58,7 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
     return new SharedFile(List.of(), new TreeMap<>());
   }
 
-  /** Returns when the file is durable. */
+  /** Writes the file, blocking until it is durable. */
   void write(Path dataDir) throws IOException {
     List<Map<String, Object>> documents = texts.stream().map(SharedText::document).toList();
     PrivateText.write(in(dataDir), JSON.std.asString(Map.of("texts", documents, "tries", tries)));

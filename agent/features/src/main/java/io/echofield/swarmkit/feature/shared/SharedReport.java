@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 
 /** Lists the shared settings and what each machine has done with them. */
 final class SharedReport {
-  /** A machine that has the text answers within seconds, but a slow link may delay the answer. */
+  /**
+   * Time after which a machine that has the settings but has not answered is assumed to be too old.
+   * It normally answers within seconds, but a slow link may delay that.
+   */
   private static final long ANSWER_MILLIS = 60_000;
 
   private final SwarmNode node;
@@ -34,7 +37,10 @@ final class SharedReport {
   private final List<Map<String, Object>> settings;
   private final List<Map<String, Object>> ignored = new ArrayList<>();
 
-  /** By text: the machines that cannot report what {@link SplitText#showing} keeps from them. */
+  /**
+   * Rows of first-release machines, by settings text. They cannot report the features that {@link
+   * SplitText#showing} hides from them.
+   */
   private final Map<String, List<Row>> ofFirstRelease = new HashMap<>();
 
   /**
@@ -43,9 +49,9 @@ final class SharedReport {
   private final Map<String, List<Row>> withoutMaskedKeys = new HashMap<>();
 
   /**
-   * Reads the node, on its thread.
+   * Reads the node's state. Call on the driver thread.
    *
-   * @param live whether it runs
+   * @param live whether the node is running
    */
   SharedReport(SwarmNode node, boolean live, SharedVersions versions) {
     this.node = node;
@@ -55,7 +61,7 @@ final class SharedReport {
     for (List<Rollout> shares : versions.byLabel().values()) {
       Rollout first = shares.get(0);
       newest.add(first);
-      // Their operators did not know of the one that won.
+      // List the settings whose operators did not know about the version that took precedence.
       shares.stream()
           .skip(1)
           .filter(other -> !other.author().equals(first.author()))
@@ -66,7 +72,7 @@ final class SharedReport {
     settings = newest.stream().sorted(Rollout.LAYERS).map(this::settings).toList();
   }
 
-  /** Parses the texts, so it is not for the node's thread. */
+  /** Builds the response. It parses the settings, so it must not be called on the driver thread. */
   Map<String, Object> document(NodeConfiguration configuration) {
     for (Map<String, Object> row : settings) {
       NodeConfiguration.Checked counts = configuration.count(row.get("text").toString());
@@ -139,7 +145,7 @@ final class SharedReport {
     row.put(
         "nodes",
         members(node)
-            // By radio, labels do not arrive, but answers do.
+            // A radio link delivers answers but not labels.
             .filter(
                 one ->
                     has(node, one, share.label())
@@ -189,7 +195,8 @@ final class SharedReport {
     } else if (view.filter(peer -> peer.state().isThere()).isEmpty()) {
       return "away";
     }
-    // No version says that it knows shared settings: one that does, answers.
+    // No release advertises support for shared settings, so infer it from whether the machine
+    // answers.
     Optional<HealthReport> report = view.flatMap(PeerView::peer).flatMap(Peer::report);
     boolean hasThem =
         report.map(HealthReport::ledgerPrefix).equals(node.report().map(HealthReport::ledgerPrefix))

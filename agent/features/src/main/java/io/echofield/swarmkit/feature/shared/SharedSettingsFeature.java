@@ -10,7 +10,10 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;
 import java.util.Optional;
 
-/** Shares settings, and applies those of operators while a member of a closed swarm runs. */
+/**
+ * Shares settings, and applies those of operators. Applying requires a running member of a closed
+ * swarm.
+ */
 final class SharedSettingsFeature implements Feature {
   private final FeatureContext node;
   private final NodeConfiguration configuration;

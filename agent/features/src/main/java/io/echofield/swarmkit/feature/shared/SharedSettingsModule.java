@@ -10,7 +10,10 @@ import io.echofield.swarmkit.feature.ScriptTexts;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
-/** Checks, limits, rules, scripts and schedules that an operator shares with the swarm. */
+/**
+ * Guice module for the checks, limits, rules, scripts and schedules that an operator shares with
+ * the swarm.
+ */
 public final class SharedSettingsModule extends FeatureModule {
   @Provides
   @Singleton

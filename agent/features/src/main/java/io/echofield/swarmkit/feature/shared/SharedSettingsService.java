@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a running node at the newest shared settings that it can use, and answers the operators.
  *
- * <p>New texts have a trial, until the node has ended a health cycle with them. The trial is
+ * <p>New settings are on trial until the node has completed a health cycle with them. The trial is
  * counted on disk before it begins. If the process dies in it, the next one starts with the old
  * texts and tries once more, since it may have been a power cut. {@link RolloutStep} decides which
  * texts are tried together.
@@ -34,32 +34,32 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   private static final Logger LOG = LoggerFactory.getLogger(SharedSettingsService.class);
   private static final int TRIES_MAX = 2;
 
-  /** A health cycle gives its checks 20 s. */
+  /** Maximum duration of a trial. A health cycle gives its checks 20 s. */
   private static final long TRIAL_SECONDS_MAX = 25;
 
   private static final long TRIAL_LOOK_MILLIS = 100;
 
-  // fixed
+  // Set at construction.
   private final FeatureContext context;
   private final NodeDriver driver;
   private final NodeClient client;
   private final NodeConfiguration configuration;
   private final LedgerWatch watch;
 
-  // the thread of the watch
+  // Confined to the LedgerWatch thread.
   private final Map<String, String> failures = new TreeMap<>();
   private final Set<String> failedTogether = new TreeSet<>();
   private final Map<TaskKey, MemberAnswer> given = new TreeMap<>();
   private final Set<TaskKey> logged = new TreeSet<>();
   private boolean lacksScripts;
 
-  // any thread
+  // Accessed from any thread.
   private volatile SharedFile stored;
   private volatile boolean onTrial;
   private volatile List<SharedText> inForce;
   private volatile List<Reason> problems = List.of();
 
-  /** Does nothing yet. */
+  /** Creates the service without starting it. */
   SharedSettingsService(
       FeatureContext context, NodeConfiguration configuration, ScriptWait orders) {
     this.context = context;
@@ -72,12 +72,12 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     orders.onWaiting(watch::lookSoon);
   }
 
-  /** Follows the ledger from now on. */
+  /** Starts watching the ledger. */
   public void start() {
     driver.addHook(watch);
   }
 
-  /** Returns a problem for each text that this machine refuses. */
+  /** Returns a problem for each settings file that this machine refuses. */
   public List<Reason> problems() {
     return problems;
   }
@@ -106,7 +106,8 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     if (!same && NodeAnswers.await(driver.acts())) {
       MemberAnswer waits =
           new MemberAnswer(MemberAnswer.State.WAITING, "an action is still running");
-      // A stop that is carried out has no text in force either.
+      // Skip settings that are already applied, including a stop whose label has no active
+      // settings.
       wanted
           .values()
           .removeIf(
@@ -132,7 +133,10 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     return answer(answers);
   }
 
-  /** Finds the newest usable one of the texts for a label; refuses the newest if it is not. */
+  /**
+   * Selects the latest usable settings for a label. Records a refusal if the very latest are
+   * unusable.
+   */
   private void choose(
       List<Rollout> shares, Map<Rollout, SharedText> wanted, Map<Rollout, MemberAnswer> refused) {
     for (Rollout share : shares) {
@@ -171,8 +175,8 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   }
 
   /**
-   * Takes one step to these texts. Returns whether the node runs with all of them now, and will
-   * start with them.
+   * Tries one step towards the wanted settings. Returns whether all of them are now applied and
+   * saved.
    */
   private boolean trial(List<SharedText> wanted) throws IOException, InterruptedException {
     SharedFile before = stored;

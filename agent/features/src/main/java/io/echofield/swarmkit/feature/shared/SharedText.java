@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * Settings that an operator has shared.
  *
  * @param id key of the task that announces them
- * @param label {@code NAME=VALUE} of the machines that they are for; empty: all
+ * @param label {@code NAME=VALUE} of the target machines; empty for all
  * @param by name of the operator
  * @param yaml as the operator wrote it, but with {@link NodeConfiguration#maskedKeys} as comments
  * @param scripts see {@link SharedContent#scripts}
@@ -24,14 +24,14 @@ public record SharedText(
     String by,
     String yaml,
     SortedMap<String, String> scripts) {
-  /** Most bytes of the YAML. */
+  /** Maximum size of the YAML. */
   public static final int BYTES_MAX = 32_768;
 
   public SharedText {
     scripts = Collections.unmodifiableSortedMap(new TreeMap<>(scripts));
   }
 
-  /** Returns what stands for the name of a file before a line and a column. */
+  /** Returns the name that replaces a file name in error locations. */
   public String source() {
     return "settings " + number + " (" + by + ")";
   }
@@ -44,7 +44,7 @@ public record SharedText(
   }
 
   /**
-   * Reads a list of {@link #document}s; null is an empty one.
+   * Reads a list of {@link #document}s; null is treated as an empty list.
    *
    * @throws IllegalArgumentException if a field is missing
    */

@@ -17,18 +17,21 @@ import java.util.stream.Stream;
 /**
  * The shared settings that a ledger announces. Equal ledgers give equal results.
  *
- * @param shares those of operators, the newest first. What a removed operator shared before its
- *     removal stays, like its other work
- * @param ignored the newest one of each member that is no operator
+ * @param shares the operators' rollouts, newest first. Those that an operator made before its
+ *     removal remain valid, like its other work
+ * @param ignored the latest rollout of each member that is not an operator
  */
 record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
 
   private static final int RECENT_TASKS = 16;
 
-  /** Enough for all parts of the largest text; a backlog must not hold up the node. */
+  /**
+   * Maximum number of indexing steps: enough for all parts of the largest settings file, without
+   * letting a backlog block the node.
+   */
   private static final int RECENT_STEPS_MAX = 8;
 
-  /** Reads the ledger in small steps. Any thread but the node's own. */
+  /** Reads the ledger in small steps. Must not be called on the driver thread. */
   static SharedVersions read(NodeClient client) {
     SortedSet<Rollout> shares = new TreeSet<>(RecordVersion.NEWEST_FIRST);
     Map<Author, Rollout> ignored = new TreeMap<>();
@@ -45,9 +48,9 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
     return new SharedVersions(List.copyOf(shares), List.copyOf(ignored.values()));
   }
 
-  /** Reads only the newest ones, in one step. On the node's thread. */
+  /** Reads only the latest rollouts, in one step. Call on the driver thread. */
   static SharedVersions recent(SwarmNode node) {
-    // Lists lack what was written a moment ago until its tasks are computed.
+    // Update the index first, because it lacks very recent tasks.
     int steps = 0;
     while (steps < RECENT_STEPS_MAX && !node.ledger().index().recentNext()) {
       steps++;
@@ -68,7 +71,9 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
     return byLabel().values().stream().map(ofLabel -> ofLabel.get(0));
   }
 
-  /** Whether a label has something to stop, or with {@code orStopped} something to undo. */
+  /**
+   * Whether a label has active settings or, with {@code orStopped}, any rollout that can be undone.
+   */
   boolean isShared(String label, boolean orStopped) {
     return shares.stream()
         .filter(share -> share.label().equals(label))

@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
  * A shared file in two texts, because release 05d015c2 refuses a whole text with an unknown key.
  * Each line is in one of them and empty in the other, so mistakes have the same place everywhere.
  *
- * @param known checks, limits and rules
+ * @param known the lines that all releases understand: checks, limits and rules
  * @param newer the lines of {@code scripts} and {@code schedules}; empty if there are none
  */
 public record SplitText(String known, String newer) {
-  /** Begins a comment that has its line as it was written. */
+  /** Starts a comment that preserves the original of a rewritten line. */
   private static final String WRITTEN = " #written:";
 
-  /** {@code isNewer} takes the number of a line, from 1. */
+  /** Splits a file. {@code isNewer} is given line numbers starting at 1. */
   public static SplitText of(String yaml, IntPredicate isNewer) {
     StringJoiner known = new StringJoiner("\n");
     StringJoiner newer = new StringJoiner("\n");
@@ -32,9 +32,10 @@ public record SplitText(String known, String newer) {
   }
 
   /**
-   * Shows other words to the releases that read the newer lines, but not all that they say.
+   * Rewrites lines for releases that read scripts and schedules but do not support all their keys.
+   * The original of each line is kept in a comment.
    *
-   * @param instead by the number of a line, from 1
+   * @param instead the replacement lines, by line number starting at 1
    */
   public SplitText showing(Map<Integer, String> instead) {
     StringJoiner shown = new StringJoiner("\n");
@@ -46,7 +47,7 @@ public record SplitText(String known, String newer) {
     return new SplitText(known, shown.toString());
   }
 
-  /** Returns the file as it was. */
+  /** Reassembles the original file. */
   public String whole() {
     List<String> first = lines(known);
     List<String> second =

@@ -15,16 +15,19 @@ import java.util.zip.InflaterInputStream;
 
 /** Compresses a text and cuts it into the parameters of tasks, and puts it together again. */
 final class TextParts {
-  /** Some 10 kB of compressed text. */
+  /** Maximum number of listed parts: about 10 kB of compressed text. */
   static final int PARTS_MAX = 16;
 
-  /** A value may have 512 bytes. Two of this length and the rest of a task fit into an entry. */
+  /**
+   * Layout of parts that their head lists. A value may have 512 bytes. Two of this length and the
+   * rest of a task fit into an entry.
+   */
   static final PartChain LISTED = new PartChain(List.of("a", "b"), 416, "", PARTS_MAX);
 
-  /** Some 30 kB of a compressed text whose parts name each other. */
+  /** Layout of parts that each point to the next, for about 30 kB of compressed text. */
   static final PartChain CHAINED = new PartChain(List.of("a", "b"), 400, "next", 50);
 
-  /** The scripts and their names. */
+  /** Maximum decompressed size of the scripts and their names. */
   private static final int CHAINED_BYTES_MAX = 65_536;
 
   private TextParts() {}
@@ -54,12 +57,15 @@ final class TextParts {
     return unpack(LISTED.join(parts), SharedText.BYTES_MAX, true);
   }
 
-  /** Returns the text of {@link #cutChained}. */
+  /** Decodes the text that {@link #cutChained} encoded. */
   static Decoded<String> joinChained(String letters) {
     return unpack(letters, CHAINED_BYTES_MAX, false);
   }
 
-  /** {@code isFile}: whether the text is decoded as a file that a person wrote. */
+  /**
+   * Decodes and decompresses a text. With {@code isFile}, the bytes are decoded like a user-edited
+   * file.
+   */
   private static Decoded<String> unpack(String letters, int bytesMax, boolean isFile) {
     try (InflaterInputStream in =
         new InflaterInputStream(new ByteArrayInputStream(Base64.getUrlDecoder().decode(letters)))) {

@@ -9,24 +9,26 @@ package io.echofield.swarmkit.feature.traffic;
  */
 final class BudgetThrottle {
   /**
-   * The intervals are at most this many times as long: more saves little, since the connection
-   * itself costs as much as ever.
+   * Maximum slowdown factor. A larger one saves little, because the connection's own overhead stays
+   * the same.
    */
   static final int SLOWEST = 4;
 
   /** A forecast may exceed the rest of the budget by this much before the link slows down. */
   private static final double TOLERANCE = 1.1;
 
-  /** A forecast must leave this share of the rest unused before the link becomes faster. */
+  /**
+   * Fraction of the remaining budget that the forecast must leave unused before the link speeds up.
+   */
   private static final double RESERVE = 0.2;
 
   private BudgetThrottle() {}
 
   /**
-   * Returns how many times as long the intervals should be, 1 = as usual.
+   * Returns the factor by which to lengthen the intervals; 1 means no slowdown.
    *
-   * @param slower what it is now
-   * @param leftBytes of the month's budget
+   * @param slower the current slowdown factor
+   * @param leftBytes the remaining budget for the month
    * @param forecastBytes what the link would transfer until the end of the month with the usual
    *     intervals
    */

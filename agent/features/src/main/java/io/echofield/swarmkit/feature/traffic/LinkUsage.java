@@ -15,28 +15,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One link's traffic on each day. One thread at a time.
+ * One link's traffic on each day. Not thread-safe.
  *
  * <p>The clock may be wrong. A day's amount stays with its date, so a clock that is wrong for a
- * while hides a month but never deletes one. What was counted in the last 24 hours moves along when
- * the clock is set: a machine without a battery learns the time some minutes after its start.
+ * while hides a month but never deletes one. Traffic of the last 24 hours is redated when the clock
+ * is set: a machine without a battery learns the time some minutes after its start.
  */
 final class LinkUsage {
-  /** More days than a month and the days before it. */
+  /** Maximum number of days kept; more than two months. */
   static final int DAYS_MAX = 70;
 
-  /** As long as this, an amount moves along when the clock is set. */
+  /** Age up to which recorded traffic is redated when the clock is set. */
   static final long FRESH_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** Amounts this close together are one. */
+  /** Interval within which recent amounts are merged into one. */
   private static final long GRAIN_MILLIS = Duration.ofHours(1).toMillis();
 
   private static final long LONG_AGO_MILLIS = Long.MIN_VALUE / 2;
 
-  /** A shorter time says nothing about a month. */
+  /** Minimum observation time for a monthly forecast. */
   static final long PACE_MILLIS_MIN = Duration.ofHours(6).toMillis();
 
-  /** What was counted lately, with its time by both clocks. */
+  /** A recently counted amount, with its wall-clock and monotonic time. */
   private record Fresh(Now at, LocalDate day, TrafficAmount amount) {}
 
   private final ZoneId zone;
@@ -89,14 +89,20 @@ final class LinkUsage {
     days.merge(day, amount, TrafficAmount::plus);
   }
 
-  /** Of the oldest and the newest day the one that is farther away: one of them may be wrong. */
+  /**
+   * Returns the oldest or the newest day, whichever is farther from today. Either may have a wrong
+   * date.
+   */
   private LocalDate farthest(LocalDate today) {
     long before = today.toEpochDay() - days.firstKey().toEpochDay();
     long after = days.lastKey().toEpochDay() - today.toEpochDay();
     return before >= after ? days.firstKey() : days.lastKey();
   }
 
-  /** Moves what was counted lately, because the clock was set forward by this time, or back. */
+  /**
+   * Redates recent traffic after the clock was stepped by {@code stepMillis}, which may be
+   * negative.
+   */
   void clockSet(Now now, long stepMillis) {
     if (now.monoMillis() - begun.monoMillis() <= FRESH_MILLIS) {
       begun = new Now(begun.wallMillis() + stepMillis, begun.monoMillis());
@@ -116,8 +122,8 @@ final class LinkUsage {
   }
 
   /**
-   * Counts for today what has an impossible date: one in the future, or before this program
-   * existed. Called only when the clock has been right for long.
+   * Moves traffic with an impossible date (in the future, or before this program existed) to today.
+   * Called only after the clock has been stable for a long time.
    *
    * @return the bytes that were moved; 0 if all dates are possible
    */
@@ -154,7 +160,10 @@ final class LinkUsage {
     return since(today.minusDays(1), today);
   }
 
-  /** Returns how long {@link #lately} lasted: from the begin of yesterday, or of counting. */
+  /**
+   * Returns the length of the period that {@link #lately} covers: since the start of yesterday, or
+   * of counting.
+   */
   long latelyMillis(Now now) {
     LocalDate yesterday = day(now.wallMillis()).minusDays(1);
     long begin = yesterday.atStartOfDay(zone).toInstant().toEpochMilli();

@@ -1,15 +1,15 @@
 package io.echofield.swarmkit.feature.traffic;
 
 /**
- * What a link moved in some time.
+ * A link's traffic during some period.
  *
- * @param bytes on the wire
- * @param usual at most what it would have been if the node had not slowed down
+ * @param bytes the bytes on the wire
+ * @param usual an upper bound for the traffic without throttling
  */
 record TrafficAmount(long bytes, long usual) {
   static final TrafficAmount NONE = new TrafficAmount(0, 0);
 
-  /** Returns bytes that were moved while the node's pauses were so many times as long. */
+  /** Returns the amount for bytes transferred under the given slowdown factor. */
   static TrafficAmount of(long bytes, int slower) {
     return new TrafficAmount(bytes, bytes * slower);
   }

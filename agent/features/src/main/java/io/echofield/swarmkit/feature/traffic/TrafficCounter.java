@@ -23,10 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts what the links of a running node move, and slows down those whose budgets would not last.
+ * Counts the traffic of a running node's links, and throttles those that would exceed their
+ * budgets.
  *
- * <p>The counts are written every ten minutes, to spare memory cards, and when the node stops. A
- * crash loses what was counted since.
+ * <p>The counts are written every ten minutes, to reduce wear on SD cards, and when the node stops.
+ * A crash loses what was counted since.
  */
 public final class TrafficCounter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficCounter.class);
@@ -34,14 +35,14 @@ public final class TrafficCounter implements AutoCloseable {
   private static final long WRITE_MILLIS = TimeUnit.MINUTES.toMillis(10);
   private static final long CLOSE_MILLIS = 2_000;
 
-  // fixed
+  // Set at construction.
   private final NodeDriver driver;
   private final Supplier<Now> clocks = new Clocks();
   private final TrafficFile file;
   private final TrafficMeter accounts;
   private final ScheduledExecutorService thread = Daemons.timer("traffic");
 
-  // of the thread
+  // Confined to the executor's thread.
   private SortedMap<LinkName, Kept> written;
   private long writtenMono;
   private final Map<LinkName, Integer> pauses = new TreeMap<>();
@@ -58,8 +59,8 @@ public final class TrafficCounter implements AutoCloseable {
   /**
    * Starts to count.
    *
-   * @param file keeps the counts; missing or damaged: they begin with 0
-   * @param tariffs of the metered links; all others are counted too
+   * @param file stores the counts; if it is missing or damaged, they start at 0
+   * @param tariffs the tariffs of the metered links; other links are counted too
    */
   public static TrafficCounter start(Path file, Map<LinkName, Tariff> tariffs, NodeDriver driver) {
     TrafficCounter counter = new TrafficCounter(file, tariffs, driver);
@@ -81,7 +82,10 @@ public final class TrafficCounter implements AutoCloseable {
     }
   }
 
-  /** Repeats longer pauses: the core forgets them if the store fails and is opened again. */
+  /**
+   * Applies a link's slowdown. An active one is reapplied each time, because the core forgets it if
+   * the store is reopened after a failure.
+   */
   private void slow(LinkName link, int times) {
     Integer before = pauses.put(link, times);
     if (times > 1 || (before != null && before > 1)) {
@@ -102,12 +106,15 @@ public final class TrafficCounter implements AutoCloseable {
     }
   }
 
-  /** Returns what a link moved until now; empty if that is not counted. Any thread. */
+  /** Returns a link's traffic so far; empty if it is not counted. Thread-safe. */
   public Optional<DataUse> use(LinkName link) {
     return accounts.use(count(), link);
   }
 
-  /** Writes the counts a last time, if the disk is fast enough. Call it when the links are down. */
+  /**
+   * Saves the final counts, waiting at most two seconds for the disk. Call after the links are
+   * down.
+   */
   @Override
   public void close() {
     thread.execute(

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Counts traffic while the node runs. */
 final class TrafficFeature implements Feature {
-  /** May be removed while the node does not run. */
+  /** The file with the traffic counts. It may be deleted while the node is stopped. */
   private static final String FILE = "traffic.json";
 
   private final FeatureContext node;
@@ -33,7 +33,10 @@ final class TrafficFeature implements Feature {
     return counter.flatMap(running -> running.use(link));
   }
 
-  /** Not in {@link #stop}: the links still send a shutdown notice. */
+  /**
+   * Stops counting. This is not done in {@link #stop}, because the links still send a shutdown
+   * notice after that.
+   */
   @Override
   public void close() {
     counter.ifPresent(TrafficCounter::close);

@@ -21,15 +21,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the usage of links in a JSON file, which is replaced as a whole. Damage costs only the
- * counts of the links that cannot be read. One thread at a time.
+ * counts of the links that cannot be read. Not thread-safe.
  */
 final class TrafficFile {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficFile.class);
 
-  /** The usage of all links is smaller, with all its days. */
+  /** Maximum file size; enough for all links and days. */
   private static final int BYTES_MAX = 1 << 20;
 
-  /** No link transfers more in a day. */
+  /** Upper bound for a plausible daily byte count. */
   private static final long DAY_BYTES_MAX = 1L << 50;
 
   private static final String BEGUN = "begun";
@@ -94,7 +94,10 @@ final class TrafficFile {
     return number;
   }
 
-  /** Returns whether the file has the usage now; the first failure is logged. */
+  /**
+   * Saves the usage and returns whether that succeeded. Only the first of consecutive failures is
+   * logged.
+   */
   boolean write(Map<LinkName, Kept> accounts) {
     Map<String, Object> document = new LinkedHashMap<>();
     accounts.forEach((link, kept) -> document.put(link.text(), document(kept)));

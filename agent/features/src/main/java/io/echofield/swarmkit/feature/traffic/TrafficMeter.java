@@ -23,23 +23,25 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The usage of all links, and how much each one slows down. Knows no clock. Any thread. */
+/** Tracks the usage and slowdown of all links. The caller supplies the time. Thread-safe. */
 final class TrafficMeter {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficMeter.class);
 
-  /** More links than a node has; the usage of removed links stays until there are so many. */
+  /** Maximum number of links whose usage is saved, including removed ones. */
   static final int LINKS_MAX = 64;
 
-  /** A link becomes faster at most this often. It becomes slower at once. */
+  /**
+   * Minimum time between a change of a link's slowdown and a speed-up. Slowing down is immediate.
+   */
   static final long FASTER_MILLIS_MIN = Duration.ofHours(1).toMillis();
 
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
   /**
-   * What a file keeps of a link.
+   * The saved usage of one link.
    *
    * @param begunWallMillis when counting began
-   * @param slower how many times as long the node's intervals are
+   * @param slower the factor by which the node's intervals are lengthened
    */
   record Kept(long begunWallMillis, int slower, SortedMap<LocalDate, TrafficAmount> days) {
     Kept {
@@ -62,11 +64,11 @@ final class TrafficMeter {
     }
   }
 
-  // fixed
+  // Set at construction.
   private final ZoneId zone;
   private final Map<LinkName, Tariff> tariffs;
 
-  // guarded by this
+  // Guarded by this.
   private final SortedMap<LinkName, Line> lines = new TreeMap<>();
   private Now last;
   private long steadySinceMono;
@@ -74,7 +76,7 @@ final class TrafficMeter {
   /**
    * Restores the usage from a file.
    *
-   * @param tariffs of the links on which each byte costs money
+   * @param tariffs the tariffs of the metered links
    */
   TrafficMeter(Now now, ZoneId zone, Map<LinkName, Tariff> tariffs, Map<LinkName, Kept> kept) {
     this.zone = zone;
@@ -101,7 +103,7 @@ final class TrafficMeter {
     for (LinkStatus link : links) {
       if (link.wireBytes() > 0) {
         Line line = line(link.name(), now);
-        // A link that was replaced by another one of its name begins with 0 again.
+        // The counter restarts at 0 if the link was replaced by another with the same name.
         long moved = link.wireBytes() - (link.wireBytes() < line.seenBytes ? 0 : line.seenBytes);
         line.seenBytes = link.wireBytes();
         if (moved > 0) {
@@ -113,7 +115,10 @@ final class TrafficMeter {
     }
   }
 
-  /** A link to a shared address uses the line of the first metered link, and so its budget. */
+  /**
+   * Returns the link whose budget is also charged. A link to a shared address uses the connection
+   * of the first metered link.
+   */
   private Optional<Line> payer(LinkName link) {
     return OwnLinks.isShared(link) && !tariffs.containsKey(link)
         ? tariffs.keySet().stream().min(LinkName::compareTo).map(name -> lines.get(name))
@@ -147,7 +152,7 @@ final class TrafficMeter {
   /**
    * Throttles the links to their budgets.
    *
-   * @return how many times as long the intervals of each link with a budget are
+   * @return the slowdown factor of each link that has a budget
    */
   synchronized SortedMap<LinkName, Integer> pauses(Now now) {
     SortedMap<LinkName, Integer> pauses = new TreeMap<>();
@@ -227,7 +232,7 @@ final class TrafficMeter {
         Math.round(account.lately(now).bytes() / days * month(now).lengthOfMonth()));
   }
 
-  /** Returns what a file keeps. */
+  /** Returns the usage to save. */
   synchronized SortedMap<LinkName, Kept> kept() {
     SortedMap<LinkName, Kept> kept = new TreeMap<>();
     lines.forEach(

@@ -1,2 +1,2 @@
-/** Counts what each link moves by days and months, and slows down a link whose budget runs out. */
+/** Counts each link's traffic per day and month, and slows down a link whose budget runs out. */
 package io.echofield.swarmkit.feature.traffic;

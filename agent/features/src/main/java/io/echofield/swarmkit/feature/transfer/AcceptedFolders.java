@@ -30,18 +30,21 @@ import java.util.stream.Stream;
 
 /**
  * Opens the files that the machine's owner lets operators read and write, and no others. A path is
- * followed name by name from an accepted folder, and never through a link. Any thread.
+ * followed name by name from an accepted folder, and never through a symbolic link. Thread-safe.
  *
- * <p>Each method throws an IOException with the reason for people if it refuses.
+ * <p>Each method refuses by throwing an IOException with a user-facing reason.
  */
 public final class AcceptedFolders {
-  /** A task has room for no more. */
+  /** Maximum length of a path, so that it fits into a task. */
   public static final int PATH_BYTES_MAX = 400;
 
-  /** Of a folder with more entries, the newest are listed. */
+  /** Maximum number of entries in a listing. For a larger folder, the newest are listed. */
   static final int LISTED_MAX = 5_000;
 
-  /** Other programs run or obey what is here, whoever owns it. */
+  /**
+   * Directories that are never written, whoever owns them, because other programs execute or trust
+   * their contents.
+   */
   private static final List<String> SYSTEM =
       List.of(
           "/bin",
@@ -58,7 +61,10 @@ public final class AcceptedFolders {
           "/var/lib/dpkg",
           "/var/spool/cron");
 
-  /** These show the memory, environment and open files of the node itself. */
+  /**
+   * Directories that are never read, because they expose the node's own memory, environment and
+   * open files.
+   */
   private static final List<String> KERNEL = List.of("/dev", "/proc", "/sys");
 
   private static final Set<PosixFilePermission> RUNS = PosixFilePermissions.fromString("--x--x--x");
@@ -66,7 +72,10 @@ public final class AcceptedFolders {
   private final List<String> folders;
   private final List<Path> closed;
 
-  /** {@code closed}: files and folders that are never opened, even within an accepted folder. */
+  /**
+   * Creates an instance. The paths in {@code closed} are never opened, even within an accepted
+   * folder.
+   */
   AcceptedFolders(List<String> folders, List<Path> closed) {
     this.folders = List.copyOf(folders);
     this.closed = List.copyOf(closed);
@@ -107,7 +116,7 @@ public final class AcceptedFolders {
     return read(path, require(path));
   }
 
-  /** Opens a file that the owner has named itself. */
+  /** Opens a file that the machine's owner has named explicitly. */
   FileChannel readNamed(String path) throws IOException {
     return read(path, folderOf(path));
   }
@@ -194,8 +203,8 @@ public final class AcceptedFolders {
   }
 
   /**
-   * Returns the folder of a path if that is meant as the file, as with scp: it is a file, or it is
-   * missing and has the file's name. Otherwise returns the path.
+   * Resolves a destination as scp does. Returns the path's parent if that is a file, or is missing
+   * and has the same name as the file; otherwise returns the path.
    */
   String fileMeantBy(String path) {
     String to = folderOf(path);
@@ -237,7 +246,7 @@ public final class AcceptedFolders {
     }
   }
 
-  /** On FAT all files look executable. */
+  /** Whether the file system stores permissions. On FAT all files appear executable. */
   private static boolean keepsModes(OpenFolder folder) throws IOException {
     return !Set.of("vfat", "exfat", "msdos").contains(Files.getFileStore(folder.path()).type());
   }
@@ -249,7 +258,7 @@ public final class AcceptedFolders {
     if (folders.contains(path)) {
       throw new IOException(TransferTexts.acceptedFolder(path));
     }
-    // Nobody is advised to open the whole machine or its settings.
+    // Never advise the user to accept the root or a system directory.
     String folder = folderOf(path);
     String word = folder.equals(UpgradeConsent.FOLDER) ? UpgradeConsent.WORD : "files=" + folder;
     return accepted(path)
@@ -260,7 +269,10 @@ public final class AcceptedFolders {
                     : notAccepted("that folder", word));
   }
 
-  /** Returns the refusal of what the owner has not named, with the line that would name it. */
+  /**
+   * Returns the exception for something that the owner has not accepted, with the command that
+   * would accept it.
+   */
   static IOException notAccepted(String what, String word) {
     return new IOException(
         "its owner has not accepted %s; on that machine, type: sudo echofield config accept %s"
@@ -282,7 +294,7 @@ public final class AcceptedFolders {
     } else if (!Files.isDirectory(Path.of(accepted))) {
       throw new IOException("there is no folder " + accepted);
     }
-    // The owner's own path may have links.
+    // The accepted folder's own path may contain symbolic links.
     Path start = Path.of(accepted).toRealPath();
     Path whole = start.resolve(String.join("/", names));
     if (barred.stream().anyMatch(whole::startsWith) && !whole.startsWith("/dev/shm")) {
@@ -318,7 +330,10 @@ public final class AcceptedFolders {
     }
   }
 
-  /** Identifies them by inode, so that no mount or hard link gives them another name. */
+  /**
+   * Returns the inode keys of the protected paths, so that no mount or hard link can expose them
+   * under another name.
+   */
   Set<Object> closedKeys() throws IOException {
     Set<Object> keys = new HashSet<>();
     for (Path path : closed) {

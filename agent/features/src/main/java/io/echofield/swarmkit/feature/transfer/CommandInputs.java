@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Holds each command back until its input has arrived in the {@link Spool} (Y-8). Any thread. */
+/** Holds each command back until its input has arrived in the {@link Spool} (Y-8). Thread-safe. */
 public final class CommandInputs {
   private final Path dataDir;
 
@@ -50,7 +50,10 @@ public final class CommandInputs {
     failures.put(command, reason);
   }
 
-  /** Forgets the failures of all other commands, so that a retry fetches the input again. */
+  /**
+   * Keeps only the failures of the given open transfers, so that a retried command fetches its
+   * input again.
+   */
   void keep(List<Transfer> open) {
     failures.keySet().removeIf(key -> open.stream().noneMatch(one -> one.key().equals(key)));
   }

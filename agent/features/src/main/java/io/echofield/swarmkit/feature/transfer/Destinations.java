@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Knows where the bytes of each kind of transfer go on the node that reads them. One thread. */
+/** Determines where the receiving node stores each kind of transfer. Not thread-safe. */
 record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
   /** Returns where a put would store its file now. */
   String pathOf(Transfer put) {
@@ -53,17 +53,22 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
     return Files.exists(spool.fetched(transfer));
   }
 
-  /** Call when all bytes are there, before the source learns that. */
+  /**
+   * Finishes a received transfer. Call once all bytes have arrived, before the source is notified.
+   */
   void completed(Transfer transfer) throws IOException {
     if (transfer.isText()) {
       texts.unpack(transfer, spool.fetched(transfer));
     }
   }
 
-  /** Deletes what a task that has ended leaves behind; {@code task}: empty if it is unknown. */
+  /**
+   * Deletes the leftover files of a finished task. {@code task} is empty if the task is unknown.
+   */
   void drop(TaskId id, Optional<Transfer> task) throws IOException {
     Optional<String> marked = spool.marked(id);
-    // By its path, because the owner may have withdrawn the folder. Only this node uses the name.
+    // Delete the partial file directly, because the owner may no longer accept the folder. Only
+    // this node uses its name.
     marked
         .or(
             () ->
@@ -74,8 +79,8 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
             part -> {
               boolean unused = new File(part).delete();
             });
-    // A complete file stays after a cancel too: the task still becomes done if its machine had
-    // ended it.
+    // Keep a complete file even after a cancel: the task still succeeds if its machine had already
+    // finished it.
     spool.drop(id, file -> task.isEmpty() || file.equals(spool.fetched(task.get())));
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /**
  * Decides which downloads request bytes. The sources on a link take turns, and of each source the
  * shortest download goes first. So few files are open, and a log does not wait for a large file.
- * One thread.
+ * Not thread-safe.
  */
 final class Downloads {
   /**
@@ -36,7 +36,7 @@ final class Downloads {
 
   private static final long POLL_MILLIS = 500;
 
-  // fixed
+  // Set at construction.
   private final Function<Author, Optional<NextHop>> nextHops;
   private final Consumer<Download> changed;
 

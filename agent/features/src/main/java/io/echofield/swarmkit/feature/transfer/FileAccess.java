@@ -29,12 +29,13 @@ import java.util.stream.Stream;
  * readable than its source. A replaced one keeps its mode, ACL, owner and group; where this process
  * may not keep them, nobody gains access. No file becomes executable.
  *
- * <p>A <i>mode</i> is the nine permission bits. A <i>draft</i> is the file before it has its name.
+ * <p>A <i>mode</i> is the nine permission bits. A <i>draft</i> is the file under its temporary
+ * name.
  */
 public final class FileAccess {
   public static final int PRIVATE = 0600;
 
-  /** The mode of a new file whose sender has a release that names none. */
+  /** Default mode of a new file, used if the sender's release does not send one. */
   static final int USUAL = 0644;
 
   private static final long PROGRAM_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
@@ -46,7 +47,7 @@ public final class FileAccess {
     void to(OutputStream out) throws IOException;
   }
 
-  /** Returns the widest mode that a copy of this file may have. */
+  /** Returns the most permissive mode that a copy of this file may have. */
   public static int modeForCopy(Path file) throws IOException {
     int mode = FileModes.of(Files.getPosixFilePermissions(file)) & 0664;
     // With an ACL, the group's bits are only a limit for the users that it names.
@@ -57,7 +58,7 @@ public final class FileAccess {
   public static String save(Path file, int mode, Writer content) throws IOException {
     String name = file.getFileName().toString();
     String draft = ".echofield-" + UUID.randomUUID() + ".part";
-    file.resolveSibling(draft).toFile().deleteOnExit(); // for Ctrl-C
+    file.resolveSibling(draft).toFile().deleteOnExit(); // Removes the draft after Ctrl-C.
     try (OpenFolder folder = OpenFolder.at(file.toAbsolutePath().getParent())) {
       try (FileChannel channel = open(folder, draft, name, mode)) {
         content.to(Channels.newOutputStream(channel));
@@ -85,7 +86,7 @@ public final class FileAccess {
   /**
    * Gives an open draft its final owner and permissions.
    *
-   * @param mode that of the source
+   * @param mode the mode of the source file
    * @return who lost access, as a clause that begins with "; "; usually empty
    */
   static String finish(OpenFolder folder, String draft, String name, int mode) throws IOException {
@@ -112,12 +113,15 @@ public final class FileAccess {
     return loss(old, view.readAttributes(), acl);
   }
 
-  /** In another group, users move between the group and the others; each gets what both had. */
+  /**
+   * Returns the mode for a replacement file. If the group changes, the group and others both get
+   * only the permissions that both had.
+   */
   static int keptMode(int old, boolean sameGroup) {
     return sameGroup ? old & 0666 : (old & PRIVATE) | (((old >> 3) & old & 6) * 011);
   }
 
-  /** Returns the clause that names who could use the old file in a way that the new one denies. */
+  /** Returns a message clause that names who lost access when the file was replaced. */
   static String loss(PosixFileAttributes old, PosixFileAttributes now, boolean acl) {
     int before = FileModes.of(old.permissions());
     int after = FileModes.of(now.permissions());
@@ -147,14 +151,17 @@ public final class FileAccess {
             Texts.joined(losers), what, now.owner().getName(), now.group().getName(), after, runs);
   }
 
-  /** Java cannot read ACLs; ls marks them with a plus after the mode. */
+  /**
+   * Whether either file has an ACL. Java cannot read ACLs; ls marks them with a plus after the
+   * mode.
+   */
   private static boolean hasAcl(Path one, Path other) throws IOException {
     return run("/bin/ls", "-dnqL", one, other).orElse("").matches("(?ms).*^-\\S{9}\\+.*");
   }
 
   /**
-   * Also removes entries that the draft has inherited. It names the draft by its descriptor, so
-   * that no link in its place can direct root to another file.
+   * Copies a file's ACL to the draft, removing inherited entries. The draft is addressed by its
+   * file descriptor, so that a symbolic link in its place cannot redirect root to another file.
    */
   private static boolean copyAcl(Path from, Object draftKey) throws IOException {
     try (Stream<Path> all = Files.list(Path.of("/proc/self/fd").toRealPath())) {
@@ -165,7 +172,7 @@ public final class FileAccess {
     }
   }
 
-  /** Returns the output; empty if the program is missing or fails. */
+  /** Runs a program and returns its output; empty if the program is missing or fails. */
   private static Optional<String> run(String program, String options, Path one, Path other)
       throws InterruptedIOException {
     List<String> words = new ArrayList<>(List.of((program + " " + options).split(" ")));
@@ -194,7 +201,8 @@ public final class FileAccess {
     try {
       change.run();
     } catch (FileSystemException e) {
-      // Only root gives files away, and FAT has no modes. The draft then stays as private as it is.
+      // Only root can change a file's owner, and FAT has no modes. The draft then keeps its current
+      // permissions.
     }
   }
 }

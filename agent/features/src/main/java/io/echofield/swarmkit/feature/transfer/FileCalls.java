@@ -35,8 +35,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Answers the calls by which commands hand over files and collect what was fetched. The agent never
- * opens a path of its caller: it may have other rights.
+ * Handles the API calls with which commands upload files and read fetched ones. The agent never
+ * opens a caller's path, because the two may have different permissions.
  */
 record FileCalls(FeatureContext node, TransferParts parts) {
   private static final int READ_BYTES = 512 * 1_024;
@@ -58,7 +58,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
                 Bytes.copyOf(raw.isEmpty() ? decoded : raw.getBytes(StandardCharsets.ISO_8859_1)),
                 parts.runner().neededFiles());
     if (file.isPresent() || arguments.number("offset", 0, 0, Long.MAX_VALUE) == 0) {
-      parts.runner().wake(); // so that the copy is deleted if no task follows
+      parts.runner().wake(); // Wake the runner, so that it deletes the copy if no task follows.
     }
     return new FileUpload(file.map(Bytes::hex), true, true);
   }
@@ -93,7 +93,10 @@ record FileCalls(FeatureContext node, TransferParts parts) {
         .filter(file -> !transfer.isText() && Files.exists(file));
   }
 
-  /** Returns the newest file that a task has left in a folder, if the ledger has forgotten it. */
+  /**
+   * Returns the newest file that a task has left in a folder, if the task is no longer in the
+   * ledger.
+   */
   private Optional<Path> forgotten(Arguments arguments, String folder, String pattern) {
     String prefix = arguments.text("id").toLowerCase(Locale.ROOT);
     if (!prefix.matches("[0-9a-f]{4,32}")
@@ -122,7 +125,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     return node.client().ask(core -> new Lookup(core).task(arguments.text("id")));
   }
 
-  /** Answers {@code task.output} with all that this node has. */
+  /** Handles {@code task.output} with all that this node has. */
   TaskOutput output(Arguments arguments) throws IOException {
     Optional<Path> file = forgotten(arguments, Spool.FOLDER, Spool.FETCHED);
     Optional<Path> left =

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /**
  * Answers each request for live output with one part, as soon as the script has printed more (Y-9).
- * Its thread exists only while somebody watches. Any thread.
+ * Its thread exists only while somebody watches. Thread-safe.
  */
 final class LiveSender implements AutoCloseable {
   /** Output is collected for this long, so that not every line needs a packet. */
@@ -25,7 +25,7 @@ final class LiveSender implements AutoCloseable {
 
   private static final int HOLD_SECONDS_MAX = 60;
 
-  /** Further requests are dropped, and their watchers repeat them. */
+  /** Maximum number of pending requests. Further ones are dropped, and their watchers retry. */
   private static final int HELD_MAX = 256;
 
   private final RunningOutputs outputs;
@@ -44,7 +44,7 @@ final class LiveSender implements AutoCloseable {
     this.mayWatch = mayWatch;
   }
 
-  /** Takes a request. Never blocks. */
+  /** Handles a request. Never blocks. */
   void take(TransferMessage message) {
     if (message.content() instanceof Request request && held.size() < HELD_MAX) {
       long until = LinkThread.monoMillis() + 1_000L * Math.min(HOLD_SECONDS_MAX, request.round());

@@ -12,47 +12,50 @@ import java.util.Optional;
 
 /**
  * Reads the live output of one attempt for one watcher, a little ahead of it (Y-9). It has no
- * timer: if the watcher stops polling, the requests stop. Any thread.
+ * timer: if the watcher stops polling, the requests stop. Thread-safe.
  */
 final class LiveWatch {
-  /** A watcher that has not polled for this long gets nothing read ahead. */
+  /** Time without a poll after which read-ahead stops. */
   static final long ACTIVE_MILLIS = 2_000;
 
   private static final int LENGTH_BYTES_MIN = 1_024;
 
-  /** Parts grow only while they take less time than this, so that they never fill a slow link. */
+  /**
+   * Round-trip time below which the part size grows. The limit keeps parts from saturating a slow
+   * link.
+   */
   private static final long QUICK_MILLIS = 500;
 
-  /** A request and the headers of its answer, roughly. */
+  /** Approximate size of a request plus the headers of its reply. */
   private static final int OVERHEAD_BYTES = 400;
 
-  // The backoff of unanswered requests: usually, and on a metered or slow link.
+  // Maximum backoff for unanswered requests: by default, and on a metered or slow link.
   private static final int RETRY_SECONDS_MAX = 4;
   private static final int COSTLY_RETRY_SECONDS_MAX = 32;
 
-  // fixed
+  // Set at construction.
   private final Author self;
   private final Author runner;
   private final Attempt attempt;
   private final TransferRouter router;
 
-  // what the watcher has not confirmed
+  // Output that the watcher has not confirmed yet.
   private long start;
   private Bytes buffer = Bytes.EMPTY;
 
-  // of its last poll
+  // State from the watcher's last poll.
   private long polledMillis;
   private Optional<NextHop> nextHop = Optional.empty();
   private boolean costly;
   private int bufferBytesMax;
 
-  // of the requests
+  // Request state.
   private int lengthBytes = LENGTH_BYTES_MIN;
   private long requestedMillis;
   private long requests;
   private Optional<Refusal> refusal = Optional.empty();
 
-  /** 0 while no request is unanswered. */
+  /** The current retry delay; 0 while no request is outstanding. */
   private int retrySeconds;
 
   LiveWatch(Author self, Author runner, Attempt attempt, TransferRouter router, long nowMillis) {
@@ -63,14 +66,15 @@ final class LiveWatch {
     this.polledMillis = nowMillis;
   }
 
-  /** Sets the way to the machine; {@code isCostly}: whether it is metered or slow. */
+  /** Sets the route to the machine. {@code isCostly} is true if it is metered or slow. */
   synchronized void route(Optional<NextHop> hop, boolean isCostly) {
     nextHop = hop;
     costly = isCostly;
   }
 
   /**
-   * Returns what has arrived from an offset on, and requests more unless that is {@code bytesMax}.
+   * Returns the output received from {@code offset} onwards, and requests more unless {@code
+   * bytesMax} bytes are buffered.
    */
   synchronized Bytes poll(long offset, int bytesMax, long nowMillis) {
     boolean continues = start <= offset && offset <= end();
@@ -84,7 +88,7 @@ final class LiveWatch {
     return buffer;
   }
 
-  /** Takes any answer about live output, and ignores those for others. Never blocks. */
+  /** Handles a live-output reply, ignoring those for other attempts. Never blocks. */
   synchronized void take(TransferMessage message, long nowMillis) {
     if (!message.from().equals(runner) || !Attempt.of(message).equals(attempt)) {
       return;
@@ -120,7 +124,8 @@ final class LiveWatch {
             : Math.min(RETRY_SECONDS_MAX, Math.max(1, 2 * retrySeconds));
     requests++;
     boolean paid = end() + requests * OVERHEAD_BYTES < Transfer.UNASKED_BYTES_MAX;
-    // It is held until the retry, which needs a poll, has arrived.
+    // The sender holds the request until the retry arrives, which may have to wait for the next
+    // poll.
     int holdSeconds = retrySeconds + (int) (ACTIVE_MILLIS / 1_000);
     Request request =
         new Request(
@@ -144,7 +149,7 @@ final class LiveWatch {
     return start + buffer.size();
   }
 
-  /** Whether a metered link on the way carries no more of it. */
+  /** Whether a metered link on the route has refused to carry more output. */
   synchronized boolean isTooExpensive() {
     return refusal.filter(why -> why == Refusal.METERED || why == Refusal.BUDGET).isPresent();
   }

@@ -21,14 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Answers {@code task.live}, with a {@link LiveWatch} for each caller and task. Any thread. */
+/** Handles {@code task.live}, with a {@link LiveWatch} for each caller and task. Thread-safe. */
 final class LiveWatches {
   private static final long FORGET_MILLIS = 15_000;
 
-  /** Further watchers get no live output. */
+  /** Maximum number of watches. Further watchers get no live output. */
   private static final int WATCHES_MAX = 128;
 
-  // What is read ahead for one watcher, and for all together.
+  // Read-ahead limits per watcher and in total.
   private static final int BUFFER_BYTES_MAX = 256 * 1_024;
   private static final int ALL_BUFFERS_BYTES_MAX = 1 << 20;
 
@@ -43,7 +43,7 @@ final class LiveWatches {
     this.router = router;
   }
 
-  /** Whether a node may watch what another runs. As for final output, that takes an operator. */
+  /** Whether a node may watch what another runs. As for final output, it must be an operator. */
   static boolean mayWatch(FeatureContext node, Author watcher, Author runner) {
     return watcher.equals(runner)
         || node.client()
@@ -100,12 +100,12 @@ final class LiveWatches {
     return Optional.of(watch);
   }
 
-  /** Takes an answer of a machine. Never blocks. */
+  /** Passes a machine's reply to all watches. Never blocks. */
   void take(TransferMessage message) {
     watches.values().forEach(watch -> watch.take(message, LinkThread.monoMillis()));
   }
 
-  /** Forgets the watchers that have left, and returns whether there are others. */
+  /** Removes inactive watchers, and returns whether any remain. */
   boolean anyLeft() {
     watches.values().removeIf(one -> LinkThread.monoMillis() - one.polledMillis() > FORGET_MILLIS);
     return !watches.isEmpty();

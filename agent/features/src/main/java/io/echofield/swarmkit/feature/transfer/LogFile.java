@@ -25,10 +25,16 @@ record LogFile(AcceptedFolders folders) {
 
   private static final int BYTES_MAX = Program.LONG_OUTPUT_BYTES_MAX;
 
-  /** What logrotate appends to a name: a number or a date, and perhaps that of gzip. */
+  /**
+   * Matches the suffix that logrotate appends: a number or a date, optionally followed by {@code
+   * .gz}.
+   */
   private static final String ROTATED = "(\\.[01]|-[0-9][0-9-]{7,18})(\\.gz)?";
 
-  /** If the file has too few lines, those of the latest rotated file come first. */
+  /**
+   * Returns the last lines of a log. If the file has too few, lines of the latest rotated file are
+   * prepended.
+   */
   String last(int lines, String path) throws IOException {
     Optional<String> rotated = rotated(new File(path));
     if (rotated.isEmpty() && Files.isSymbolicLink(Path.of(path))) {
@@ -65,7 +71,7 @@ record LogFile(AcceptedFolders folders) {
         .map(File::getPath);
   }
 
-  /** Returns all bytes, or more than {@link #BYTES_MAX} of the last ones. */
+  /** Reads the whole file or, if it is large, a tail longer than {@link #BYTES_MAX}. */
   private Bytes end(String path, boolean packed) throws IOException {
     try (FileChannel file = open(Path.of(path))) {
       long start = packed ? 0 : Math.max(0, file.size() - BYTES_MAX - 1);
@@ -82,7 +88,10 @@ record LogFile(AcceptedFolders folders) {
     }
   }
 
-  /** After copytruncate, a program that does not append leaves zeros where its old lines were. */
+  /**
+   * Strips leading zero bytes. After copytruncate, a program that does not append leaves zeros
+   * where its old lines were.
+   */
   private static Bytes withoutHole(byte[] bytes) {
     int start = 0;
     while (start < bytes.length && bytes[start] == 0) {
@@ -105,7 +114,10 @@ record LogFile(AcceptedFolders folders) {
     return follow(link.getParent().toRealPath().resolve(link.getFileName()));
   }
 
-  /** Resolves links. A program that could lead one out of its folder could expose any file. */
+  /**
+   * Resolves symbolic links. A link that leaves its folder must be controlled by root alone, or a
+   * program could use it to expose any file.
+   */
   private static Path follow(Path path) throws IOException {
     if (path.getParent() == null) {
       return path;

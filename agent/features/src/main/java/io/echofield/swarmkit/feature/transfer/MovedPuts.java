@@ -33,20 +33,23 @@ import java.util.concurrent.TimeUnit;
  * that wait for it.
  */
 final class MovedPuts implements Feature {
-  /** Well within the time for which the spool keeps a copy that no transfer needs. */
+  /**
+   * Interval at which spooled copies are touched; much shorter than the time for which the spool
+   * keeps an unused copy.
+   */
   private static final long KEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   private final FeatureContext node;
   private final OnDemandTimer timer = new OnDemandTimer("moved-puts", this::run);
 
-  // the node's thread
+  // Confined to the driver thread.
   private long rosterVersion = -1;
 
   MovedPuts(FeatureContext node) {
     this.node = node;
   }
 
-  /** Call after each commit, on the node's thread. */
+  /** Schedules a run if the roster has changed. Call after each commit, on the driver thread. */
   void attend(SwarmNode core) {
     if (rosterVersion != core.roster().version()) {
       rosterVersion = core.roster().version();
@@ -74,7 +77,10 @@ final class MovedPuts implements Feature {
     }
   }
 
-  /** May be repeated after a crash: it adds no task twice. */
+  /**
+   * Re-adds the waiting tasks for a machine that has joined. Idempotent, so it may be repeated
+   * after a crash.
+   */
   private void move(NodeClient client, Member machine) {
     Set<String> places =
         Set.of(NodeSettings.NODE_LABEL + "=" + machine.name(), machine.author().toString());
@@ -105,7 +111,8 @@ final class MovedPuts implements Feature {
                     : Optional.empty());
         TaskId id = added.computeIfAbsent(sent.body().salt(), salt -> client.write(again));
         moved.put(task.id(), id);
-        // The last one first, so that a repetition still finds what each task waits for.
+        // Cancel in reverse order, so that a rerun after a crash still finds each task's
+        // prerequisite.
         cancels.add(
             0, new Command.CancelTask(task.id().key(), "continues as task " + id.key().brief()));
       }

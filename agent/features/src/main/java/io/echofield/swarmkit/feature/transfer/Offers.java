@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What this node has to send, by task. Any thread. */
+/** The files and texts that this node offers for transfer, by task. Thread-safe. */
 final class Offers implements AutoCloseable {
-  /** Most texts in memory; further transfers wait. */
+  /** Maximum number of texts in memory; further transfers wait. */
   private static final int TEXTS_MAX = 8;
 
   /** A file up to this size is copied, so that no change of the original fails its fetch. */
@@ -37,13 +37,16 @@ final class Offers implements AutoCloseable {
 
   private static final int SNAPSHOT_TRIES = 5;
 
-  // fixed
+  // Set at construction.
   private final FeatureContext node;
   private final AcceptedFolders folders;
   private final Spool spool;
   private final OutputTexts texts;
 
-  /** Reads logs and hashes files, one after the other: a long file must not hold up a log. */
+  /**
+   * Prepares texts such as logs. It is separate from the executor that hashes files, so that a
+   * large file does not delay a log.
+   */
   private final ExecutorService textThread = Daemons.onDemand("transfer-texts");
 
   private final ExecutorService fileThread = Daemons.onDemand("transfer-hashes");
@@ -58,14 +61,17 @@ final class Offers implements AutoCloseable {
   /** The put that was requested last. Reading its manifest means hashing up to 32 KiB. */
   private volatile Optional<Source> lastPut = Optional.empty();
 
-  /** The bytes of a transfer. {@code attributes}: those of a file that is fetched. */
+  /**
+   * The content of a transfer. {@code attributes} describes the modification time and mode of a
+   * fetched file.
+   */
   record Source(
       Transfer transfer, Manifest manifest, Bytes id, Manifest.Content content, String attributes) {
     Source(Transfer transfer, Manifest manifest, Manifest.Content content) {
       this(transfer, manifest, manifest.id(), content, "");
     }
 
-    /** Returns the end of the result of a fetch, which {@link Transfer} reads. */
+    /** Returns the suffix of the result of a fetch, which {@link Transfer} reads. */
     String summary() {
       return TransferTexts.summary(manifest.size(), attributes);
     }
@@ -108,15 +114,15 @@ final class Offers implements AutoCloseable {
         file.close();
       }
     } catch (IOException e) {
-      // It was only read.
+      // The file was only read, so nothing is lost.
     }
   }
 
   /**
-   * Begins to prepare what an operator fetches, unless that has begun.
+   * Starts preparing the content of a fetch, unless that has already started.
    *
-   * @param ended is told the result, on another thread
-   * @throws IOException with the reason, once that has failed
+   * @param ended receives the result, on another thread
+   * @throws IOException if the preparation has failed
    */
   void prepare(Transfer transfer, Consumer<Optional<Source>> ended) throws IOException {
     Fetch fetch = fetches.get(transfer.key());
@@ -158,8 +164,8 @@ final class Offers implements AutoCloseable {
   }
 
   /**
-   * A file without a snapshot stays open, so it may grow or be replaced meanwhile. Any other change
-   * fails the transfer.
+   * Prepares a file for a fetch. A file without a snapshot stays open, so it may grow or be
+   * replaced meanwhile. Any other change fails the transfer.
    */
   private Source file(Transfer transfer) throws IOException {
     String path = transfer.text(Transfer.PATH);
@@ -189,7 +195,8 @@ final class Offers implements AutoCloseable {
   }
 
   /**
-   * Returns nothing if the disk has no room for the copy, or the file was overwritten meanwhile.
+   * Copies the file to the spool and returns its manifest. Empty if the disk has no room or the
+   * file changed meanwhile.
    */
   private Optional<Manifest> snapshot(Transfer transfer, FileChannel file) throws IOException {
     long size = file.size();
@@ -217,14 +224,14 @@ final class Offers implements AutoCloseable {
       Fetch fetch = fetches.get(task);
       return fetch == null ? Optional.empty() : ready(fetch);
     } catch (IOException e) {
-      return Optional.empty(); // its task fails
+      return Optional.empty(); // The failure is reported through the transfer's task.
     }
   }
 
   /**
    * Returns the bytes that a reader asks for; empty if it has no such transfer here, or not yet.
    *
-   * @throws IOException if they are gone
+   * @throws IOException if the content no longer exists
    */
   Optional<Source> of(TransferMessage request) throws IOException {
     Transfer put = puts.get(request.task().key());

@@ -32,7 +32,7 @@ final class OutputTexts {
   private static final int LINES_USUAL = 200;
   private static final String UNIT = ".service";
 
-  /** The answers that {@code doctor} judges. */
+  /** The API calls whose responses {@code doctor} evaluates. */
   private static final List<String> DOCTOR =
       List.of("status", "health.show", "link.list", "node.list");
 
@@ -51,7 +51,7 @@ final class OutputTexts {
   /**
    * Returns the compressed text of a transfer. May block for a minute.
    *
-   * @throws IOException with the reason for people
+   * @throws IOException with a user-facing reason
    */
   Bytes pack(Transfer transfer) throws IOException, InterruptedException {
     String text =
@@ -81,7 +81,8 @@ final class OutputTexts {
       String of = transfer.text(Transfer.TASK);
       if (transfer.kind() == TransferKind.OUTPUT && !transfer.source().equals(transfer.reader())) {
 
-        // If it has changed since the request, the text may be that of either attempt.
+        // Do not cache the output if the task has changed since the request, because it may be from
+        // either attempt.
         task(of)
             .filter(task -> task.updated().compareTo(transfer.task().create().hlc()) < 0)
             .ifPresent(task -> outputs.keep(TaskOutputs.ofLatestAttempt(task), text));
@@ -93,7 +94,10 @@ final class OutputTexts {
     return text.matches("[0-9a-f]{32}");
   }
 
-  /** Returns the owner's name for a log. For systemd, nginx and nginx.service are the same. */
+  /**
+   * Returns the name under which the owner has accepted a log. For systemd, nginx and nginx.service
+   * are the same.
+   */
   private Optional<String> accepted(String log) {
     String other = log.endsWith(UNIT) ? log.substring(0, log.length() - UNIT.length()) : log + UNIT;
     return Stream.of(log, log.startsWith("/") ? log : other)
@@ -131,7 +135,7 @@ final class OutputTexts {
   }
 
   /**
-   * Returns what this node has of a task beyond its result, as far as its owner lets it be read.
+   * Returns a task's stored output, limited to what the machine's owner allows operators to read.
    */
   Optional<String> stored(TaskView task) throws IOException {
     return kept(task).map(output -> output.text() + serviceReport(output));
@@ -142,7 +146,10 @@ final class OutputTexts {
     return outputs.read(name).map(output -> output.text() + serviceReport(output));
   }
 
-  /** Whether this is all the output of a task on another machine, so that asking brings no more. */
+  /**
+   * Whether the stored text is the complete output of a remote task, so that fetching it again adds
+   * nothing.
+   */
   boolean isFinal(TaskView task, String stored) {
     return task.settled()
         && !TransferTexts.hasLeftOut(stored)

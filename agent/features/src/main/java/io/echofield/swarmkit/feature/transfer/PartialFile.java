@@ -12,12 +12,12 @@ import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 
 /**
- * A file while it arrives, under another name beside its place. It is its own record of progress:
- * the pieces at its beginning that have their hashes stay, and each is durable before the next
- * begins. One thread.
+ * A file being received, under a temporary name next to its destination. The file itself records
+ * the progress: leading pieces with valid hashes are kept, and each piece is durable before the
+ * next begins. Not thread-safe.
  */
 final class PartialFile implements Closeable {
-  // fixed
+  // Set at construction.
   private final OpenFolder folder;
   private final String partName;
   private final String name;
@@ -25,7 +25,7 @@ final class PartialFile implements Closeable {
   private final int mode;
   private final MessageDigest piece = SwarmHash.sha256();
 
-  /** The file in its place while that may be the same; then the partial one. */
+  /** The existing destination file while it may be identical; after that, the temporary file. */
   private FileChannel file;
 
   private boolean inPlace;
@@ -37,7 +37,10 @@ final class PartialFile implements Closeable {
   private long written;
   private String remark = "";
 
-  /** Closes the folder with itself, also if it fails. {@code mode}: that of the source. */
+  /**
+   * Opens the file and takes ownership of {@code folder}, closing it on failure. {@code mode} is
+   * the source file's mode.
+   */
   PartialFile(OpenFolder folder, String partName, String name, Manifest manifest, int mode)
       throws IOException {
     this.mode = mode;
@@ -78,7 +81,7 @@ final class PartialFile implements Closeable {
     return checked;
   }
 
-  /** Returns how many bytes it has. */
+  /** Returns the number of bytes received so far. */
   long written() {
     return written;
   }
@@ -122,7 +125,7 @@ final class PartialFile implements Closeable {
     FileAccess.setModified(folder.view(inPlace ? name : partName), time);
   }
 
-  /** Gives the complete file its name. */
+  /** Moves the complete file to its final name. */
   void publish() throws IOException {
     if (inPlace) {
       folder.delete(partName);

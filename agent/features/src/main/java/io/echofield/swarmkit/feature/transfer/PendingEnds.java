@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Collects the ends of transfers while further files arrive. Written one by one, each would cost a
- * message and a flush of the disk. One thread.
+ * Collects the results of finished transfers while further files arrive. Written one by one, each
+ * would cost a message and a flush of the disk. Not thread-safe.
  */
 final class PendingEnds {
   static final long PAUSE_MILLIS = 1_000;
 
-  /** Returns whether the store has taken the ends. */
+  /** Writes results to the store, and returns whether it accepted them. */
   private final Predicate<List<End>> writer;
 
   private final Map<TaskKey, End> pending = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class PendingEnds {
     this.writer = writer;
   }
 
-  /** Takes an end; it is repeated until the ledger shows it. */
+  /** Queues a result. Callers repeat this until the ledger shows it. */
   void add(End end) {
     if (!written.contains(end)) {
       pending.putIfAbsent(end.task(), end);
@@ -34,7 +34,8 @@ final class PendingEnds {
   }
 
   /**
-   * Writes what is due, and returns when to call again. {@code more}: whether files are to come.
+   * Writes the results that are due, and returns when to call again. {@code more} is true if
+   * further files are expected.
    */
   @CanIgnoreReturnValue
   long write(boolean more, long nowMillis) {

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How far the transfers are that this node sends or reads. Any thread. */
+/** Tracks the progress of the transfers that this node sends or receives. Thread-safe. */
 final class ProgressBoard {
   /** The speed is measured over at least this time. */
   private static final long SPAN_MILLIS = 3_000;
 
-  /** After so long without progress, no end is predicted. */
+  /** Time without progress after which no remaining time is estimated. */
   private static final long STALE_MILLIS = 15_000;
 
   private final Map<TaskKey, Progress> all = new ConcurrentHashMap<>();
@@ -21,8 +21,8 @@ final class ProgressBoard {
   /**
    * The state of one transfer.
    *
-   * @param size 0 until it is known
-   * @param markBytes what had arrived when the speed was last measured, at {@code markMillis}
+   * @param size the total size; 0 until it is known
+   * @param markBytes the bytes received when the speed was last measured, at {@code markMillis}
    */
   record Progress(
       long bytes,

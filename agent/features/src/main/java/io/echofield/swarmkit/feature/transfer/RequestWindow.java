@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides how much a reader may have requested from one source and not received: what the line
- * carries in its round trip and {@value #QUEUE_MILLIS} ms. So files fill the line, but other
- * messages wait only that long behind them. The idea is that of LEDBAT (RFC 6817).
+ * Limits the bytes that a receiver has requested from one source but not yet received to what the
+ * link carries in one round trip plus {@value #QUEUE_MILLIS} ms. Files thus fill the link, but
+ * delay other messages only that long. Based on LEDBAT (RFC 6817).
  *
- * <p>All sources on a link share a second {@link Limit}, because the slow part of the way may be at
- * either end. Pure; one thread.
+ * <p>All sources on a link share a second {@link Limit}, because the bottleneck may be at either
+ * end. Does no I/O. Not thread-safe.
  */
 final class RequestWindow {
   private static final long QUEUE_MILLIS = 300;
@@ -21,24 +21,27 @@ final class RequestWindow {
   private static final int REQUESTS_MIN = 2;
   private static final int REQUESTS_MAX = 16;
 
-  /** So many requests fill any window. */
+  /** Number of requests that is always enough to fill the window. */
   private static final int LONG_REQUESTS = 12;
 
-  /** Longest wait that is put down to a rate limit. */
+  /** Longest delay that is attributed to a rate limit. */
   private static final long PACED_MILLIS_MAX = 1_000;
 
   private static final long SILENCE_MILLIS_MIN = 2_000;
   private static final long SLOW_SILENCE_MILLIS_MIN = 30_000;
   private static final long LATE_MILLIS_MAX = 20_000;
 
-  /** The longer nothing arrives, the rarer are requests, because each may cost money. */
+  /**
+   * Divides the length of a silence to give the retry delay. Requests become rarer while nothing
+   * arrives, because each may cost money.
+   */
   private static final int PATIENCE_PARTS = 4;
 
   private static final long PAUSE_MILLIS_MAX = 600_000;
 
   private final Limit own = new Limit();
 
-  /** Oldest first, which is the order of the answers. */
+  /** Outstanding requests, oldest first, which is the order in which they are answered. */
   private final List<Sent> sent = new ArrayList<>();
 
   private long roundTripMillis = Long.MAX_VALUE;
@@ -50,7 +53,8 @@ final class RequestWindow {
   private boolean silent;
   private boolean slow;
 
-  // monotonic times: of the last message, of the last for the oldest request, of a lost request
+  // Monotonic times of the last message, the last progress on the oldest request, and the last lost
+  // request.
   private long heardMillis;
   private long movedMillis;
   private long lostMillis = Long.MAX_VALUE;
@@ -123,7 +127,7 @@ final class RequestWindow {
     return Math.max(SILENCE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, waitedMillis / PATIENCE_PARTS));
   }
 
-  /** Sets whether a slow line lies on the way, which a repeated request would only fill. */
+  /** Sets whether the route includes a slow link, which repeated requests would only congest. */
   void setSlow(boolean slowLine) {
     if (slowLine && !slow) {
       own.bytes = BYTES_MIN;
@@ -136,7 +140,7 @@ final class RequestWindow {
     if (silent || !own.hasRoom() || !link.hasRoom()) {
       return silent && sent.isEmpty() ? BYTES_MIN / 2 : 0;
     }
-    // What the line carries in half of the queue's time, within the usual size of a part.
+    // Request what the link carries in half the queueing delay, up to the normal part size.
     int bytes = Math.min(own.bytes, link.bytes);
     boolean paced = baseMillis - roundTripMillis > QUEUE_MILLIS / 2;
     double half = bytes * QUEUE_MILLIS / 2.0 / ((paced ? 0.0 : roundTripMillis) + QUEUE_MILLIS);
@@ -144,7 +148,7 @@ final class RequestWindow {
     return Math.max(least, Math.min(TransferMessage.PART_BYTES_MAX, (int) half));
   }
 
-  /** Notes a request. The one for a silent source takes no room from others. */
+  /** Records a request. One to a silent source does not use the link's shared limit. */
   void requested(Limit link, TaskKey task, int round, long offset, int length, long nowMillis) {
     heardMillis = sent.isEmpty() && !silent ? nowMillis : heardMillis;
     Sent request = new Sent(task, round, offset, length, nowMillis);
@@ -153,7 +157,7 @@ final class RequestWindow {
     sent.add(request);
   }
 
-  /** Takes a part, also one that its reader has already. Call {@link #expect} too. */
+  /** Records a received part, even a duplicate. Also call {@link #expect}. */
   void arrived(TaskKey task, int round, long offset, int length, long nowMillis) {
     for (Sent one : sent) {
       long within = offset - one.offset;
@@ -163,7 +167,7 @@ final class RequestWindow {
         return;
       }
     }
-    // Its request was late and not lost.
+    // No outstanding request matches, so one that was considered lost was only late.
     movedMillis = nowMillis;
     answerMillis = Math.max(answerMillis, Math.min(LATE_MILLIS_MAX, nowMillis - lostMillis));
   }
@@ -182,7 +186,7 @@ final class RequestWindow {
       lostMillis = Long.MAX_VALUE;
       boolean least = request.shares.stream().allMatch(one -> one.limit().bytes == BYTES_MIN);
       if (least && millis > baseMillis + QUEUE_MILLIS) {
-        // Small parts have not helped, so the wait is not for their bytes.
+        // The smallest window has not reduced the delay, so bandwidth is not its cause.
         baseMillis = Math.max(baseMillis, Math.min(millis, PACED_MILLIS_MAX));
       }
       double ratio = (double) (baseMillis + QUEUE_MILLIS) / millis;
@@ -206,7 +210,7 @@ final class RequestWindow {
     heardMillis = nowMillis;
   }
 
-  /** Keeps the pauses short: the source may have ignored only that task. */
+  /** Resets the backoff, because the source may have ignored only one task. */
   void hurry(long nowMillis) {
     heardMillis = nowMillis;
   }
@@ -223,7 +227,7 @@ final class RequestWindow {
       if (nowMillis < Math.max(oldest.millis, movedMillis) + timeout) {
         break;
       } else if (nowMillis >= heardMillis + timeout && !silent) {
-        // It begins carefully again: the line may be another.
+        // Restart with a small window, because the route may have changed.
         silent = true;
         own.bytes = Math.max(BYTES_MIN, Math.min(BYTES_FIRST, own.bytes / 2));
         roundTripMillis = Long.MAX_VALUE;

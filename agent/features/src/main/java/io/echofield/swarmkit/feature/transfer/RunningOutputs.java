@@ -9,13 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The output of the scripts that run on this machine. Like them, it outlives a reload. Any thread.
+ * The output of the scripts that run on this machine. Like them, it outlives a reload. Thread-safe.
  */
 public final class RunningOutputs {
   private final Map<Attempt, LiveOutput> outputs = new ConcurrentHashMap<>();
   private volatile Runnable opened = () -> {};
 
-  /** One run of a task. {@code number}: as in messages, with the highest bit set (Y-9). */
+  /**
+   * One run of a task. {@code number} is encoded as in messages, with the highest bit set (Y-9).
+   */
   record Attempt(TaskId task, int number) {
     static Attempt of(TaskId task, int gen, int term) {
       return new Attempt(task, Integer.MIN_VALUE | (gen << 16) | term);
@@ -46,7 +48,7 @@ public final class RunningOutputs {
     outputs.remove(Attempt.of(job.task(), job.gen(), job.term()));
   }
 
-  /** Replaces the listener of the previous node. */
+  /** Sets the listener that runs when an output is opened, replacing that of the previous node. */
   void onOpen(Runnable listener) {
     opened = listener;
   }

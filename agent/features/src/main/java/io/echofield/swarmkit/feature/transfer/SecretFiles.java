@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Port: names the files with keys and passwords that the settings of links refer to. */
+/** Lists the files with keys and passwords that the settings of links refer to. */
 public interface SecretFiles {
   List<Path> all();
 }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class Sender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
-  /** Size of the messages that wait; further ones are dropped. */
+  /** Maximum total size of the queued messages; further ones are dropped. */
   private static final int WAITING_BYTES_MAX = 4 << 20;
 
   private static final int MESSAGE_BYTES = 1_024;
@@ -65,7 +65,7 @@ final class Sender implements AutoCloseable {
     this.board = board;
   }
 
-  /** Takes a request for this node, or any message for another. Never blocks. */
+  /** Queues a request for this node, or any message for another. Never blocks. */
   void take(TransferMessage message) {
     submit(thread, message, () -> handle(message));
   }

@@ -25,15 +25,15 @@ import java.util.stream.Collectors;
 
 /**
  * The node's own folder for transfers: copies of the files that it puts, named by their IDs, and
- * what it fetches, named by the task. It exists only while it has files. Any thread.
+ * what it fetches, named by the task. It exists only while it has files. Thread-safe.
  */
 final class Spool {
   static final String FOLDER = "transfers";
 
-  /** So long a file that was put stays for a retry. */
+  /** How long the copy of a sent file is kept for a retry. */
   private static final long PUT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
-  /** So long a fetched file waits for its operator. */
+  /** How long a fetched file is kept for its operator to collect. */
   private static final long FETCHED_MILLIS = TimeUnit.DAYS.toMillis(7);
 
   /** The name of a fetched file that is complete. */
@@ -48,7 +48,10 @@ final class Spool {
 
   private final Path folder;
 
-  /** By the name that the command chose; the oldest is given up. Guarded by this. */
+  /**
+   * Uploads in progress, by the name that the command chose. The oldest is evicted. Guarded by
+   * this.
+   */
   private final Map<String, Manifest.Builder> uploads = BoundedMap.fifo(UPLOADS_MAX);
 
   Spool(Path dataDir) {
@@ -109,7 +112,7 @@ final class Spool {
   }
 
   /**
-   * Takes the next bytes of a file from a command.
+   * Appends the next chunk of a file that a command uploads.
    *
    * @param needed the files that open tasks put
    * @return the file's ID, once it is complete
@@ -152,7 +155,8 @@ final class Spool {
     try {
       OpenFolder.requireRoom(folder, size, size);
     } catch (IOException e) {
-      // Not those of the last minute, whose tasks may be about to be added.
+      // Free some space, but keep copies from the last minute, whose tasks may be about to be
+      // added.
       dropUnneeded(needed, TimeUnit.MINUTES.toMillis(1));
     }
     uploads.put(name, new Manifest.Builder(size));
@@ -183,7 +187,7 @@ final class Spool {
         .collect(Collectors.toSet());
   }
 
-  /** Deletes the files of a task, except a fetched one that its operator may still come for. */
+  /** Deletes the files of a task, except a fetched one that its operator may still collect. */
   void drop(TaskId task, Predicate<Path> awaited) throws IOException {
     for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();
@@ -202,7 +206,7 @@ final class Spool {
     }
   }
 
-  /** Lets the time for a retry begin now. */
+  /** Restarts the retention period of a copy. */
   void touch(Bytes file) {
     boolean unused = copy(file).toFile().setLastModified(System.currentTimeMillis());
   }
@@ -220,7 +224,7 @@ final class Spool {
         Files.delete(file);
       } else if (name.endsWith(HASHES)
           && Files.notExists(folder.resolve(name.replace(HASHES, "")))) {
-        Files.deleteIfExists(file); // left by a crash
+        Files.deleteIfExists(file); // A crash left these hashes without their file.
       }
     }
   }
@@ -229,7 +233,10 @@ final class Spool {
     return Files.exists(folder);
   }
 
-  /** A file from the future, after the clock was set back, would otherwise stay for years. */
+  /**
+   * Whether a file's time differs from now by more than {@code millis} in either direction. A file
+   * dated in the future would otherwise stay for years.
+   */
   private static boolean isOlder(Path file, long millis) {
     return Math.abs(System.currentTimeMillis() - file.toFile().lastModified()) > millis;
   }

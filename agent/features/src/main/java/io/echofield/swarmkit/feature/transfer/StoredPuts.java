@@ -17,13 +17,15 @@ import java.util.stream.Collectors;
 
 /**
  * Remembers which put was last stored at each path, so that no earlier one overwrites it (Y-7). The
- * ledger cannot say that, because it forgets finished tasks. One thread.
+ * ledger cannot say that, because it forgets finished tasks. Not thread-safe.
  */
 final class StoredPuts {
-  /** Beyond this, the path that was written longest ago is forgotten. */
+  /** Maximum number of paths. The least recently written one is evicted. */
   private static final int PATHS_MAX = 10_000;
 
-  /** A time that is further ahead comes from a wrong clock (H-2). */
+  /**
+   * Maximum time by which a stamp may be in the future. A later one comes from a wrong clock (H-2).
+   */
   private static final long AHEAD_MILLIS_MAX = 600_000;
 
   private static final Pattern LINE =
@@ -32,17 +34,23 @@ final class StoredPuts {
   private final Path file;
   private Map<String, Stamp> paths = BoundedMap.fifo(PATHS_MAX);
 
-  /** Of the file; -1 while it is not read. */
+  /** Number of lines in the file; -1 until it is loaded. */
   private int lines = -1;
 
-  /** When a put was ordered: the time and place of an entry. {@code task}: its ID for people. */
+  /**
+   * Orders puts by the time and log position of their entries. {@code task} is the task ID shown to
+   * users.
+   */
   record Stamp(long time, String log, long seq, String task) {
     static Stamp of(Entry create, String task) {
       String log = create.author() + "_" + Integer.toHexString(create.log().epoch());
       return new Stamp(create.hlc().bits(), log, create.seq(), task);
     }
 
-    /** Clocks decide only between logs. */
+    /**
+     * Whether this put was ordered later. Compares sequence numbers within a log, and times between
+     * logs.
+     */
     boolean isAfter(Stamp other) {
       if (log.equals(other.log)) {
         return seq > other.seq;
@@ -67,7 +75,7 @@ final class StoredPuts {
         .filter(stored -> stored.log.equals(put.log) || !stored.isAhead() || put.isAhead());
   }
 
-  /** Returns when the record is durable. */
+  /** Records a stored put, blocking until the record is durable. */
   void add(String path, Stamp put) throws IOException {
     read();
     remember(path, put);
@@ -88,7 +96,10 @@ final class StoredPuts {
     }
   }
 
-  /** A line that a power cut has torn lacks its tab, and does not run into the next. */
+  /**
+   * Formats a record. A line torn by a power cut lacks its final tab, and the leading newline
+   * separates it from the next.
+   */
   private static String line(String path, Stamp put) {
     return "\n" + put.time + " " + put.log + " " + put.seq + " " + put.task + " " + path + "\t";
   }

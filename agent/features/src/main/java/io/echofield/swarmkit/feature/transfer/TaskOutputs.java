@@ -22,10 +22,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores the output of tasks that is too long for the ledger, and the texts that were fetched from
  * other nodes. Beyond {@value #FILES_MAX} files or {@value #BYTES_MAX} bytes the oldest are
- * deleted. Any thread.
+ * deleted. Thread-safe.
  */
 public final class TaskOutputs {
-  /** An output, a report and a little more. Each byte that is no UTF-8 has become three. */
+  /**
+   * Maximum size of a stored text: an output, a report and some margin. Each invalid UTF-8 byte
+   * expands to three.
+   */
   public static final int TEXT_BYTES_MAX = 3 * Program.LONG_OUTPUT_BYTES_MAX + 200_000;
 
   static final String FOLDER = "outputs";
@@ -37,9 +40,10 @@ public final class TaskOutputs {
   private final Path folder;
 
   /**
-   * What a task left.
+   * The stored output of a task.
    *
-   * @param service whose state and log lines {@code serviceReport} has; empty if there are none
+   * @param service the service whose state and log lines are in {@code serviceReport}; empty if
+   *     there is none
    */
   public record Output(String text, String service, String serviceReport) {
     public Output(String text) {

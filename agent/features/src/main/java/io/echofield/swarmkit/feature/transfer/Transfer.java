@@ -50,7 +50,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   /** {@code true} if the operator has accepted the cost of metered links. */
   public static final String PAID = "paid";
 
-  /** Up to this size a transfer uses metered links without being asked. */
+  /** Up to this size a transfer uses metered links without the operator's confirmation. */
   public static final long UNASKED_BYTES_MAX = 100_000;
 
   Transfer(TaskView task, TransferKind kind) {
@@ -72,7 +72,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return inputFor.isPresent();
   }
 
-  /** Whether it stores a file at a path of its target. */
+  /** Whether this transfer stores a file at a path on its target. */
   boolean isPutToPath() {
     return kind == TransferKind.PUT && !isInput();
   }
@@ -90,17 +90,20 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return kind == TransferKind.PUT ? task.creator() : target();
   }
 
-  /** Returns the node that requests them. */
+  /** Returns the node that requests and receives the bytes. */
   Author reader() {
     return kind == TransferKind.PUT ? target() : task.creator();
   }
 
-  /** Whether its bytes are compressed text. */
+  /** Whether the transferred bytes are compressed text. */
   boolean isText() {
     return kind != TransferKind.PUT && (kind != TransferKind.GET || !text(FOLDER).isEmpty());
   }
 
-  /** Returns the mode of the source, once it is known. That of a fetch ends its result. */
+  /**
+   * Returns the source file's mode, once it is known. For a fetch it is parsed from the end of the
+   * result.
+   */
   Optional<Integer> mode() {
     String digits =
         kind == TransferKind.PUT ? text(MODE) : TransferTexts.modeIn(task.result().orElse(""));
@@ -159,7 +162,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return Optional.of(text(FILE)).filter(hex -> hex.matches("[0-9a-f]{64}")).map(Bytes::ofHex);
   }
 
-  /** Returns what it carries, for people. */
+  /** Describes what is transferred, for display. */
   String subject() {
     return switch (kind) {
       case LOGS -> "log of " + text(LOG);

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Answers {@code file.check}: what people should know before they add a transfer. */
+/** Handles {@code file.check}: what people should know before they add a transfer. */
 record TransferCheck(FeatureContext node, TransferParts parts) {
   FileCheck answer(Arguments arguments) {
     if (node.swarmTitle().isEmpty()) {
@@ -71,7 +71,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
         matched.notice().flatMap(Documents::unlessEmpty));
   }
 
-  /** Returns the folders that a machine has reported, if it is certain that none has this path. */
+  /** Returns a machine's accepted folders if it is certain that none of them contains the path. */
   private static Optional<List<String>> otherFolders(Author machine, String path, SwarmNode core) {
     return core.profile(machine)
         .flatMap(NodeProfile::consent)

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Joins transfers to the node. All their parts are made only when the first one is needed. */
+/** Connects file transfers to the node. Their components are created on first use. */
 final class TransferFeature implements Feature, TransferProgress, ExecutionHook, TransferServices {
   private final FeatureContext node;
   private final RunningOutputs running;
@@ -43,13 +43,13 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   private volatile Supplier<List<SourceRow>> sourceRows = List::of;
   private volatile Optional<BiConsumer<Author, Bytes>> noteListener = Optional.empty();
 
-  // guarded by this
+  // Guarded by this.
   private Optional<TransferParts> parts = Optional.empty();
   private boolean stopped;
   private List<Link> knownLinks = List.of();
   private boolean expectsFiles;
 
-  // the node's thread
+  // Confined to the driver thread.
   private List<TaskView> seen = List.of();
 
   TransferFeature(
@@ -85,7 +85,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     }
   }
 
-  /** Follows the open transfers. The node's thread; never blocks. */
+  /** Tracks the open transfers. Call on the driver thread; never blocks. */
   void attend(NodeDriver driver, SwarmNode core) {
     List<TaskView> open = core.transfers();
     List<Link> links = driver.links();
@@ -102,7 +102,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     seen = open;
   }
 
-  /** Lets the links receive packets only while any can come. */
+  /** Enables packet reception on the links only while packets are expected. */
   private synchronized void subscribe() {
     boolean watches = parts.isPresent() && parts.get().watches().anyLeft();
     boolean expected =
@@ -166,7 +166,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
         : Optional.empty();
   }
 
-  /** Takes what a link received, if it is a packet. Never blocks. */
+  /** Handles an incoming frame if it is a transfer packet. Never blocks. */
   void coming(LinkName link, Incoming incoming) {
     if (FrameCipher.isTransfer(incoming.payload()) && node.swarmTitle().isPresent()) {
       parts().router().received(link, incoming);

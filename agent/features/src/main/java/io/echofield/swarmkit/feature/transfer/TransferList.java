@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** Describes transfers and their progress. */
 record TransferList(FeatureContext node, TransferParts parts) {
-  /** Of each kind, the open ones and then the newest. */
+  /** Maximum number of tasks listed per kind: open ones first, then the newest. */
   private static final int TASKS_MAX = 250;
 
   /** Returns the transfers, the newest first. */
@@ -42,7 +42,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
     return rows;
   }
 
-  /** The node's thread. */
+  /** Returns a transfer's row. Call on the driver thread. */
   TransferRow row(Transfer transfer, SwarmNode core) {
     return row(transfer, core, 1);
   }
@@ -95,7 +95,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
     } else if (way == TransferRoute.NARROW) {
       return Optional.of(Obstacle.NARROW);
     }
-    // A metered reader says so only once, and this process may be newer than that.
+    // A receiver on a metered link reports that only once, possibly before this process started.
     boolean unpaid =
         transfer.kind() == TransferKind.PUT
             && !transfer.isPaid()
@@ -142,8 +142,8 @@ record TransferList(FeatureContext node, TransferParts parts) {
   }
 
   /**
-   * Returns the progress of a running transfer. In steps, because commands that wait print each new
-   * text.
+   * Returns the progress of a running transfer in steps of 10 %, because waiting commands print
+   * every change.
    */
   Optional<String> progress(TaskView task, SwarmNode core) {
     return parts.runner().open().stream()
@@ -153,7 +153,10 @@ record TransferList(FeatureContext node, TransferParts parts) {
         .map(transfer -> row(transfer, core, 10).text());
   }
 
-  /** Otherwise the state of the command says more than that of its input. */
+  /**
+   * Whether a command is waiting for its input. If not, the command's own state is more
+   * informative.
+   */
   private boolean delaysCommand(Transfer input, SwarmNode core) {
     return !input.task().isTaken()
         && !input.isExpired(System.currentTimeMillis())

@@ -18,11 +18,14 @@ import java.util.List;
 
 /** Fetches logs, output and files from other machines, and puts files there. */
 public final class TransferModule extends FeatureModule {
-  // Read with the rest of a machine's consent.
+  // These settings are parsed together with the other accept.* keys.
   public static final Setting<List<String>> LOGS = new Setting.Derived<>("accept.logs");
   public static final Setting<List<String>> FILES = new Setting.Derived<>("accept.files");
 
-  /** The configuration file, which no transfer may touch. It is no key of that file. */
+  /**
+   * The configuration file, which no transfer may touch. This setting is derived, not a
+   * configuration key.
+   */
   public static final Setting<List<Path>> CONFIGURATION =
       new Setting.Derived<>("accept.configuration");
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** The parts of the feature, and how they depend on each other. */
+/** Creates and connects the components of the transfer feature. */
 record TransferParts(
     AcceptedFolders folders,
     Spool spool,

@@ -24,18 +24,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Sends and receives the messages of transfers, and finds their way. A request goes where the node
- * hears the addressee; an answer goes back the way by which the request came. Any thread but the
- * node's.
+ * Sends, receives and routes transfer messages. A request takes the link on which its addressee is
+ * reachable; a reply takes the route of its request. Must not be called on the driver thread.
  */
 final class TransferRouter {
-  /** So long a way is used before the node is asked again. */
+  /** How long a route is cached. */
   private static final long HOP_MILLIS = 500;
 
-  /** A link on which a part would be smaller carries no transfers. */
+  /** Minimum part size that a link must support to carry transfers. */
   private static final int PART_BYTES_MIN = 128;
 
-  /** Beyond this many nodes, all ways are found again. */
+  /** Maximum number of cached routes. Beyond it, the cache is cleared. */
   private static final int WAYS_MAX = 2_048;
 
   /** A transfer leaves a tenth of a link's budget, and needs an eighth more than its size. */
@@ -43,7 +42,7 @@ final class TransferRouter {
 
   private static final int OVERHEAD_PARTS = 8;
 
-  // fixed
+  // Set at construction.
   private final FeatureContext node;
   private final Author self;
   private final TransferWire wire;
@@ -60,9 +59,9 @@ final class TransferRouter {
   private final Map<Author, NextHop> waysBack = new ConcurrentHashMap<>();
 
   /**
-   * The next step of a message; no link means this node itself.
+   * The next hop of a message. An empty link means this node itself.
    *
-   * @param slow whether a slow line is known to be part of the way
+   * @param slow whether the route is known to include a slow link
    */
   record NextHop(Optional<Link> link, NodeId next, boolean slow) {
     int partBytesMax() {
@@ -81,17 +80,17 @@ final class TransferRouter {
   }
 
   /**
-   * Sets who takes messages; neither may block.
+   * Sets the message handlers. Neither may block.
    *
-   * @param sending takes requests, and all that is for other nodes
-   * @param running takes the rest
+   * @param sending handles requests, and all messages for other nodes
+   * @param running handles all other messages
    */
   void deliverTo(Consumer<TransferMessage> sending, Consumer<TransferMessage> running) {
     sender = sending;
     runner = running;
   }
 
-  /** Sets who takes this node's requests and answers about live output; neither may block. */
+  /** Sets the handlers for live-output requests and replies. Neither may block. */
   void deliverLiveTo(Consumer<TransferMessage> requests, Consumer<TransferMessage> answers) {
     liveSender = requests;
     watches = answers;
@@ -106,7 +105,7 @@ final class TransferRouter {
     return message.to().equals(self);
   }
 
-  /** Takes a packet from a link. Never blocks. */
+  /** Handles a packet from a link. Never blocks. */
   void received(LinkName link, Incoming packet) {
     if (!packet.retained()
         && packet.writer().isPresent()
@@ -144,7 +143,9 @@ final class TransferRouter {
         .findFirst();
   }
 
-  /** Returns the first step to a member on a link that carries transfers. The node's thread. */
+  /**
+   * Returns the first hop to a member on a link that carries transfers. Call on the driver thread.
+   */
   Optional<Hop> hop(Author to, SwarmNode core) {
     // A packet reaches a metered member by its own topic, not by a feed.
     return Hops.first(
@@ -155,7 +156,7 @@ final class TransferRouter {
                 .map(hop -> new Hop(hop.link(), hop.channel(), member, 0, hop.cost())));
   }
 
-  /** Returns the way to a member; empty if no broker or HTTP link leads there. */
+  /** Returns the route to a member; empty if no broker or HTTP link leads there. */
   Optional<NextHop> to(Author member) {
     if (member.equals(self)) {
       return Optional.of(new NextHop(Optional.empty(), node.name(), false));
@@ -180,7 +181,7 @@ final class TransferRouter {
                     core.isSlowToReach(member)));
   }
 
-  /** Returns the way for an answer to a member. */
+  /** Returns the route for a reply to a member. */
   Optional<NextHop> back(Author member) {
     if (member.equals(self)) {
       return to(member);
@@ -195,7 +196,7 @@ final class TransferRouter {
     map.put(key, value);
   }
 
-  /** Returns why this node does not let the answer to a request use one of its links. */
+  /** Returns the refusal if the reply to a request may not use a metered link; empty if it may. */
   Optional<Refusal> cost(NextHop nextHop, Request request) {
     if (request.length() == 0 || nextHop.link().filter(link -> link.limits().paid()).isEmpty()) {
       return Optional.empty();
@@ -215,7 +216,10 @@ final class TransferRouter {
     return overBudget ? Optional.of(Refusal.BUDGET) : Optional.empty();
   }
 
-  /** Returns an attempt to send a message: false means that the link has no room now. */
+  /**
+   * Returns an action that tries to send the message, and returns false if the link's queue is
+   * full.
+   */
   BooleanSupplier sending(NextHop nextHop, TransferMessage message) {
     if (nextHop.link().isEmpty()) {
       return () -> {

@@ -54,21 +54,24 @@ import org.slf4j.LoggerFactory;
 final class TransferRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TransferRunner.class);
 
-  /** Running transfers are judged again this often: a pause begins, or they expire. */
+  /** Interval at which running transfers are re-evaluated, to notice a pause or expiry. */
   private static final long JUDGE_MILLIS = 2_000;
 
-  /** Each change costs a pass over all open transfers, so passes are 1 ms apart for so many. */
+  /**
+   * Number of open transfers per millisecond of delay between passes. Each change costs a pass over
+   * all of them.
+   */
   private static final int TRANSFERS_PER_MILLI = 4;
 
   private static final long RECEIPT_MILLIS_MAX = 600_000;
   private static final long TIDY_MILLIS = 600_000;
 
-  /** Size of the messages that wait; further ones are dropped and requested again. */
+  /** Maximum total size of the queued messages; further ones are dropped and requested again. */
   private static final int WAITING_BYTES_MAX = 4 << 20;
 
   private static final int MESSAGE_BYTES = 256;
 
-  // fixed
+  // Set at construction.
   private final FeatureContext node;
   private final Author self;
   private final TransferRouter router;
@@ -79,7 +82,7 @@ final class TransferRunner implements AutoCloseable {
   private final CommandInputs inputs;
   private final OnDemandTimer timer = new OnDemandTimer("transfers", this::run);
 
-  // any thread
+  // Accessed from any thread.
   private final Queue<TransferMessage> inbox = new ConcurrentLinkedQueue<>();
   private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
   private final AtomicBoolean changed = new AtomicBoolean(true);
@@ -87,7 +90,7 @@ final class TransferRunner implements AutoCloseable {
   private volatile boolean followed;
   private final Map<Path, PieceDownload> pieceByFolder = new ConcurrentHashMap<>();
 
-  // guarded by this
+  // Guarded by this.
   private final Downloads downloads;
   private final StoredPuts stored;
   private final PendingEnds ends = new PendingEnds(this::write);
@@ -166,7 +169,7 @@ final class TransferRunner implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  /** Takes a message for this node that is no request. Never blocks. */
+  /** Queues a message for this node, other than a request. Never blocks. */
   void take(TransferMessage message) {
     if (room.tryAcquire(bytes(message))) {
       inbox.add(message);
@@ -205,7 +208,9 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  /** Begins what may run, and stops all else. Returns whether it has stopped a download. */
+  /**
+   * Starts the transfers that may run and stops all others. Returns whether a download was stopped.
+   */
   private boolean judge() {
     long wallMillis = System.currentTimeMillis();
     List<Transfer> all = open;
@@ -251,7 +256,10 @@ final class TransferRunner implements AutoCloseable {
         .isPresent();
   }
 
-  /** An earlier release stores puts in any order, so its sender cancels all but the last (Y-7). */
+  /**
+   * Cancels superseded puts to machines with an earlier release, which stores puts in any order
+   * (Y-7).
+   */
   private void cancelReplacedPuts(List<Transfer> all) {
     Map<List<Object>, Transfer> last = new HashMap<>();
     List<Transfer> newestFirst =
@@ -271,7 +279,10 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  /** Any member can write RUNNING in another's name, so the target asks its gate itself. */
+  /**
+   * Refreshes the execution gate's verdicts. The target checks for itself, because any member can
+   * write RUNNING in another's name.
+   */
   private void askGate(List<Transfer> all) {
     if (LinkThread.monoMillis() >= gateMillis || all.size() <= NodeClient.SLICE_TASKS) {
       gateMillis = LinkThread.monoMillis() + JUDGE_MILLIS;
@@ -287,7 +298,10 @@ final class TransferRunner implements AutoCloseable {
             (core, slice) -> slice.forEach(task -> verdicts.put(task, core.judge(task))));
   }
 
-  /** This machine's clock may be ahead of the creator's, which the core knows. */
+  /**
+   * Whether a transfer has expired. Asks the core, which knows whether this machine's clock is
+   * ahead of the creator's.
+   */
   private boolean isExpired(Transfer transfer, long wallMillis) {
     return transfer.isExpired(wallMillis)
         && (transfer.task().creator().equals(self)
@@ -320,12 +334,15 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  /** Saves the reader, whose first request came too early, the wait for its next one. */
+  /**
+   * Sends the offer unprompted, so that a receiver whose first request came too early need not wait
+   * for its retry.
+   */
   private void announce(Offers.Source source) {
     try {
       router.send(router.back(source.transfer().reader()), offers.offer(source));
     } catch (RuntimeException e) {
-      LOG.debug("transfer=not-offered reason=\"{}\"", e.toString()); // the node stops
+      LOG.debug("transfer=not-offered reason=\"{}\"", e.toString()); // The node is stopping.
     }
   }
 
@@ -379,7 +396,8 @@ final class TransferRunner implements AutoCloseable {
             .filter(one -> one.transfer().attempt() == message.attempt())
             .filter(one -> one.transfer().source().equals(message.from()));
     if (message.content() instanceof Receipt receipt) {
-      // Without a prepared source as well: the reader may have all from an earlier process.
+      // Accept a receipt even without a prepared source: the receiver may have got everything from
+      // an earlier process.
       open.stream()
           .filter(one -> one.key().equals(task) && one.attempt() == message.attempt())
           .filter(one -> one.kind() != TransferKind.PUT && one.reader().equals(message.from()))
@@ -425,11 +443,12 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  /** Reports the end of a download; again at each judgement until its task has ended. */
+  /** Reports the end of a download. Repeated at each evaluation until its task has ended. */
   private void finish(TaskDownload download) {
     Transfer transfer = download.transfer();
     if (!download.end().orElseThrow().done() && !receipts.containsKey(transfer.key())) {
-      drop(transfer.task().id(), Optional.of(transfer)); // the task may stay open for long
+      // Delete the files now, because the task may stay open for a long time.
+      drop(transfer.task().id(), Optional.of(transfer));
     }
     if (transfer.kind() == TransferKind.PUT) {
       receipts.put(transfer.key(), 1);
@@ -437,7 +456,7 @@ final class TransferRunner implements AutoCloseable {
     } else if (router.to(transfer.source()).isEmpty()) {
       receipts.put(transfer.key(), 0);
     } else {
-      // Ever more rarely, because each receipt may cost money.
+      // Resend with exponential backoff, because each receipt may cost money.
       int times = receipts.merge(transfer.key(), 1, Integer::sum);
       if (Integer.bitCount(times) == 1 || times % (RECEIPT_MILLIS_MAX / JUDGE_MILLIS) == 0) {
         download.sendReceipt();
@@ -455,7 +474,9 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  /** If the store refuses them, the next judgement tries again. */
+  /**
+   * Writes transfer results to the ledger. If the store refuses them, the next evaluation retries.
+   */
   private boolean write(List<End> all) {
     Reply.Result result =
         node.driver().command(new Command.EndTransfers(all)).exceptionally(e -> null).join();
@@ -484,7 +505,8 @@ final class TransferRunner implements AutoCloseable {
     Set<Bytes> now = neededFiles();
     needed.stream().filter(file -> !now.contains(file)).forEach(spool::touch);
     needed = now;
-    // Not soon after a start, when the node may not have found all open transfers yet.
+    // Do not clean the spool soon after a start, when the node may not have found all open
+    // transfers yet.
     if (LinkThread.monoMillis() >= tidyMillis) {
       tidyMillis = LinkThread.monoMillis() + TIDY_MILLIS;
       spool.tidy(now);
@@ -495,11 +517,11 @@ final class TransferRunner implements AutoCloseable {
     try {
       destinations.drop(id, task);
     } catch (IOException e) {
-      LOG.debug("task={} files=kept reason=\"{}\"", id, reason(e)); // the next tidy tries again
+      LOG.debug("task={} files=kept reason=\"{}\"", id, reason(e)); // The next clean-up retries.
     }
   }
 
-  /** Returns why a file could not be read or written, for people. */
+  /** Returns a user-facing reason why a file could not be read or written. */
   static String reason(Exception e) {
     return e instanceof FileSystemException file
         ? file.getFile() + ": " + FileErrors.of(file)

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * Writes and reads the record in which each member names its packages and its latest trial (G-7).
- * Any thread but the node's.
+ * Thread-safe, but must not be called on the driver thread.
  */
 public final class Installations {
   static final RecordType<Installation> TYPE =

@@ -8,18 +8,20 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the files of the script {@code upgrade-guard}, which decides how an upgrade ends. It
- * outlives root's process and a power cut, and may belong to an earlier version. Any thread.
+ * Reads the files of the script {@code upgrade-guard}, which decides how an upgrade ends. The guard
+ * survives the root process and a power failure, and may belong to an earlier version. Thread-safe.
  */
 public final class UpgradeGuard {
   private static final long LOOK_MILLIS = 250;
 
-  /** A guard that somebody has stopped must not hold back all later orders. */
+  /**
+   * Maximum wait for the guard's result, so that a stopped guard does not block all later orders.
+   */
   private static final long WAIT_NANOS_MAX = TimeUnit.HOURS.toNanos(3);
 
   private final Path folder;
 
-  /** {@code root} contains var. */
+  /** Creates an instance that reads from {@code var} under the given file system root. */
   public UpgradeGuard(Path root) {
     this.folder = root.resolve("var/lib/echofield-upgrade");
   }

@@ -23,10 +23,10 @@ public interface UpgradeHost {
 
   boolean brokerListens();
 
-  /** Whether the node's configured links lead to any member. On the node's thread. */
+  /** Whether the node's configured links lead to any member. Confined to the driver thread. */
   boolean isLinked(SwarmNode core);
 
-  /** Whether a member's messages arrive on a configured link. On the node's thread. */
+  /** Whether a member's messages arrive on a configured link. Confined to the driver thread. */
   boolean hears(SwarmNode core, Author member);
 
   /** Sends root's process a request that changes nothing, and waits for its answer. */

@@ -20,7 +20,7 @@ public final class UpgradeOrder {
 
   private static final String SCRIPT = "/usr/share/echofield/upgrade";
 
-  /** For the wait for dpkg's lock, the installation and its trial. */
+  /** Time limit that covers waiting for dpkg's lock, the installation and its trial. */
   private static final Duration TIMEOUT = Duration.ofHours(2);
 
   /** X.509 form of a key on the curve P-256, in Base64. */
@@ -49,7 +49,7 @@ public final class UpgradeOrder {
     return Stream.concat(Stream.of(PACKAGE), addOns.map(name -> PACKAGE + "-" + name)).toList();
   }
 
-  /** Returns the keys of this order, if it is among these. */
+  /** Returns the signing keys of the upgrade order; empty if the list has no such order. */
   public static List<String> keys(List<Action> orders) {
     return orders.stream()
         .filter(order -> order.name().text().equals(NAME))

@@ -37,7 +37,7 @@ final class UpgradeReport {
   private static final long ROOT_CALL_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeReport.class);
 
-  // fixed
+  // Set at construction.
   private final UpgradeHost host;
   private final Consumer<Job.RunRemedy> onTrial;
   private final NodeDriver driver;
@@ -45,7 +45,7 @@ final class UpgradeReport {
   private final UpgradeGuard guard;
   private final OnDemandTimer timer = new OnDemandTimer("upgrade", this::look);
 
-  // the timer's thread: what this node has proven in a trial
+  // The checks that this node has passed during an upgrade trial. Confined to the timer's thread.
   private Optional<StoredEntry> note = Optional.empty();
   private boolean confirmed;
   private boolean reachedRoot;
@@ -89,7 +89,8 @@ final class UpgradeReport {
     boolean writes = client.ask(node -> node.readOnly().isEmpty()) && (!trial || note.isPresent());
     List<String> lines =
         List.of(
-            "time=" + System.nanoTime(), // a report that stays the same is that of a hung agent
+            // The changing timestamp shows the guard that the agent is not hung.
+            "time=" + System.nanoTime(),
             "build=" + client.ask(SwarmNode::version),
             "format=" + host.storeFormat(),
             "store=" + host.storeFolder().toAbsolutePath(),
@@ -102,7 +103,10 @@ final class UpgradeReport {
     AtomicFile.write(draft, FILE, (String.join("\n", lines) + "\n").getBytes(UTF_8));
   }
 
-  /** Writes an entry, sees whether a peer has confirmed it, and calls root's process. */
+  /**
+   * Runs the trial checks: writes an entry, checks that a peer has confirmed it (X-2), and calls
+   * the root process.
+   */
   private void prove(Job.RunRemedy job) {
     TaskKey task = job.task().key();
     String text = UpgradeTexts.trialNote(client.ask(SwarmNode::version));
@@ -122,7 +126,10 @@ final class UpgradeReport {
     }
   }
 
-  /** Without root's process, no later upgrade could repair this version. */
+  /**
+   * Returns whether the root process responds. Without it, no later upgrade could repair this
+   * version.
+   */
   private boolean reachesRoot() {
     try {
       host.probeRoot(System.nanoTime() + ROOT_CALL_NANOS);
