@@ -11,9 +11,9 @@ import java.util.OptionalLong;
 /**
  * Measures the charge of the machine's own batteries: {@code battery_pct}.
  *
- * <p>Several batteries give the mean, because a machine empties one after the other. Batteries of
- * mice and keyboards are ignored. The charge is judged only while no battery is charging. Returns
- * no reading on a machine without a battery.
+ * <p>With several batteries it reports the mean, because a machine drains them in turn. Batteries
+ * of mice and keyboards are ignored. The thresholds apply only while no battery is charging.
+ * Returns no reading on a machine without a battery.
  *
  * <p>Rules compare the charge itself, so they also need {@code charger_up}: 1 while a battery is
  * charging or full, else 0. Only this node sees it.

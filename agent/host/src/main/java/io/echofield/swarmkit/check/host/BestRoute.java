@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * Finds the interface through which packets to one target leave. The kernel uses its best route,
  * whatever address a connection is bound to.
  *
- * <p>Only the program {@code ip} can tell. It runs when the routes have changed, and every few
- * minutes, because routing rules may change too. One thread at a time.
+ * <p>Only the {@code ip} program reports this. It is run when the routing tables change, and every
+ * few minutes, because routing rules may change too. Not thread-safe.
  */
 final class BestRoute {
 
@@ -52,7 +52,10 @@ final class BestRoute {
     }
   }
 
-  /** Returns empty if there is no such program, or no route. */
+  /**
+   * Returns the interface that {@code ip route get} reports; empty if {@code ip} is not installed
+   * or there is no route.
+   */
   private static Optional<String> ask(String to, String from, long deadlineNanos)
       throws IOException, InterruptedException {
     Optional<String> program = ProgramFile.find("/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip");
@@ -64,7 +67,7 @@ final class BestRoute {
     return used.find() ? Optional.of(used.group(1)) : Optional.empty();
   }
 
-  /** The check cannot judge an interface that is not used. */
+  /** Thrown if packets would leave through an interface other than the one to be checked. */
   static final class WrongInterfaceException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -3,18 +3,18 @@ package io.echofield.swarmkit.check.host;
 import java.util.List;
 
 /**
- * Which checks run on a machine and how they judge it.
+ * The health checks that run on a machine, and their thresholds.
  *
- * @param ignoredSensors thermometers that are ignored
- * @param named further checks, each after the one that it depends on
- * @param cycleMillis between two health cycles
+ * @param ignoredSensors temperature sensors to ignore
+ * @param named user-defined checks, in dependency order
+ * @param cycleMillis interval between health cycles
  */
 public record CheckSettings(
     HostThresholds thresholds,
     List<String> ignoredSensors,
     List<NamedCheck> named,
     long cycleMillis) {
-  /** Used without any setting in the configuration. */
+  /** The settings that apply if nothing is configured. */
   public static final CheckSettings DEFAULT =
       new CheckSettings(HostThresholds.DEFAULT, List.of(), List.of(), 30_000);
 

@@ -18,7 +18,7 @@ final class ControlGroup {
   private static final Pattern MEMORY =
       Pattern.compile("(?m)^[0-9]+:(?:[^:]*,)?memory(?:,[^:]*)?:(/.*)$");
 
-  /** Deeper groups are ignored. */
+  /** Maximum depth of nested control groups. Deeper ones are ignored. */
   private static final int LEVELS_MAX = 32;
 
   private final Path groups;
@@ -30,14 +30,16 @@ final class ControlGroup {
   }
 
   /**
-   * A limit and what is left below it.
+   * The memory limit of a control group, and the memory still available within it.
    *
-   * @param freeBytes counts the file cache that the kernel drops first as free
+   * @param freeBytes available memory, including the inactive file cache, which the kernel reclaims
+   *     first
    */
   record Memory(long limitBytes, long freeBytes) {}
 
   /**
-   * Returns the group with the least free memory; empty if none has a limit below this many bytes.
+   * Returns the group with the least free memory; empty if none has a limit below {@code
+   * machineBytes}.
    */
   Optional<Memory> tightest(long machineBytes) {
     String text = KernelFiles.text(own).orElse("");
@@ -54,8 +56,8 @@ final class ControlGroup {
   }
 
   /**
-   * Returns the group and those above it. In a container the file may contain the names outside it;
-   * then only the top level exists.
+   * Returns the folders of the group and its ancestors. In a container, {@code /proc/self/cgroup}
+   * may list the host's group names; then only the top level exists.
    */
   private static List<Path> levels(Path top, Matcher line) {
     List<Path> levels = new ArrayList<>();
@@ -75,7 +77,7 @@ final class ControlGroup {
   private static void add(List<Memory> found, Path group, String max, String used, String cache) {
     OptionalLong limit = KernelFiles.number(group.resolve(max));
     if (limit.isEmpty() || limit.getAsLong() <= 0) {
-      return; // no limit is "max"
+      return; // Without a limit, the file contains "max".
     }
     OptionalLong current = KernelFiles.number(group.resolve(used));
     if (current.isPresent()) {

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeoutException;
  * others would describe the disk below the mount point.
  */
 final class DiskCheck implements DetailedCheck {
-  /** A disk that takes longer counts as failed. */
+  /** Timeout after which an unresponsive disk is reported as down. */
   private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   private final String name;
@@ -44,10 +44,10 @@ final class DiskCheck implements DetailedCheck {
   private final Inodes inodes;
   private final HangGuard patience = new HangGuard();
 
-  // until the process ends
+  // State that is kept between runs.
   private boolean inodesLow;
 
-  /** {@code isOwn}: whether this is the disk with the node's data. */
+  /** Creates the check; {@code isOwn} is whether the disk holds the node's data. */
   DiskCheck(String name, Path folder, boolean isOwn, Limit freePct, MountWatch mount) {
     this.name = name;
     this.folder = folder;
@@ -87,7 +87,7 @@ final class DiskCheck implements DetailedCheck {
     }
   }
 
-  /** The disk's fault, or its space. */
+  /** The state of a disk: either an error or its space readings. */
   private record Answer(String fault, List<Reading> readings) {}
 
   /** Reads the state of the disk. May hang. */
@@ -111,7 +111,7 @@ final class DiskCheck implements DetailedCheck {
     };
   }
 
-  /** Makes the machine mount an automatic mount. */
+  /** Opens a mount point to trigger its automount. */
   private static void open(Path mountPoint) throws IOException {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(mountPoint)) {
       Objects.requireNonNull(entries);

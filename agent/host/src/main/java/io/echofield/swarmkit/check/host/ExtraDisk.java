@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * A disk other than the one with the node's data.
  *
- * @param folder absolute
- * @param mount whether the folder is a mount point; if empty, the check finds out
+ * @param folder an absolute path on the disk
+ * @param mount whether the folder is a mount point; if empty, it is detected
  */
 public record ExtraDisk(Path folder, Optional<Boolean> mount, Limit freePct)
     implements NamedCheck.Subject {

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * A path in which {@code *} and {@code ?} stand for other characters, as in a shell: they match no
- * leading dot and no slash. Needs no memory for the files that it finds.
+ * A path with the shell wildcards {@code *} and {@code ?}, which match neither a leading dot nor a
+ * slash. Matches are streamed rather than held in memory.
  */
 record FilePattern(Path pattern) {
   private static final Pattern WILDCARD = Pattern.compile("[*?]");
 
-  /** Returns the lowest folder that holds all matching files. */
+  /** Returns the deepest folder that holds all matching files. */
   static Path folder(Path file) {
     Path folder = file.getParent();
     while (isPattern(folder)) {
@@ -35,7 +35,10 @@ record FilePattern(Path pattern) {
     return WILDCARD.matcher(path.toString()).find();
   }
 
-  /** Returns the part of a matching path that the pattern leaves open: {@code station-7.csv}. */
+  /**
+   * Returns the part of a matching path from the first wildcard element onwards, such as {@code
+   * station-7.csv}.
+   */
   Path open(Path file) {
     int first = 0;
     while (first < pattern.getNameCount() - 1 && !isPattern(pattern.getName(first))) {
@@ -47,7 +50,8 @@ record FilePattern(Path pattern) {
   /**
    * Finds the matching files and folders, in any order.
    *
-   * @throws AccessDeniedException if this user may not list a folder; others were searched
+   * @throws AccessDeniedException if a folder cannot be listed; the other folders are still
+   *     searched
    */
   void visit(Visitor visitor) throws IOException {
     visit(pattern.getRoot(), 0, visitor);
@@ -85,7 +89,9 @@ record FilePattern(Path pattern) {
     }
   }
 
-  /** Finds the entries of a folder with such names; none if there is no folder. */
+  /**
+   * Visits the entries of a folder whose names match. Does nothing if the folder does not exist.
+   */
   static void list(Path folder, Pattern names, Visitor visitor) throws IOException {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
       for (Path entry : entries) {
@@ -94,7 +100,7 @@ record FilePattern(Path pattern) {
         }
       }
     } catch (NoSuchFileException | NotDirectoryException e) {
-      // Nothing is there, or it has just been removed.
+      // The folder does not exist, or has just been removed.
     } catch (DirectoryIteratorException e) {
       throw e.getCause();
     }

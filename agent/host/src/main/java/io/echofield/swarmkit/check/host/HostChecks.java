@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Creates the checks of the machine itself, by name (battery, disk, load, memory, temperature,
- * voltage), and those that the configuration names.
+ * Creates the built-in checks (battery, disk, load, memory, temperature, voltage) and the
+ * user-defined ones, by name.
  *
- * <p>They read files of the kernel, which takes less than a millisecond for all. On a system
- * without {@code /proc/meminfo}, memory and load come from the JVM.
+ * <p>The built-in checks read kernel files, which takes less than a millisecond in total. On a
+ * system without {@code /proc/meminfo}, memory and load come from the JVM.
  */
 public final class HostChecks {
   private HostChecks() {}
@@ -35,7 +35,7 @@ public final class HostChecks {
   }
 
   /**
-   * Returns the checks with other folders for the kernel's files.
+   * Returns the checks, reading kernel files from the given folders.
    *
    * @param proc instead of {@code /proc}
    * @param sys instead of {@code /sys}
@@ -66,7 +66,10 @@ public final class HostChecks {
     return checks;
   }
 
-  /** Returns the key of a named check, as {@code config show} and {@code keep} have it. */
+  /**
+   * Returns the settings key of a user-defined check, as used by {@code config show} and {@code
+   * keep}.
+   */
   public static String keyOf(NamedCheck check) {
     String kind = check.subject() instanceof ResourceUsage ? "" : check.subject().kind() + ".";
     return "health.checks." + kind + check.name();

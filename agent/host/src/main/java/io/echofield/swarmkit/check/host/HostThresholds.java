@@ -12,8 +12,9 @@ package io.echofield.swarmkit.check.host;
 public record HostThresholds(
     Limit diskFreePct, Limit memoryPct, Limit loadPerCore, Limit temperatureC, Limit batteryPct) {
   /**
-   * Disk free 10 and 3 percent, memory 90 and 97 percent, load 2 and 6 per core, temperature 80 and
-   * 95 degrees (small boards slow down at 80 to 85), battery 25 and 10 percent.
+   * The default degraded and critical thresholds. Disk free 10 and 3 percent, memory 90 and 97
+   * percent, load 2 and 6 per core, temperature 80 and 95 degrees (small boards slow down at 80 to
+   * 85), battery 25 and 10 percent.
    */
   public static final HostThresholds DEFAULT =
       new HostThresholds(

@@ -24,7 +24,7 @@ final class HttpProbe {
   private static final Pattern STATUS = Pattern.compile("HTTP/[0-9.]{1,3} ([0-9]{3})\\b");
   private static final int LINE_BYTES_MAX = 64;
 
-  /** Status for a server whose real one cannot be read. */
+  /** Status that is assumed for a server that responds, but whose TLS handshake fails. */
   static final int ANSWERS = 200;
 
   /** The JDK's message for a server that answers without TLS. */
@@ -33,12 +33,12 @@ final class HttpProbe {
   private HttpProbe() {}
 
   /**
-   * Returns the status of the answer, or {@link #ANSWERS} if the server speaks only a TLS that is
-   * too old for this JVM: it is disabled for the whole process, but shows that it answers. Does not
-   * verify certificates, because it sends nothing secret, and devices and local services use
-   * self-signed ones. Interruptible.
+   * Returns the response status, or {@link #ANSWERS} if the server supports only a TLS version that
+   * this JVM disables: the failed handshake still shows that it responds. Does not verify
+   * certificates, because it sends nothing secret, and devices and local services use self-signed
+   * ones. Interruptible.
    *
-   * @throws IOException with a reason for people if there is no answer
+   * @throws IOException with a user-facing message if there is no response
    */
   static int status(Target target, long deadlineNanos) throws IOException {
     InetAddress address = EgressInterface.resolve(target.host())[0];
@@ -96,7 +96,7 @@ final class HttpProbe {
     return Integer.parseInt(status.group(1));
   }
 
-  /** Whether the server's own part of the handshake was the reason, such as an alert. */
+  /** Whether the handshake failed because of a TLS response from the server, such as an alert. */
   private static boolean isFromTlsServer(SSLException e) {
     return !ExceptionCauses.has(e, EOFException.class)
         && !ExceptionCauses.has(e, SocketException.class)

@@ -13,9 +13,7 @@ final class Hysteresis {
   private final Limit limit;
   private final boolean badWhenHigh;
 
-  /**
-   * Volatile, because the calls of one check are made one after the other but on different threads.
-   */
+  /** The previous state. Volatile, because successive runs of a check use different threads. */
   private volatile HealthState last = HealthState.OK;
 
   private Hysteresis(Limit limit, boolean badWhenHigh) {

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds how many more files a disk can hold. Java cannot tell, so this runs {@code stat}, and only
- * seldom, because a program costs more than all other checks together.
+ * Measures the free inodes of a disk. Java has no API for this, so it runs {@code stat}, but
+ * rarely, because starting a process costs more than all other checks together.
  */
 final class Inodes {
   private static final Pattern COUNTS = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})\\s*");
@@ -29,7 +29,7 @@ final class Inodes {
   }
 
   /**
-   * Returns the free part in thousandths of a percent; empty if the disk has no limit.
+   * Returns the share of free inodes in thousandths of a percent; empty if the disk has no limit.
    *
    * @param now whether to measure again instead of returning the last value
    */
@@ -51,7 +51,7 @@ final class Inodes {
       List<String> command = List.of(stat.get(), "-f", "-c", "%c %d", "--", folder.toString());
       return percent(Program.run(command, deadlineNanos).output());
     } catch (IOException e) {
-      return OptionalLong.empty(); // the free space is enough
+      return OptionalLong.empty(); // The disk check still reports the free space.
     }
   }
 

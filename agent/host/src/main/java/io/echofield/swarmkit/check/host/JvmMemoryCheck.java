@@ -49,14 +49,14 @@ final class JvmMemoryCheck implements HealthCheck {
     try {
       return available(Program.run(List.of(VM_STAT.toString()), deadlineNanos).output());
     } catch (IOException e) {
-      return OptionalLong.empty(); // use the free memory
+      return OptionalLong.empty(); // The caller falls back to the free memory that the JVM reports.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return OptionalLong.empty();
     }
   }
 
-  /** Bytes that programs can have without swapping, from what {@code vm_stat} prints. */
+  /** Parses the output of {@code vm_stat} into the number of bytes available without swapping. */
   static OptionalLong available(String vmStat) {
     Matcher page = PAGE.matcher(vmStat);
     if (!page.find()) {

@@ -12,36 +12,41 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Finds out when a service last wrote to its log, also after the log was rotated, or to the newest
- * of several files. One thread at a time.
+ * Tracks when a service last wrote to its log, or to the newest of several files. Follows log
+ * rotation. Not thread-safe.
  *
  * <p>Uses the wall clock only for a file that it sees for the first time: later, a change of the
  * clock would make the file seem older or newer.
  */
 final class LastWrite {
-  /** After a search comes a pause that is longer by this factor: 100,000 files take a second. */
+  /**
+   * Length of the pause after a search, as a multiple of the search's duration. Searching 100,000
+   * files takes a second.
+   */
   private static final int PAUSE_FACTOR = 20;
 
-  /** A file with a later date was written while the clock was wrong. */
+  /**
+   * How far a modification time may be in the future. A later one is attributed to a wrong clock.
+   */
   private static final long AHEAD_MILLIS_MAX = 60_000;
 
   private static final String DATE = "[-._]?[0-9]{4}[-._]?[0-9]{2}[-._]?[0-9]{2}[-._0-9T]*";
   private static final String COMPRESSED = "(\\.(gz|xz|bz2|zst|lz4|Z))?";
 
-  // fixed
+  // Set at construction.
   private final Path file;
   private final FilePattern pattern;
   private final Pattern rotated;
 
-  // since a file was seen
+  // Set once a file has been found.
   private Optional<Trace> last = Optional.empty();
   private long writtenNanos;
 
-  // since the last search
+  // Set by each search.
   private long searchedNanos;
   private long pauseNanos = Long.MIN_VALUE;
 
-  /** {@code file}: absolute; its name may be a pattern. */
+  /** Creates a tracker for {@code file}, an absolute path that may contain wildcards. */
   LastWrite(Path file) {
     this.file = file;
     this.pattern = new FilePattern(file);
@@ -49,17 +54,17 @@ final class LastWrite {
   }
 
   /**
-   * How long nothing was written.
+   * The time since the last write.
    *
-   * @param newest the file that was written last, as a reason names it; empty if it is gone
+   * @param newest display name of the most recently written file; empty if it no longer exists
    */
   record Silence(long millis, Optional<Path> newest) {}
 
   /**
-   * Looks at the files.
+   * Checks the files and returns the time since the last write.
    *
-   * @param usualMillis a shorter silence needs no search for newer files
-   * @return empty if there is no such file, and never was
+   * @param usualMillis if the last write is at most this old, the search for newer files is skipped
+   * @return empty if no such file has ever been seen
    */
   Optional<Silence> look(long usualMillis) throws IOException {
     boolean isPattern = FilePattern.isPattern(file) && !Files.exists(file);
@@ -88,7 +93,7 @@ final class LastWrite {
   private void lookAtLog() throws IOException {
     Optional<Trace> now = trace(file);
     if (now.filter(trace -> trace.bytes() > 0).isEmpty()) {
-      // Perhaps it was rotated, and nothing was written to the new file yet.
+      // The log may have been rotated, with nothing written to the new file yet.
       Optional<Trace> before =
           newest(visitor -> FilePattern.list(file.getParent(), rotated, visitor), 1);
       if (before.isEmpty() && last.isPresent() && !last.get().path().equals(file)) {
@@ -103,16 +108,16 @@ final class LastWrite {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - writtenNanos);
   }
 
-  /** Notes the file that was written last, and when. */
+  /** Records the most recently written file and the time of the write. */
   private void note(Trace now) {
     long nowNanos = System.nanoTime();
     long byClock = nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, now.ageMillis()));
     if (last.isEmpty()) {
       writtenNanos = byClock;
     } else if (now.isUnchanged(last.get())) {
-      // It may have another name.
+      // Nothing was written, although the file may have been renamed.
     } else if (now.isSameFile(last.get()) || now.path().equals(last.get().path())) {
-      // Who rotates a log may leave an empty file.
+      // Log rotation may leave an empty file, which is not a write by the service.
       boolean isEmptied = now.bytes() == 0 && last.get().bytes() > 0;
       writtenNanos = isEmptied ? writtenNanos : nowNanos;
     } else if (!isCopy(now, last.get())) {
@@ -121,7 +126,10 @@ final class LastWrite {
     last = Optional.of(now);
   }
 
-  /** Whether a rotated log is a copy, which logrotate dates when it makes it. */
+  /**
+   * Whether a rotated log is a copy made by logrotate, whose modification time is that of the
+   * copying.
+   */
   private boolean isCopy(Trace now, Trace before) {
     return before.path().equals(file) && now.bytes() == before.bytes();
   }
@@ -131,8 +139,8 @@ final class LastWrite {
   }
 
   /**
-   * Returns the file that was written last, of those that are not smaller than {@code bytesMin}.
-   * Empty also during the pause after a search.
+   * Returns the most recently written file of at least {@code bytesMin} bytes; empty if there is
+   * none, or during the pause after a search.
    */
   private Optional<Trace> newest(Search search, long bytesMin) throws IOException {
     long begunNanos = System.nanoTime();
@@ -171,8 +179,8 @@ final class LastWrite {
 
   /**
    * Returns the names that logrotate gives to earlier logs: {@code a.log.1}, {@code a.log-DATE} and
-   * {@code a-DATE.log}. Of {@code a.N.log} only the last one: {@code a.7.log} may be the log of
-   * another service.
+   * {@code a-DATE.log}. Of the form {@code a.N.log}, only {@code a.1.log} matches, because {@code
+   * a.7.log} may be the log of another service.
    */
   private static Pattern rotated(String name) {
     int dot = name.lastIndexOf('.');
@@ -184,9 +192,9 @@ final class LastWrite {
   }
 
   /**
-   * What shows whether something was written to a file.
+   * A snapshot of the file attributes that reveal a write.
    *
-   * @param key identifies the file under any name; null if the system does not tell
+   * @param key identifies the file across renames; null if the file system has no such key
    */
   private record Trace(Path path, Object key, FileTime changed, long bytes, boolean isFolder) {
     boolean isSameFile(Trace other) {

@@ -13,7 +13,7 @@ public record Limit(long degradedMilli, long criticalMilli) {
     return new Limit(degraded * 1_000, critical * 1_000);
   }
 
-  /** Judges a reading that is bad when high. */
+  /** Classifies a reading that is bad when high. */
   HealthState judgeHigh(long milli) {
     if (milli >= criticalMilli) {
       return HealthState.CRITICAL;
@@ -21,7 +21,7 @@ public record Limit(long degradedMilli, long criticalMilli) {
     return milli >= degradedMilli ? HealthState.DEGRADED : HealthState.OK;
   }
 
-  /** Judges a reading that is bad when low. */
+  /** Classifies a reading that is bad when low. */
   HealthState judgeLow(long milli) {
     if (milli <= criticalMilli) {
       return HealthState.CRITICAL;

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Measures the load of the last minute: {@code load1}, from {@code /proc/loadavg}. Judges it per
- * processor of the machine.
+ * Measures the one-minute load average, {@code load1}, from {@code /proc/loadavg}. The thresholds
+ * apply per CPU.
  */
 final class LoadCheck implements HealthCheck {
   private static final Pattern FIRST = Pattern.compile("^([0-9]{1,9}\\.[0-9]{1,3}) ");
@@ -39,7 +39,10 @@ final class LoadCheck implements HealthCheck {
     return List.of(reading(load, Processors.online(sys), perProcessor));
   }
 
-  /** Asks the JVM, on systems without {@code /proc}. No reading if the system reports no load. */
+  /**
+   * Returns a check that gets the load from the JVM, for systems without {@code /proc}. It gives no
+   * reading if the system reports no load.
+   */
   static HealthCheck ofJvm(Limit limit) {
     Hysteresis perProcessor = Hysteresis.high(limit);
     return deadlineNanos -> {

@@ -4,10 +4,10 @@ import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.machine.service.Services;
 
 /**
- * A service of this machine that is checked.
+ * A local service to be monitored.
  *
  * @param service name of a systemd unit, an init script or a container
- * @param startMillis how long it may take to start
+ * @param startMillis grace period for the service to start
  */
 public record LocalService(String service, ServiceProbe proof, long startMillis)
     implements NamedCheck.Subject {

@@ -18,7 +18,10 @@ final class MountWatch {
   private final MountTable planned;
   private Optional<Path> expected = Optional.empty();
 
-  /** {@code isMount}: whether the folder itself is a mount point; empty if unknown. */
+  /**
+   * Creates the watch; {@code isMount} is whether the folder itself is a mount point, or empty if
+   * unknown.
+   */
   MountWatch(Path proc, Path fstab, Optional<Boolean> isMount) {
     this.proc = proc;
     this.isMount = isMount;

@@ -6,15 +6,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A check that the configuration names.
+ * A user-defined check from the configuration.
  *
- * @param name start of the names of its readings, {@code [a-z][a-z0-9_]*}
+ * @param name prefix of the names of its readings, {@code [a-z][a-z0-9_]*}
  * @param subject what it checks
- * @param intervalMillis shortest time between two checks while all is well; empty: every cycle
- * @param timeoutMillis how long one check may take; empty: the default of the subject
- * @param after name of the check on which this one depends: while that is down, this one is not
- *     judged
- * @param pause when it does not run
+ * @param intervalMillis minimum interval between runs while the check is healthy; if empty, it runs
+ *     in every cycle
+ * @param timeoutMillis timeout of one run; if empty, the subject's default
+ * @param after name of the check on which this one depends: while that is down, this one reports no
+ *     failure
+ * @param pause daily period in which the check does not run
  */
 public record NamedCheck(
     String name,
@@ -39,13 +40,13 @@ public record NamedCheck(
     /** Returns the configuration's word for this kind of subject. */
     String kind();
 
-    /** Describes the subject for people in one line. */
+    /** Returns a one-line description of the subject. */
     String text();
 
     /**
      * Returns how long one check may take if the configuration does not set it.
      *
-     * @param cycleMillis between two health cycles
+     * @param cycleMillis interval between health cycles
      */
     long usualTimeoutMillis(long cycleMillis);
 

@@ -11,15 +11,15 @@ import java.util.TreeMap;
 final class NamedFindings {
   static final SortedMap<String, String> NO_REASONS = Collections.emptySortedMap();
 
-  /** End of a reason to which the waiting time is added. */
+  /** Suffix that marks a reason as a timeout. {@link #timed} appends the time waited. */
   static final String NO_ANSWER = "no answer";
 
-  /** Longer reasons are cut. */
+  /** Maximum length of a reason. Longer ones are truncated. */
   private static final int REASON_CHARACTERS_MAX = 160;
 
   private NamedFindings() {}
 
-  /** Returns a fault for people, with the waiting time if there was no answer. */
+  /** Returns the error message, with the time waited appended if it is a timeout. */
   static String timed(String fault, long waitedNanos) {
     return fault.endsWith(NO_ANSWER) ? fault + " in " + ReadingMath.span(waitedNanos) : fault;
   }
@@ -28,7 +28,7 @@ final class NamedFindings {
     return new Findings(List.of(reading), List.of(), why(reading, reason));
   }
 
-  /** Returns a reading that only this node uses, for rules and people. */
+  /** Returns findings with one detail: a reading that stays on this node, for rules and display. */
   static Findings detail(Reading reading, String reason) {
     return new Findings(List.of(), List.of(reading), why(reading, reason));
   }

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.machine.CommandLine;
 import java.util.List;
 
 /**
- * A Nagios-compatible program that checks something itself.
+ * A Nagios-compatible monitoring plugin.
  *
  * @param command an absolute path and its arguments
  */
@@ -19,7 +19,7 @@ public record Plugin(List<String> command) implements NamedCheck.Subject {
     command = List.copyOf(command);
   }
 
-  /** Reads a line of the configuration. */
+  /** Parses a plugin's command line from the configuration. */
   public static Decoded<Plugin> parse(String line) {
     return CommandLine.read(line)
         .fold(

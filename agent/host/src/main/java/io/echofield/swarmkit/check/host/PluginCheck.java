@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Runs a monitoring plugin. Its exit code becomes {@code NAME_up}: 0 is 1 and ok, 1 is 1 and
- * degraded, 2 is 0 and critical; with any other code the check failed. Its numbers become {@code
- * NAME_LABEL}.
+ * Runs a monitoring plugin. Its exit code determines {@code NAME_up}: exit code 0 gives 1 (ok), 1
+ * gives 1 (degraded), and 2 gives 0 (critical). Any other exit code fails the check. Performance
+ * data becomes readings named {@code NAME_LABEL}.
  */
 record PluginCheck(String name, List<String> command) implements DetailedCheck {
 
@@ -47,7 +47,7 @@ record PluginCheck(String name, List<String> command) implements DetailedCheck {
     return new Findings(List.of(up), numbers.readings(), reasons);
   }
 
-  /** Says what became no reading; empty if nothing was lost. */
+  /** Describes the plugin output that was dropped; empty if there was none. */
   private static String lost(Program.Ended ended, PluginNumbers numbers) {
     return ended.output().getBytes(StandardCharsets.UTF_8).length >= Program.OUTPUT_BYTES_MAX
         ? "the output is too long; its middle was dropped"

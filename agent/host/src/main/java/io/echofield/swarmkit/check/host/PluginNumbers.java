@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
  * Each value gets a reading of its own, or is counted as left out.
  */
 final class PluginNumbers {
-  /** Further numbers are left out: each one costs space in the health history. */
+  /**
+   * Maximum number of values per plugin. Further ones are dropped, because each takes space in the
+   * health history.
+   */
   static final int NUMBERS_MAX = 32;
 
   /**
@@ -30,13 +33,14 @@ final class PluginNumbers {
       Pattern.compile(
           "(?:(?<!')'((?:[^']++|'')++)'|(?:\\G|(?<![^\\s'=|]))([^\\s'=|]++))?"
               + "=([+-]?(?:[0-9]++(?:[.,][0-9]++)?+|\\.[0-9]++)(?:[eE][+-]?[0-9]++)?+"
-              + "(?![.,:][0-9]|[xX][0-9a-fA-F]))?"); // not the beginning of 1.2.3, 12:30 or 0x10
+              // The lookahead rejects a prefix of 1.2.3, 12:30 or 0x10.
+              + "(?![.,:][0-9]|[xX][0-9a-fA-F]))?");
 
   private static final int NUMBER_CHARACTERS_MAX = 400;
   private static final double HIGHEST = 9e15;
   private static final int NAME_CHARACTERS_MAX = 32;
 
-  /** One value; {@code milli} is empty if it is no number that a reading can hold. */
+  /** One performance value; {@code milli} is empty if it is not a number or is out of range. */
   private record Value(String label, Optional<Long> milli) {}
 
   private final String check;
@@ -45,7 +49,7 @@ final class PluginNumbers {
   private final List<String> unreadable = new ArrayList<>();
   private final List<String> surplus = new ArrayList<>();
 
-  /** Reads these lines of data. */
+  /** Parses lines of performance data. */
   PluginNumbers(String check, List<String> data) {
     this.check = check;
     List<Value> unnamed = new ArrayList<>();
@@ -66,7 +70,8 @@ final class PluginNumbers {
         }
       }
     }
-    // Afterwards, so that no number loses the name by which a rule may know it.
+    // Resolve name collisions last, so that no value loses the default name that a rule may refer
+    // to.
     unnamed.forEach(this::addRenamed);
     if (leftOut().isPresent()) {
       addLeftOut();
@@ -83,7 +88,7 @@ final class PluginNumbers {
     return new TreeMap<>(reasons);
   }
 
-  /** Says how many values have no reading; empty if all have one. */
+  /** Returns a message with the number of dropped values; empty if none were dropped. */
   Optional<String> leftOut() {
     int count = unreadable.size() + surplus.size();
     if (count == 0) {
@@ -104,7 +109,8 @@ final class PluginNumbers {
       return Optional.empty();
     }
     String plain = number.replace(',', '.');
-    // A double first: rounding takes as long as the exponent is large.
+    // Check the magnitude as a double first, because rounding a BigDecimal with a huge exponent is
+    // slow.
     double size = Math.abs(Double.parseDouble(plain));
     if (size > HIGHEST) {
       return Optional.empty();
@@ -160,7 +166,10 @@ final class PluginNumbers {
     return name.substring(0, Math.min(NAME_CHARACTERS_MAX, name.length()));
   }
 
-  /** Returns a free name with the end of the label, where long labels differ, or with a number. */
+  /**
+   * Returns an unused reading name. It keeps the end of the label, where long labels differ, and
+   * adds a number if necessary.
+   */
   private String otherName(String label) {
     String name = nameEnding(legal(label));
     for (int number = 2; !isFree(name); number++) {

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 record PluginOutput(String output, String errors) {
   private static final Pattern COLOURS = Pattern.compile("\\e\\[[0-9;]*+m|\\x{feff}");
 
-  /** Returns the plugin's line for people, without numbers; its error if it printed no line. */
+  /**
+   * Returns the plugin's status line without performance data, or its error message if it printed
+   * no status.
+   */
   String text() {
     List<String> own = texts(output);
     List<String> others = texts(errors);
@@ -22,7 +25,7 @@ record PluginOutput(String output, String errors) {
     } else if (others.isEmpty()) {
       return "";
     }
-    // Python names the error below the calls that led to it.
+    // Python prints the error message at the end of a traceback.
     boolean trace = others.stream().anyMatch(line -> line.startsWith("Traceback ("));
     return others.get(trace ? others.size() - 1 : 0);
   }
@@ -33,7 +36,7 @@ record PluginOutput(String output, String errors) {
     return new PluginNumbers(check, data.isEmpty() ? data(errors) : data);
   }
 
-  /** Returns the lines for people that are not empty. */
+  /** Returns the non-empty status lines, without performance data. */
   private static List<String> texts(String output) {
     List<String> texts = new ArrayList<>();
     boolean first = true;
@@ -51,7 +54,10 @@ record PluginOutput(String output, String errors) {
     return texts;
   }
 
-  /** What stands behind the first bar of the first line, and behind the second bar of all. */
+  /**
+   * Returns the performance data: the text after {@code |} on the first line, and everything after
+   * the next {@code |} on a later line.
+   */
   private static List<String> data(String output) {
     List<String> data = new ArrayList<>();
     boolean inData = false;

@@ -12,20 +12,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Connects to several ports of a host at once, until one answers. */
+/** Connects to several ports of a host concurrently, until one answers. */
 final class PortProbe {
   private static final String REFUSED = "refused";
 
-  /** Most addresses of one host that are tried. */
+  /** Maximum number of addresses that are tried per host. */
   private static final int ADDRESSES_MAX = 4;
 
   private PortProbe() {}
 
   /**
-   * Returns when a port accepted the connection, or refused it if that counts. Interruptible.
+   * Returns as soon as a port accepts the connection, or refuses it if {@code refusalCounts} is
+   * set. Interruptible.
    *
-   * @param refusalCounts whether a refusal is an answer
-   * @throws IOException with a reason for people if no port answered
+   * @param refusalCounts whether a refused connection is treated as a response
+   * @throws IOException with a user-facing message if no port responded
    */
   static void any(
       String host,
@@ -88,7 +89,10 @@ final class PortProbe {
     }
   }
 
-  /** Checks the message too, because a timeout of the kernel is also a {@link ConnectException}. */
+  /**
+   * Whether the connection was refused. Checks the message too, because a kernel timeout is also a
+   * {@link ConnectException}.
+   */
   private static boolean isRefusal(IOException e) {
     return e instanceof ConnectException && String.valueOf(e.getMessage()).contains(REFUSED);
   }

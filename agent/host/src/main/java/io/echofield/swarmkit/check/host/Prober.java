@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
 /**
- * One probe of whether a target answers. It may hang in a DNS lookup; it is not started again
- * before it has returned.
+ * Tests by one method whether a target responds. A probe may hang in a DNS lookup; it is not
+ * restarted until it has returned.
  */
 final class Prober {
   /**
@@ -35,7 +35,10 @@ final class Prober {
   private final Target target;
   private final Probe probe;
 
-  /** Checked first: a connection can only be bound to an address, not to an interface. */
+  /**
+   * Verifies the route before each probe, because a socket can only be bound to an address, not to
+   * an interface.
+   */
   private final Optional<BestRoute> route;
 
   private final AtomicBoolean busy = new AtomicBoolean();
@@ -58,9 +61,11 @@ final class Prober {
   /** The outcome of an attempt. */
   enum Attempt {
     ASKED,
-    /** It could not be made, and others may tell instead. */
+    /** The probe could not be sent; other probes may still decide. */
     NOT_ASKED,
-    /** It could not be made, and no other one can tell whether the target is gone. */
+    /**
+     * The probe could not be sent, and without it the others cannot show that the target is down.
+     */
     BLIND
   }
 
@@ -122,7 +127,8 @@ final class Prober {
   }
 
   /**
-   * Java sends an echo only as root, and never through an interface that is not on the best route.
+   * Runs {@code ping}. Java itself sends an ICMP echo only as root, and only through the interface
+   * of the best route.
    */
   private static void ping(String ping, Target target, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -142,7 +148,7 @@ final class Prober {
     }
   }
 
-  /** This user may not ping, and silence on the ports alone does not show that a target is gone. */
+  /** Thrown if this user may not ping. Silent ports alone do not show that a target is down. */
   private static final class BlindException extends IOException {
     private static final long serialVersionUID = 1L;
 

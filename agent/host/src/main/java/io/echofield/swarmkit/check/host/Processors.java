@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Counts the processors of the whole machine. The load is that of the machine, so it must not be
- * compared with the few processors that a container or service may use.
+ * Counts the CPUs of the whole machine. The load average is machine-wide, so it must not be
+ * compared with the few CPUs that a container or service may use.
  */
 final class Processors {
   private static final Pattern RANGE = Pattern.compile("([0-9]{1,6})(?:-([0-9]{1,6}))?");
@@ -16,8 +16,8 @@ final class Processors {
   private Processors() {}
 
   /**
-   * Returns how many processors are on; if the kernel does not report them, those that this process
-   * may use.
+   * Returns the number of online CPUs or, if the kernel does not report it, of those available to
+   * this process.
    */
   static int online(Path sys) {
     Optional<String> text =
@@ -26,7 +26,7 @@ final class Processors {
     return count > 0 ? count : Runtime.getRuntime().availableProcessors();
   }
 
-  /** Returns the length of a list like {@code 0-3,5}; 0 if the text is not such a list. */
+  /** Returns the number of CPUs in a list like {@code 0-3,5}; 0 if the text is not such a list. */
   static int count(String list) {
     int count = 0;
     for (String part : list.split(",", -1)) {

@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 /**
  * A part of each day in which a check does not run, for example during a backup.
  *
- * @param from local time; equal to {@code until}: the whole day
- * @param until the first minute after it, which may be on the next day
+ * @param from the start in local time; if it equals {@code until}, the period is the whole day
+ * @param until the exclusive end, which may be on the next day
  */
 public record QuietHours(LocalTime from, LocalTime until) {
   private static final String TIME = "([01]?[0-9]|2[0-3]):([0-5][0-9])";
   private static final Pattern SPAN = Pattern.compile(TIME + "\\s*-\\s*" + TIME);
 
-  /** Reads {@code 02:00-03:30}. */
+  /** Parses a time range such as {@code 02:00-03:30}. */
   public static Decoded<QuietHours> parse(String text) {
     Matcher span = SPAN.matcher(text.strip());
     return span.matches()

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Checks whether any of several targets answers: {@code NAME_up} is 1 or 0, and {@code NAME_ms} is
- * the time that it took. Asks all targets at once. A refused connection and any answer of a web
- * server count, because both show that the network works.
+ * the time that it took. Probes all targets concurrently. A refused connection and any answer of a
+ * web server count, because both show that the network works.
  */
 final class ReachCheck implements DetailedCheck {
   private final String name;
@@ -75,7 +75,7 @@ final class ReachCheck implements DetailedCheck {
 
   private Findings up(Target target, long nanos) {
     if (target.via().isPresent()) {
-      // The time would mostly be that of starting programs.
+      // Report no latency, because it would mostly measure process start-up.
       return Findings.of(List.of(new Reading(name + "_up", 1_000, HealthState.OK)));
     }
     long milli = Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)) * 1_000;
@@ -85,7 +85,7 @@ final class ReachCheck implements DetailedCheck {
         NamedFindings.NO_REASONS);
   }
 
-  /** Prefers any other reason to a missing echo, which says the least. */
+  /** Returns the more informative of two errors. A missing echo is the least informative. */
   private static String better(String one, String other) {
     return one.equals(Prober.NO_ECHO) ? other : one;
   }

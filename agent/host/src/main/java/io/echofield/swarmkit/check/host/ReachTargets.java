@@ -27,7 +27,7 @@ public record ReachTargets(List<Target> targets) implements NamedCheck.Subject {
 
   @Override
   public long usualTimeoutMillis(long cycleMillis) {
-    // Sending through one interface needs programs, which take time to start.
+    // Probing through a specific interface runs external programs, which take time to start.
     boolean needsPrograms = targets.stream().anyMatch(target -> target.via().isPresent());
     return needsPrograms ? TIMEOUT_MILLIS_MAX : networkTimeoutMillis(cycleMillis);
   }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.core.time.Spans;
 
-/** Arithmetic of readings. */
+/** Rounding and formatting helpers for health readings. */
 final class ReadingMath {
   private ReadingMath() {}
 
@@ -14,7 +14,7 @@ final class ReadingMath {
     return Math.round(1_000.0 * part / whole) * 100;
   }
 
-  /** Returns a time span for people, rounded to tenths of a second: {@code 1 s}, {@code 0.5 s}. */
+  /** Formats a duration, rounded to tenths of a second: {@code 1 s}, {@code 0.5 s}. */
   static String span(long nanos) {
     return Spans.exact(Math.round(nanos / 1e8) * 100);
   }

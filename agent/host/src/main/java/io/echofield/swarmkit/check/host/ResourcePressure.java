@@ -17,24 +17,33 @@ import java.util.regex.Pattern;
  * information, as on a Raspberry Pi, at least count processes and page faults.
  */
 final class ResourcePressure {
-  /** With fewer processes per CPU, one gets its turn soon. */
+  /**
+   * Minimum number of runnable processes per CPU for an overload. With fewer, each is scheduled
+   * soon.
+   */
   private static final long RUNNING_PER_PROCESSOR = 4;
 
-  /** Part of the time in which a process had to wait for a CPU. */
+  /** Minimum fraction of time spent waiting for a CPU that indicates an overload. */
   private static final double CPU_PART = 0.5;
 
-  /** The same for memory that had to be read from the disk again. */
+  /** Minimum fraction of time spent waiting for memory to be paged in that indicates a shortage. */
   private static final double MEMORY_PART = 0.2;
 
-  /** So many major page faults per second keep an SD card busy. */
+  /** Rate of major page faults that indicates a memory shortage. It keeps an SD card busy. */
   private static final double FAULTS_PER_SECOND = 200;
 
-  /** A service that uses this part of the machine is itself the cause: a restart helps. */
+  /**
+   * Share of the machine's CPU or RAM at which the service itself is the cause, so that a restart
+   * helps.
+   */
   private static final double OWN_PART = 0.5;
 
   private static final Pattern TOTAL = Pattern.compile("(?m)^some .*\\btotal=([0-9]{1,18})$");
 
-  /** Not the load itself, which includes processes that wait for a dead disk. */
+  /**
+   * Matches the number of runnable processes in {@code /proc/loadavg}. The load average is
+   * unsuitable, because it includes processes blocked on a dead disk.
+   */
   private static final Pattern RUNNING = Pattern.compile("^\\S+ \\S+ \\S+ ([0-9]{1,9})/");
 
   private static final Pattern FAULTS = Pattern.compile("(?m)^pgmajfault ([0-9]{1,18})$");
@@ -49,10 +58,10 @@ final class ResourcePressure {
   }
 
   /**
-   * What the kernel had counted at one moment.
+   * A snapshot of the kernel's counters.
    *
    * @param cpuMicros time in which processes waited for a CPU; empty if it is not counted
-   * @param memoryMicros the same for memory
+   * @param memoryMicros time in which processes waited for memory; empty if it is not counted
    * @param faults major page faults
    * @param running processes that run or wait for a CPU, without this one
    * @param ownMillis CPU time of the service
@@ -76,7 +85,10 @@ final class ResourcePressure {
         Services.cpuMillis(service));
   }
 
-  /** Returns what the machine was short of since then; empty if that explains no late answer. */
+  /**
+   * Describes the CPU or memory shortage since {@code before}; empty if there was none that
+   * explains a slow response.
+   */
   Optional<String> since(Mark before, Service service) {
     Mark now = mark(service);
     double seconds = (now.nanos() - before.nanos()) / (double) TimeUnit.SECONDS.toNanos(1);
@@ -96,7 +108,10 @@ final class ResourcePressure {
         : Optional.empty();
   }
 
-  /** Returns the part of the time in which something waited; all of it if it is not counted. */
+  /**
+   * Returns the fraction of time in which processes were stalled, or 1 if the kernel does not count
+   * it.
+   */
   private static double part(OptionalLong before, OptionalLong now, double seconds) {
     return before.isPresent() && now.isPresent()
         ? (now.getAsLong() - before.getAsLong()) / 1e6 / seconds

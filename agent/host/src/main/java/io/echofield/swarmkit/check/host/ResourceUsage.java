@@ -9,7 +9,7 @@ import java.util.Optional;
  * The share of the CPUs or of the swap space that is in use. Unlike the other checks of the machine
  * itself, it is measured only where the configuration gives it limits or a rule reads it.
  *
- * @param limit without one, the reading stays on this node and never degrades it
+ * @param limit the thresholds; if empty, the reading stays on this node and never degrades it
  */
 public record ResourceUsage(Resource resource, Optional<Limit> limit)
     implements NamedCheck.Subject {

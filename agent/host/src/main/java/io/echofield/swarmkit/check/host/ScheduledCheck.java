@@ -29,7 +29,7 @@ final class ScheduledCheck implements DetailedCheck {
   private final Optional<QuietHours> pause;
   private final ReentrantLock looking = new ReentrantLock();
 
-  // guarded by looking
+  // Guarded by lock.
   private Findings found = Findings.of(List.of());
   private Optional<CheckException> fault = Optional.empty();
   private boolean hasLooked;

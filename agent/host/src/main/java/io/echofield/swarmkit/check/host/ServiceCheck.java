@@ -19,14 +19,14 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>{@code NAME_up} is missing while the service starts ({@code NAME_starting}), and if it was, or
  * may have been, stopped on purpose ({@code NAME_stopped}), and while a busy machine explains that
- * it answers late ({@code NAME_slow}). {@code NAME_procs} and {@code NAME_mb} are missing if nobody
- * knows its processes.
+ * it answers late ({@code NAME_slow}). {@code NAME_procs} and {@code NAME_mb} are missing if the
+ * service's processes are unknown.
  */
 final class ServiceCheck implements DetailedCheck {
 
   /**
-   * Time that the service's manager gets beyond the check's timeout, before the probe and after it.
-   * Both fit between the longest timeout, 15 s, and the 20 s after which a check has failed.
+   * Extra time for querying the service manager, once before and once after the probe. Both fit
+   * between the longest check timeout, 15 s, and the 20 s after which a check fails.
    */
   private static final long MANAGER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -67,7 +67,7 @@ final class ServiceCheck implements DetailedCheck {
         String none = "no service " + wanted.service() + " here: no unit, init script or container";
         throw new CheckException("cannot check: " + service.map(Service::reason).orElse(none));
       }
-      // Its process is unknown, but its work can be checked.
+      // The service's process is unknown, but the probe can still be run.
       return confirmed(up(proof.look(Long.MAX_VALUE, begun, probeDeadline)), probeDeadline);
     } catch (IOException e) {
       throw new CheckException("cannot check: " + e.getMessage(), e);
@@ -78,7 +78,8 @@ final class ServiceCheck implements DetailedCheck {
   }
 
   /**
-   * Returns the service; empty if nobody knows it, or its manager refuses but its work can be seen.
+   * Returns the service; empty if no manager knows it, or if the query fails and the probe does not
+   * depend on it.
    */
   private Optional<Service> service(long deadlineNanos) throws IOException, InterruptedException {
     try {
@@ -109,7 +110,7 @@ final class ServiceCheck implements DetailedCheck {
                   })
           .orElse(probed);
     } catch (IOException e) {
-      return probed; // a manager that hangs must not hide the fault
+      return probed; // A hung service manager must not hide the failed probe.
     }
   }
 
@@ -134,9 +135,10 @@ final class ServiceCheck implements DetailedCheck {
               ? detail("_starting", service.reason())
               : running(service, begunNanos, deadlineNanos);
       case STOPPED, DOWN, UNKNOWN -> withoutProcess(service, begunNanos, deadlineNanos);
-      // A request would start it.
+      // Do not probe an idle service, because a request would start it.
       case IDLE -> up(ServiceProber.Seen.fault(""));
-      // Only an answer shows that it has recovered: each failure may write to its log.
+      // Only a response shows that the service has recovered, because each failure may write to its
+      // log.
       case FAILING ->
           service.loop().isEmpty() || !(wanted.proof() instanceof ServiceProbe.Answer)
               ? up(ServiceProber.Seen.fault(service.reason()))
@@ -172,7 +174,7 @@ final class ServiceCheck implements DetailedCheck {
     return detail("_slow", seen.fault() + ", but this machine is busy: " + cause.get());
   }
 
-  /** Judges a service without a known process. If it answers, it is up in any case. */
+  /** Evaluates a service without a known process. If it answers, it is up in any case. */
   private Findings withoutProcess(Service service, long begunNanos, long deadlineNanos)
       throws IOException, InterruptedException {
     boolean isHalted = service.life() == Service.Life.DOWN && !service.pids().isEmpty();
@@ -225,11 +227,13 @@ final class ServiceCheck implements DetailedCheck {
     return new Findings(List.of(), numbers, NamedFindings.NO_REASONS);
   }
 
-  /** Whether no known process means that there is none. */
+  /**
+   * Whether an empty list of PIDs means that the service has no process, rather than unknown ones.
+   */
   private static boolean hasNoProcess(Service.Life life, boolean isUp) {
     return switch (life) {
       case IDLE -> true;
-      // If it answers, somebody started it in another way.
+      // If the service responds, it was started outside its manager.
       case STOPPED, DOWN, FAILING -> !isUp;
       case RUNS, STARTING, UNKNOWN, UNSEEN -> false;
     };

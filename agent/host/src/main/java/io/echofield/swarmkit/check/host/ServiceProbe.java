@@ -25,10 +25,10 @@ public interface ServiceProbe {
   }
 
   /**
-   * The service writes to a file at least once in this time.
+   * The service writes to a file at least once every {@code withinMillis}.
    *
-   * @param file absolute. If there is no such file, {@code *} and {@code ?} stand for other
-   *     characters, and the newest file that matches applies
+   * @param file an absolute path. If no such file exists, {@code *} and {@code ?} are wildcards,
+   *     and the newest match is used
    */
   record WrittenFile(Path file, long withinMillis) implements ServiceProbe {
     @Override

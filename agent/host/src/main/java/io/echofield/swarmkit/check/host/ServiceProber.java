@@ -49,10 +49,10 @@ final class ServiceProber {
   }
 
   /**
-   * Checks now.
+   * Runs the probe once.
    *
    * @param ageMillis how long the service has been running: an older file proves nothing
-   * @param begunNanos when the whole check began, for the reason
+   * @param begunNanos when the whole check began, for the timeout message
    */
   Seen look(long ageMillis, long begunNanos, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -93,7 +93,10 @@ final class ServiceProber {
     }
   }
 
-  /** A missing disk is not the service's failure, and a restart would not bring it back. */
+  /**
+   * Fails the check if the log's disk is missing. That is not a failure of the service, and a
+   * restart would not help.
+   */
   private void requireDisk(long deadlineNanos) throws IOException, InterruptedException {
     try {
       Optional<FolderDisk.Missing> missing =

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 final class ServiceStarts {
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  /** More starts are counted as this many. */
+  /** Maximum number of starts that are remembered and counted. */
   private static final int STARTS_MAX = 1_000;
 
   private final Deque<Long> beganNanos = new ArrayDeque<>();
@@ -28,7 +28,7 @@ final class ServiceStarts {
     }
   }
 
-  /** Reports that the service did its work since its last start. */
+  /** Records that a probe has succeeded since the service last started. */
   void proven() {
     proven = true;
   }

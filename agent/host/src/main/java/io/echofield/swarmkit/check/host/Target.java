@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * A host, port or page that should answer over the network.
  *
  * @param port 0 for a host without a port
- * @param path of an HTTP request, with its query; otherwise empty
+ * @param path the path and query of an HTTP request; empty for other targets
  * @param via the network interface to use
  */
 public record Target(Kind kind, String host, int port, String path, Optional<String> via) {
@@ -33,7 +33,7 @@ public record Target(Kind kind, String host, int port, String path, Optional<Str
     HTTPS
   }
 
-  /** Reads a target. The reason for a refusal starts with "must be". */
+  /** Parses a target. A rejection's reason starts with "must be". */
   public static Decoded<Target> parse(String text) {
     String line = text.strip();
     Matcher via = VIA.matcher(line);

@@ -20,8 +20,9 @@ import java.util.TreeSet;
  */
 public final class TemperatureCheck implements DetailedCheck {
   /**
-   * Values outside this range are ignored: unconnected sensors show zero Kelvin, -127, 125, 127 or
-   * 255 degrees, and no board works at such temperatures.
+   * Lower end of the plausible temperature range. Values outside this range are ignored:
+   * unconnected sensors show zero Kelvin, -127, 125, 127 or 255 degrees, and no board works at such
+   * temperatures.
    */
   private static final long LOWEST_MILLI = -60_000;
 
@@ -31,7 +32,9 @@ public final class TemperatureCheck implements DetailedCheck {
   private final List<String> ignored;
   private final Hysteresis judge;
 
-  /** {@code ignored}: sensors to ignore, by any of their {@link Sensor#names}. */
+  /**
+   * Creates the check; {@code ignored} lists sensors to skip, by any of their {@link Sensor#names}.
+   */
   public TemperatureCheck(Path sys, Limit limit, List<String> ignored) {
     this.sys = sys;
     this.ignored = List.copyOf(ignored);
@@ -68,7 +71,10 @@ public final class TemperatureCheck implements DetailedCheck {
     return new Findings(List.of(reading), List.of(), reasons);
   }
 
-  /** Prefers any other value to exactly zero, which a dead sensor shows. */
+  /**
+   * Whether a value replaces the highest so far. Any value replaces exactly zero, which a dead
+   * sensor reports.
+   */
   private static boolean isHotter(long milli, long highest) {
     return highest == 0 || (milli != 0 && milli > highest);
   }
@@ -96,14 +102,14 @@ public final class TemperatureCheck implements DetailedCheck {
   }
 
   /**
-   * One thermometer.
+   * A temperature sensor.
    *
    * @param type file that contains the name of the chip or of what it measures
    */
   private record Sensor(Path value, Path type) {
     /**
-     * Returns the names that a person may use: its type ({@code cpu-thermal}, {@code nvme}), its
-     * label, and the name of its folder ({@code thermal_zone1}). The best name is first.
+     * Returns the sensor's names: its type ({@code cpu-thermal}, {@code nvme}), its label, and the
+     * name of its folder ({@code thermal_zone1}). The best name is first.
      */
     List<String> names() {
       String file = value.getFileName().toString();

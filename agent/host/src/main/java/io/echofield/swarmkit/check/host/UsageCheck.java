@@ -13,19 +13,20 @@ import java.util.regex.Pattern;
 /**
  * Measures {@code cpu_pct} from {@code /proc/stat}, or {@code swap_pct} from {@code /proc/meminfo}.
  *
- * <p>CPU usage is the time since the check before in which the machine's CPUs were neither idle nor
- * waiting for a disk; all CPUs together are 100 %. Fields as in proc_stat(5).
+ * <p>CPU usage is the share of time since the previous run in which the machine's CPUs were neither
+ * idle nor waiting for a disk; all CPUs together are 100 %. Fields as in proc_stat(5).
  */
 final class UsageCheck implements DetailedCheck {
   /**
-   * User, nice, system, idle, iowait, irq, softirq, steal. The times of guests are part of user.
+   * Matches the CPU times user, nice, system, idle, iowait, irq, softirq and steal. Guest time is
+   * included in user.
    */
   private static final Pattern TIMES = Pattern.compile("cpu +" + "([0-9]{1,17})\\s".repeat(8));
 
   private static final int IDLE = 4;
   private static final int IOWAIT = 5;
 
-  /** The first check has none before it, so it measures for this long. */
+  /** Sampling period of the first run, which has no previous sample to compare with. */
   private static final long FIRST_SAMPLE_MILLIS = 300;
 
   private record Ticks(long busy, long all) {}
@@ -34,7 +35,7 @@ final class UsageCheck implements DetailedCheck {
   private final ResourceUsage.Resource resource;
   private final Optional<Hysteresis> judge;
 
-  // Calls follow each other, but on different threads.
+  // Volatile, because successive runs use different threads.
   private volatile Optional<Ticks> before = Optional.empty();
 
   UsageCheck(Path proc, ResourceUsage usage) {
@@ -67,7 +68,7 @@ final class UsageCheck implements DetailedCheck {
     Ticks last = before.orElseThrow();
     Ticks now = ticks();
     before = Optional.of(now);
-    // The kernel's count of iowait can go back.
+    // The kernel's count of iowait can decrease.
     return percent(now.busy() - last.busy(), now.all() - last.all());
   }
 
@@ -85,7 +86,7 @@ final class UsageCheck implements DetailedCheck {
     return new Ticks(all - idle, all);
   }
 
-  /** A machine without swap space uses none. */
+  /** Returns the swap usage in thousandths of a percent; 0 on a machine without swap space. */
   private long swap() throws CheckException {
     String text = read(proc.resolve("meminfo"));
     long total = MemoryCheck.bytes(text, "SwapTotal").orElse(0);

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of addresses that are secrets, one in each line. Empty lines and lines that begin with #,
- * or with ; as in Apprise, are ignored.
+ * A file of secret addresses, one per line. Empty lines and lines that begin with #, or with ; as
+ * in Apprise, are ignored.
  */
 public final class AddressFile {
   private static final int BYTES_MAX = 1 << 20;
@@ -22,12 +22,15 @@ public final class AddressFile {
   private AddressFile() {}
 
   /**
-   * An address and its position.
+   * An address and its line number.
    *
-   * @param line from 1
+   * @param line the line number, starting at 1
    */
   public record Line(int line, String text) {
-    /** Returns why it cannot be used, whatever it is for: it was saved in an older code page. */
+    /**
+     * Returns an error if the line is not valid text, for example because it was saved in a legacy
+     * code page.
+     */
     public Optional<String> fault(Path file) {
       return text.indexOf(FileText.UNREADABLE) < 0 && text.indexOf('\0') < 0
           ? Optional.empty()
@@ -35,7 +38,7 @@ public final class AddressFile {
     }
   }
 
-  /** Returns what to do about a file that {@link #read} refused for its size. */
+  /** Returns the error message for a file that {@link #read} rejected as too large. */
   public static String tooLong(Path file) {
     return file + " is larger than 1 MiB; use a file with one address per line";
   }
@@ -63,13 +66,14 @@ public final class AddressFile {
     return Path.of(matched(address).group(1));
   }
 
-  /** Writes the address that stands for one in a file, counted from 1. */
+  /** Returns the {@code file:} reference to the nth address in a file, counted from 1. */
   public static String address(Path file, int number) {
     return Destination.FILE + file + (number == 1 ? "" : "#" + number);
   }
 
   /**
-   * Returns what an address stands for: itself, or a line of a file.
+   * Resolves a {@code file:} reference to the address in that file. Other addresses are returned
+   * unchanged.
    *
    * @throws IOException if there is no such line, or the file cannot be read; the message names the
    *     file

@@ -11,7 +11,9 @@ import io.echofield.swarmkit.notice.Destination;
 import java.io.IOException;
 import java.util.function.Function;
 
-/** A sender to a server. If its address is in a file, each alert goes to the file's current one. */
+/**
+ * Sends alerts to a server. If the address is stored in a file, it is read again for each alert.
+ */
 record AddressSender(
     Destination destination, Function<Address, DeliveryService> services, ClientProxies proxies)
     implements AlertSender {
@@ -47,9 +49,9 @@ record AddressSender(
   }
 
   /**
-   * Reads an address, or the one in a file.
+   * Parses an address, resolving a {@code file:} reference first.
    *
-   * @throws DeliveryException if there is none
+   * @throws DeliveryException if the address cannot be read or is invalid
    */
   static Address address(String text) throws DeliveryException {
     Decoded<Address> read;

@@ -16,7 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Properties;
 
-/** An alert as a mail. */
+/** An alert formatted as an email. */
 final class AlertMail extends MimeMessage {
   private static final String CHARSET = "UTF-8";
   private static final DateTimeFormatter DATE =
@@ -29,16 +29,16 @@ final class AlertMail extends MimeMessage {
     this.id = id;
   }
 
-  /** A mail without recipients. */
+  /** Creates the email for an alert, without recipients. */
   static MimeMessage of(Session session, Alert alert, String from)
       throws MessagingException, UnsupportedEncodingException {
     String domain = from.substring(from.indexOf('@') + 1);
-    // Mailboxes show only one of two mails with the same ID.
+    // Derive the ID from the alert, because mailboxes hide duplicates with the same ID.
     AlertMail mail = new AlertMail(session, "<" + Template.id(alert) + "@" + domain + ">");
     mail.setFrom(new InternetAddress(from, alert.node(), CHARSET));
     mail.fill(alert);
     if (!alert.incident().isEmpty()) {
-      // So that all mails about an incident form a thread.
+      // A common reference groups all emails about an incident into one thread.
       mail.setHeader(
           "References",
           "<" + alert.incident().replaceAll("[^A-Za-z0-9.-]", "-") + ".incident@" + domain + ">");
@@ -46,7 +46,9 @@ final class AlertMail extends MimeMessage {
     return mail;
   }
 
-  /** The text of a mail for a program like sendmail, which adds sender, recipients and ID. */
+  /**
+   * Returns the text of an email for a program like sendmail, which adds sender, recipients and ID.
+   */
   static String text(Alert alert) {
     try {
       AlertMail mail = new AlertMail(Session.getInstance(new Properties()), "");

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The body of a web service's response. Many report errors only there, with status 200. Only the
- * outer fields of JSON are evaluated, since inner ones often repeat the message. Pure.
+ * outer fields of JSON are evaluated, since inner ones often repeat the message. Has no side
+ * effects.
  */
 final class AnswerBody {
   private static final JsonFactory JSON = new JsonFactory();
@@ -44,10 +45,16 @@ final class AnswerBody {
   private static final List<String> CODES =
       List.of("errcode", "errorcode", "error/code", "code", "statuscode", "status", "error");
 
-  /** Slack and Telegram have {@code ok}, Rocket.Chat and Textbelt {@code success}. */
+  /**
+   * Names of success flags: {@code ok} in Slack and Telegram, {@code success} in Rocket.Chat and
+   * Textbelt.
+   */
   private static final Pattern VERDICT = pattern("ok|success(ful)?|accepted");
 
-  /** DingTalk and WeCom have {@code errcode}, Vonage {@code error-text}, Pushover a list. */
+  /**
+   * Names of error fields. DingTalk and WeCom have {@code errcode}, Vonage {@code error-text},
+   * Pushover a list.
+   */
   private static final Pattern ERROR =
       pattern("err(or)?(code|no|msg|message|text)?|errors?/.*|errors");
 
@@ -59,18 +66,18 @@ final class AnswerBody {
   private static final Pattern FINE = pattern("(ok|success|sent|queued|accepted)(ful\\w*)?\\b.*");
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
-  /** Where responses have one result for each message or recipient. */
+  /** Matches the JSON path of a per-message or per-recipient result. */
   private static final Pattern RESULT = Pattern.compile("((?:messages/)?[0-9]+/).*");
 
   private static final Pattern FAILED_TEXT =
       pattern(
-          // SMS gateways, but not "error=0"
+          // Errors of SMS gateways, except "error=0".
           "(err(or)?|fail(ed|ure)?)\\b(?!\\W*(0+|none|false)\\b).*"
-              // healthchecks.io
+              // Errors of healthchecks.io.
               + "|OK \\((not found|rate limited)\\)"
-              // connectors of Teams
+              // Errors of Teams connectors.
               + "|(Webhook message delivery failed|Microsoft Teams endpoint returned).*"
-              // modems
+              // XML errors of modems.
               + "|(<\\?xml[^>]*>\\s*)?<error[ >].*");
 
   private static final Pattern PASSING =
@@ -87,7 +94,7 @@ final class AnswerBody {
   /** The values of JSON by their paths, in lower case without _ and -: {@code error/code}. */
   private final Map<String, String> fields;
 
-  /** {@code body}: may be cut off anywhere. */
+  /** Parses a response body, which may be truncated anywhere. */
   AnswerBody(String body) {
     this.text = body.replace("\uFEFF", "").strip();
     this.fields = isJson() ? fields(text) : Map.of();
@@ -146,7 +153,10 @@ final class AnswerBody {
         || hasErrorCode(object);
   }
 
-  /** Success is 0, 1, 200 or 1000 by the service, so the words next to a code decide too. */
+  /**
+   * Whether the object has a numeric error code. Services use 0, 1, 200 or 1000 for success, so the
+   * accompanying message is considered too.
+   */
   private boolean hasErrorCode(String object) {
     Optional<String> words = reason(object);
     return words.filter(FINE.asMatchPredicate()).isEmpty()
@@ -208,7 +218,7 @@ final class AnswerBody {
     return PAGE.matcher(text).matches();
   }
 
-  /** Uptime Kuma answers to each path that it does not know with its dashboard. */
+  /** Whether this is the dashboard of Uptime Kuma, which it returns for every unknown path. */
   boolean isUptimeKuma() {
     return isPage() && text.contains("<title>Uptime Kuma</title>");
   }

@@ -12,17 +12,17 @@ import java.util.concurrent.TimeoutException;
 final class CallDeadline {
   private CallDeadline() {}
 
-  /** A call of a server. */
+  /** A request to a server. */
   @FunctionalInterface
   interface Call<T> {
     T run() throws DeliveryException;
   }
 
   /**
-   * Returns the result.
+   * Runs the call and returns its result, waiting at most until the deadline.
    *
-   * @param name of the server, for the message
-   * @throws DeliveryException that of the call, or one at the deadline. The call may then still
+   * @param name the server's name, for error messages
+   * @throws DeliveryException if the call fails or times out. After a timeout, the call may still
    *     succeed
    */
   static <T> T call(String name, long deadlineNanos, Call<T> call) throws DeliveryException {

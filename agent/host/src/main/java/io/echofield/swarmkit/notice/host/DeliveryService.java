@@ -4,13 +4,19 @@ import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
 
-/** Passes alerts to a kind of server. Any thread. */
+/** Delivers alerts to one kind of service, such as ntfy or SMTP. Thread-safe. */
 @FunctionalInterface
 interface DeliveryService {
-  /** As {@link io.echofield.swarmkit.notice.AlertSender#send}; the caller enforces the deadline. */
+  /**
+   * Sends an alert like {@link io.echofield.swarmkit.notice.AlertSender#send}; the caller enforces
+   * the deadline.
+   */
   String send(Address to, Alert alert) throws DeliveryException;
 
-  /** As {@link io.echofield.swarmkit.notice.AlertSender#only}. */
+  /**
+   * Returns a service restricted to one recipient; see {@link
+   * io.echofield.swarmkit.notice.AlertSender#only}.
+   */
   default DeliveryService only(String receiver) {
     return this;
   }

@@ -10,12 +10,12 @@ import java.util.Map;
 
 /**
  * Calls the URL of a service that raises an alarm when the calls end, such as a push monitor of
- * Uptime Kuma or a check of healthchecks.io. Any thread.
+ * Uptime Kuma or a check of healthchecks.io. Thread-safe.
  */
 public final class HeartbeatCall {
   private final WebClient web;
 
-  /** {@code proxies}: may stand between this machine and the service. */
+  /** Creates a client that reaches the service through {@code proxies}, if any apply. */
   public HeartbeatCall(Proxies proxies) {
     this.web = new WebClient(Tls.system(), new ClientProxies(proxies));
   }
@@ -30,12 +30,12 @@ public final class HeartbeatCall {
   }
 
   /**
-   * Calls once.
+   * Sends one heartbeat.
    *
-   * @param url as in the configuration, so it may be {@code file:PATH}
+   * @param url the configured URL, which may be {@code file:PATH}
    * @param deadlineNanos the {@link System#nanoTime} by which the method must return
    * @return what the service answered, in a few words without secrets
-   * @throws DeliveryException if the service did not accept the call; without the URL
+   * @throws DeliveryException if the service did not accept the call; the message omits the URL
    */
   public String call(String url, long deadlineNanos) throws DeliveryException {
     Address to = AddressSender.address(url);

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What this machine calls itself when it greets a mail server. Source: RFC 5321, 4.1.1.1. */
+/** Determines the host name that is sent in SMTP's HELO and EHLO. Source: RFC 5321, 4.1.1.1. */
 final class HeloName {
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
   private static final int BYTES_MAX = 256;
@@ -25,7 +25,7 @@ final class HeloName {
       String host = FileText.read(HOST_NAME, BYTES_MAX).strip();
       return of(host, host.contains(".") ? host : canonical());
     } catch (IOException e) {
-      // Not Linux.
+      // The host name file exists only on Linux.
       String name = canonical();
       return of(name, name);
     }
@@ -39,7 +39,10 @@ final class HeloName {
     }
   }
 
-  /** Returns the better of two names; empty if servers would refuse it. */
+  /**
+   * Returns the canonical name if it extends the host name, otherwise the host name; empty if mail
+   * servers would reject it.
+   */
   static Optional<String> of(String host, String canonical) {
     String plain = host.toLowerCase(Locale.ROOT).replace('_', '-');
     String full = canonical.toLowerCase(Locale.ROOT);

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.TopicPublisher;
 
-/** Creates this machine's senders. Any thread. */
+/** Creates this machine's senders. Thread-safe. */
 public final class HostSenders implements AlertSenders {
   private final TopicPublisher publisher;
   private final WebClient web;
@@ -22,15 +22,15 @@ public final class HostSenders implements AlertSenders {
   /**
    * Creates the senders.
    *
-   * @param publisher for destinations that are topics
-   * @param proxies for web services; mails go directly
+   * @param publisher publishes alerts to MQTT topics
+   * @param proxies the proxies for web services; email is sent directly
    */
   public HostSenders(TopicPublisher publisher, Proxies proxies) {
     this(publisher, proxies, Tls.system());
   }
 
   /**
-   * As above.
+   * Creates the senders with custom TLS settings.
    *
    * @param tls which servers are trusted
    */
@@ -62,14 +62,14 @@ public final class HostSenders implements AlertSenders {
   private DeliveryService service(Address address, Destination destination) {
     return switch (address.service()) {
       case NTFY -> new NtfySender(web);
-      // Not before a mail is sent: only then Java has to load the library.
+      // Created on demand, so that the mail library is loaded only when an email is sent.
       case MAIL -> new MailSender(tls, "");
       case TELEGRAM -> new TelegramSender(web);
       case WEBHOOK -> new WebhookSender(web, destination);
     };
   }
 
-  /** Whatever wrote the alert, services get clean texts. */
+  /** Sanitises the strings of every alert before passing it to the delegate. */
   private record CleaningSender(AlertSender sender) implements AlertSender {
     @Override
     public String name() {

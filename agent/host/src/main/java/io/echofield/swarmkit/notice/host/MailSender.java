@@ -28,16 +28,16 @@ import javax.net.ssl.SSLSocket;
 /**
  * Submits mails to a mail server.
  *
- * @param receiver the only recipient; empty: all of the address
+ * @param receiver the only recipient, or empty for all recipients in the address
  */
 record MailSender(Tls tls, String receiver) implements DeliveryService {
   private static final int WORDS_CHARACTERS_MAX = 240;
 
-  /** Postfix and others refuse a name only when they are given the recipients. */
+  /** Matches a reply that rejects the HELO name. Postfix and others send it only after RCPT. */
   private static final Pattern ABOUT_NAME =
       Pattern.compile("\\b(helo|ehlo|fqdn)\\b|qualified host", Pattern.CASE_INSENSITIVE);
 
-  /** Each line of a reply repeats the codes. */
+  /** Matches a line break in an SMTP reply, with the status codes that each line repeats. */
   private static final Pattern NEXT_LINE =
       Pattern.compile("\\R[0-9]{3}[ -]([245]\\.[0-9]+\\.[0-9]+ )?");
 
@@ -59,7 +59,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
     Optional<String> name = HeloName.find();
     Attempt attempt = attempt(to, alert, receivers, name);
     if (name.isPresent() && refusesName(attempt.dialogue(), receivers.size())) {
-      // A strict server wants a name that it can look up, or else an address.
+      // A strict server requires a HELO name that resolves, so retry with an address literal.
       Attempt second = attempt(to, alert, receivers, Optional.empty());
       attempt = refusesName(second.dialogue(), receivers.size()) ? attempt : second;
     }
@@ -120,7 +120,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
   private Session session(Address to, String name, boolean local) throws IOException {
     boolean hasAccount = !to.user().isEmpty();
     String encrypts = to.tls() ? "no" : to.options().getOrDefault("tls", "");
-    // Nobody listens on this machine, but many servers take a login only after STARTTLS.
+    // Loopback traffic cannot be intercepted, but many servers accept a login only after STARTTLS.
     boolean relaxed = local && encrypts.isEmpty();
     Properties settings = new Properties();
     settings.put("mail.smtp.auth", String.valueOf(hasAccount));
@@ -131,7 +131,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
         String.valueOf(encrypts.equals("yes") || (encrypts.isEmpty() && hasAccount && !local)));
     settings.put("mail.smtp.ssl.checkserveridentity", String.valueOf(!relaxed));
     if (relaxed) {
-      // Its certificate is mostly self-signed, or for its public name.
+      // A local server's certificate is usually self-signed, or issued for its public name.
       settings.put("mail.smtp.ssl.trust", "*");
     } else {
       settings.put("mail.smtp.ssl.socketFactory", tls.context().getSocketFactory());
@@ -141,7 +141,10 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
     return Session.getInstance(settings);
   }
 
-  /** Returns the result of a mail that at least one recipient gets. */
+  /**
+   * Returns the result of an email that was accepted; throws if some of its recipients were
+   * rejected.
+   */
   private static String accepted(SmtpDialogue dialogue, Address to, List<String> receivers)
       throws DeliveryException {
     List<Reply> replies = dialogue.receivers();
@@ -172,7 +175,9 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
         worst.get().isPermanent());
   }
 
-  /** Returns why nobody gets the mail; a temporary reason if one recipient may get it later. */
+  /**
+   * Returns the reply that rejected the email for all recipients, preferring a temporary rejection.
+   */
   private static Optional<Reply> refusal(SmtpDialogue dialogue, int receivers) {
     List<Reply> replies = dialogue.receivers();
     boolean all = replies.size() == receivers && replies.stream().allMatch(Reply::isRefusal);

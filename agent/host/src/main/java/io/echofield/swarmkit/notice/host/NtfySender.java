@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Publishes as JSON, which has all characters; headers would need an encoding. Source:
- * docs.ntfy.sh/publish, "Publish as JSON".
+ * Publishes alerts to ntfy as JSON, which supports all characters; headers would need an encoding.
+ * Source: docs.ntfy.sh/publish, "Publish as JSON".
  */
 record NtfySender(WebClient web) implements DeliveryService {
-  /** The usual priority is 3; from 4 on phones also show the message over other apps. */
+  /**
+   * Priority of urgent alerts. At 4 and above, phones show the notification on top of other apps.
+   */
   private static final int URGENT = 4;
 
   private static final int USUAL = 3;

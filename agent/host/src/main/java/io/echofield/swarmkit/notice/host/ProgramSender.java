@@ -13,11 +13,14 @@ import java.util.function.Function;
 /**
  * Runs a program that reads the alert from its standard input.
  *
- * @param input what the program reads
+ * @param input formats an alert for the program's standard input
  */
 record ProgramSender(String name, String command, Function<Alert, String> input)
     implements AlertSender {
-  /** A mailer may wait this long for its server. Source: RFC 5321, 4.5.3.2.6. */
+  /**
+   * Maximum run time of the program. A mailer may wait this long for its server. Source: RFC 5321,
+   * 4.5.3.2.6.
+   */
   private static final long RUN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
   @Override
@@ -27,7 +30,7 @@ record ProgramSender(String name, String command, Function<Alert, String> input)
             CommandLine.read(command),
             reason -> new DeliveryException("the command " + reason, true, null));
     long now = System.nanoTime();
-    // So that there is time to kill it.
+    // Reserve time to kill the program before the deadline.
     long left = deadlineNanos - now - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX);
     Program.Ended ended;
     try {

@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
  * Reads the retry delay that a service asks for; zero if there is none. Source: RFC 9110, 10.2.3.
  */
 final class RetryAfter {
-  /** A mistaken service must not silence a destination for longer. */
+  /** Maximum retry delay, so that a misbehaving service cannot block a destination for long. */
   private static final Duration MAX = Duration.ofDays(1);
 
   private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
 
-  /** The three forms of RFC 9110, 5.6.7, without the name of the day. */
+  /** The three date formats of RFC 9110, 5.6.7, without the name of the day. */
   private static final List<DateTimeFormatter> DATES =
       List.of(
           form("d MMM uuuu HH:mm:ss 'GMT'"),
@@ -33,7 +33,10 @@ final class RetryAfter {
     return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).withZone(ZoneOffset.UTC);
   }
 
-  /** A date is compared with the server's clock if it names its time, since ours may be wrong. */
+  /**
+   * Returns the delay in the Retry-After header. A date is compared with the server's Date header
+   * if present, because the local clock may be wrong.
+   */
   static Duration of(HttpHeaders headers, Instant now) {
     String value = headers.firstValue("Retry-After").orElse("").strip();
     Instant from = headers.firstValue("Date").flatMap(RetryAfter::date).orElse(now);

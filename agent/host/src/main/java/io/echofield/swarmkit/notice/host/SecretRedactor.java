@@ -15,28 +15,31 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The parts of an address that no message may show. Servers repeat them: a page that is not found,
- * or a recipient that is refused.
+ * Removes the secret parts of an address from server responses. Servers echo them, for example in a
+ * 404 page or when rejecting a recipient.
  */
 final class SecretRedactor {
-  /** Names in addresses, which servers use in their answers too. */
+  /**
+   * Option names in addresses. They are not redacted, because servers use the same words in
+   * responses.
+   */
   private static final Set<String> OPTIONS = Set.of("from", "to", "tls", "token", "server");
 
   private static final String HIDDEN = "...";
   private static final int SECRET_CHARACTERS_MIN = 3;
 
   /**
-   * Shorter words in headers are Basic and Bearer. A shorter secret is hidden only where it stands
-   * alone, not within a word.
+   * Minimum length of a secret that is redacted even inside a word. Shorter words in headers, such
+   * as Basic and Bearer, are not secrets.
    */
   private static final int LONG_CHARACTERS_MIN = 8;
 
-  /** Usual words in a path, such as {@code api} and {@code v3}. */
+  /** Matches common, non-secret words in a path, such as {@code api} and {@code v3}. */
   private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|[a-z][0-9]|[a-z.]{1,16}");
 
   private static final Pattern MAIL_ADDRESS = Pattern.compile("(?<![^\\s<>])[^\\s<>@]*+@[^\\s<>]+");
 
-  /** Longest first, because one may be a part of another. */
+  /** The strings to redact, longest first, because one may contain another. */
   private final Set<String> secrets =
       new TreeSet<>(
           Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
@@ -96,7 +99,7 @@ final class SecretRedactor {
               HIDDEN);
     }
     words = MAIL_ADDRESS.matcher(words).replaceAll(HIDDEN);
-    // In parts, because a clean text is shorter than some reasons.
+    // Sanitise word by word, because AlertText.clean would truncate a long reason.
     String clean =
         Stream.of(words.split("\\s+", charactersMax))
             .map(AlertText::clean)

@@ -20,12 +20,12 @@ import javax.net.ssl.SSLException;
 
 /** Checks whether a server can be reached, and why not. */
 final class ServerProbe {
-  /** Enough for a satellite link, or a modem that has to wake up. */
+  /** Connect timeout, long enough for a satellite link or a modem that has to wake up. */
   static final int CONNECT_MILLIS_MAX = 30_000;
 
   private ServerProbe() {}
 
-  /** Connects, and sends the server nothing. */
+  /** Whether the server accepts a connection. Sends it no data. */
   static boolean is(Address address, ClientProxies proxies) {
     if (address.service() != Address.Service.MAIL) {
       try {
@@ -48,7 +48,7 @@ final class ServerProbe {
   private static boolean isBy(ProxyServer proxy, Address address) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), CONNECT_MILLIS_MAX);
-      if (address.tls()) { // for others, few proxies allow a tunnel
+      if (address.tls()) { // Few proxies allow a tunnel to a port without TLS.
         Tunnel.open(socket, proxy, address.host(), address.port(), CONNECT_MILLIS_MAX);
       }
       return true;
@@ -80,7 +80,10 @@ final class ServerProbe {
     return "no connection to " + service.name() + ": " + last(e);
   }
 
-  /** The innermost message tells most. Some exceptions have none. */
+  /**
+   * Returns the first line of the innermost message in a chain of causes, which is the most
+   * specific. Some exceptions have none.
+   */
   private static String last(Throwable e) {
     String message = "";
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {

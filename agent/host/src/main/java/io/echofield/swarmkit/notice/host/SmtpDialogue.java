@@ -13,16 +13,19 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /**
  * One connection to a mail server, which remembers the replies. The library's exceptions omit some
- * of them, and do not show whether the server may have the mail. One thread.
+ * of them, and do not show whether the server may have the mail. Not thread-safe.
  */
 final class SmtpDialogue extends SMTPTransport {
-  /** The longest that RFC 5321, 4.5.3.2, asks for the greeting and for commands. */
+  /** Timeout for the greeting and for commands: the longest that RFC 5321, 4.5.3.2, recommends. */
   static final int COMMAND_MILLIS_MAX = 5 * 60_000;
 
-  /** The same for the reply to the mail: giving up earlier causes duplicates. */
+  /**
+   * Timeout for the reply to the message data (RFC 5321, 4.5.3.2). Giving up earlier causes
+   * duplicates.
+   */
   private static final int MAIL_MILLIS_MAX = 10 * 60_000;
 
-  /** The result is known before RSET and QUIT. */
+  /** Timeout for RSET and QUIT. It is short, because the result is already known. */
   private static final int CLOSING_MILLIS_MAX = 2_000;
 
   /** The server's reply to a command; the command of its greeting is empty. */
@@ -31,30 +34,33 @@ final class SmtpDialogue extends SMTPTransport {
       return code >= 400;
     }
 
-    /** 552 to RCPT is an old code for 452. Source: RFC 5321, 4.5.3.1.10. */
+    /**
+     * Whether the failure is permanent. 552 to RCPT is an old code for 452. Source: RFC 5321,
+     * 4.5.3.1.10.
+     */
     boolean isPermanent() {
       return code >= 500 && !(code == 552 && command.equals("RCPT"));
     }
 
-    /** The text may contain secrets. */
+    /** Omits the reply's text, which may contain secrets. */
     @Override
     public String toString() {
       return command + " " + code;
     }
   }
 
-  // fixed
+  // Set at construction.
   private final Address server;
   private final Socket socket;
 
-  // the dialogue so far
+  // State of the SMTP session.
   private final List<Reply> receivers = new ArrayList<>();
   private String command = "";
   private Optional<Reply> refusal = Optional.empty();
   private boolean handedOver;
   private Optional<String> receipt = Optional.empty();
 
-  /** {@code socket}: the connection below TLS. */
+  /** Creates a session; {@code socket} is the plain connection underneath TLS. */
   SmtpDialogue(Session session, Address server, Socket socket) {
     super(session, new URLName("smtp", server.host(), server.port(), null, null, null));
     this.server = server;

@@ -6,14 +6,17 @@ import io.echofield.swarmkit.notice.DeliveryException;
 import java.net.URI;
 import java.util.Map;
 
-/** Sends as a bot. Without a {@code parse_mode} Telegram shows the text as it is. */
+/**
+ * Sends alerts through a Telegram bot. Without a {@code parse_mode} Telegram shows the text as it
+ * is.
+ */
 record TelegramSender(WebClient web) implements DeliveryService {
 
   @Override
   public String send(Address to, Alert alert) throws DeliveryException {
     String text = alert.link().isEmpty() ? "{text}" : "{text}\\n{link}";
     String chat = "{\"chat_id\":\"" + to.path() + "\",\"text\":\"" + text + "\",";
-    // Telegram knows no thread 1: the topic "General" gets what names none.
+    // Telegram has no thread 1: messages without a thread ID go to the "General" topic.
     String topic = to.options().getOrDefault("topic", "1");
     String thread = topic.equals("1") ? "" : "\"message_thread_id\":" + topic + ",";
     String template = chat + thread + "\"link_preview_options\":{\"is_disabled\":true}}";

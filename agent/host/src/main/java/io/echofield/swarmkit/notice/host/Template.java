@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * A string with placeholders for the parts of an alert, such as {@code {text}}. Each part is
- * escaped for where it stands. Pure.
+ * escaped for its context. Has no side effects.
  */
 public final class Template {
   /** The kind of text around a placeholder. */
@@ -37,7 +37,7 @@ public final class Template {
       this.type = type;
     }
 
-    /** The type of a body that has no header of its own for that. */
+    /** Returns the default Content-Type of a body in this format. */
     String type() {
       return type;
     }
@@ -61,12 +61,15 @@ public final class Template {
 
   private static final Pattern PLACE = Pattern.compile("\\{([a-z]+)}");
 
-  /** What is meant as a placeholder, also {@code {Text}} and Zabbix's {@code {ALERT.MESSAGE}}. */
+  /**
+   * Matches anything that looks like a placeholder, including {@code {Text}} and Zabbix's {@code
+   * {ALERT.MESSAGE}}.
+   */
   private static final Pattern LIKE_PLACE = Pattern.compile("\\{([A-Za-z_.]+)}");
 
   private static final Pattern TEXT_PLACE = Pattern.compile("\\{(?:text|markdown|html)}");
 
-  /** What {@code curl -d} sends as a form: several fields, or one with a usual name. */
+  /** Matches form data as {@code curl -d} sends it: several fields, or one with a common name. */
   private static final Pattern LIKE_FORM =
       Pattern.compile("\\w+=[^&]*&[\\w.\\[\\]-]+=|(?:text|message|msg|body|content|payload)=\\{");
 
@@ -76,31 +79,34 @@ public final class Template {
   private static final String FOREIGN =
       "has a placeholder of another tool; write {text} for the alert, and no variables";
 
-  /** What Markdown gives a meaning; some only at the beginning. */
+  /**
+   * Matches characters that are special in Markdown, some of them only at the start of the text.
+   */
   private static final Pattern MARKDOWN =
       Pattern.compile("[\\\\`*_~|<>\\[\\]()&!]|^[#+=-]|(?<=^[0-9]{1,9})[.)]");
 
-  /** Browsers encode these too. */
+  /** Matches characters that must be percent-encoded in a URL, as browsers do. */
   private static final Pattern NOT_IN_URLS = Pattern.compile("[^!-~]|[\"<>\\\\^`{|}]");
 
-  /** Detects an unquoted placeholder, among others. */
+  /** Sample alert for validating templates. It reveals errors such as an unquoted placeholder. */
   private static final Alert SAMPLE =
       new Alert("base", "a \"quoted\" \\ text", "a-1", Instant.EPOCH, true);
 
-  /** For URLs without placeholders. */
+  /** An empty alert, for expanding URLs that have no placeholders. */
   static final Alert EMPTY = new Alert("", "", "", Instant.EPOCH, false);
 
   private Template() {}
 
-  /** Returns what a webhook gets without a template, and every topic. */
+  /** Returns the default JSON template, used for MQTT topics and for webhooks without their own. */
   static String usual(Alert alert) {
     return alert.link().isEmpty() ? USUAL : USUAL.replaceFirst("}$", ",\"link\":\"{link}\"}");
   }
 
   /**
-   * Returns what is wrong with a template of a body, to follow the name of the setting.
+   * Validates a body template. Returns the error, worded to follow the setting's name, or empty if
+   * it is valid.
    *
-   * @param contentType the header of this name; empty if there is none
+   * @param contentType the value of the Content-Type header; empty if there is none
    */
   public static Optional<String> fault(String template, String contentType) {
     boolean lacksText = !TEXT_PLACE.matcher(template).find();
@@ -117,14 +123,17 @@ public final class Template {
                             + " quotes: \"{text}\""));
   }
 
-  /** Returns whether the release 0.1.0 accepts it. Placeholders of other tools stay as they are. */
+  /**
+   * Whether release 0.1.0 accepts the template. Placeholders of other tools are allowed and left
+   * unexpanded.
+   */
   public static boolean isUsable(String template, String contentType) {
     Form form = form(template, contentType);
     return PLACE.matcher(template).results().allMatch(place -> NAMES.contains(place.group(1)))
         && (form != Form.JSON || isJson(fill(template, form, SAMPLE)));
   }
 
-  /** As {@link #fault}, for the URL of a webhook. */
+  /** Validates a webhook URL; see {@link #fault}. */
   public static Optional<String> urlFault(String url) {
     return unknownPlace(withoutUser(url))
         .or(
@@ -134,7 +143,7 @@ public final class Template {
                     : Optional.of("must be a URL; write a lone % as %25"));
   }
 
-  /** As {@link #isUsable}, for the URL of a webhook. */
+  /** Whether release 0.1.0 accepts the webhook URL; see {@link #isUsable}. */
   public static boolean isUsableUrl(String url) {
     try {
       uri(url, SAMPLE);
@@ -144,7 +153,7 @@ public final class Template {
     }
   }
 
-  /** As {@link #fault}, for the value of a header. */
+  /** Validates a header value; see {@link #fault}. */
   public static Optional<String> headerFault(String value) {
     return unknownPlace(value);
   }
@@ -200,7 +209,8 @@ public final class Template {
       while (parser.nextToken() != null) {
         roots += parser.getParsingContext().inRoot() ? 1 : 0;
       }
-      // The end of an object or list is in the root, not its beginning.
+      // The parser is in the root context only at the end of a top-level value, so each is counted
+      // once.
       return roots == 1;
     } catch (IOException e) {
       return false;
@@ -241,7 +251,7 @@ public final class Template {
     };
   }
 
-  /** The URL with the parts of an alert, and without a user. */
+  /** Returns the URL with its placeholders expanded and its user info removed. */
   static URI uri(String template, Alert alert) {
     String url = withoutUser(fill(template, Form.URL, alert));
     return URI.create(
@@ -250,7 +260,7 @@ public final class Template {
             .replaceAll(found -> Matcher.quoteReplacement(encoded(found.group()))));
   }
 
-  /** The same whenever an alert is sent again, and different for any other. */
+  /** Returns an ID that is unique to the alert and stays the same when it is resent. */
   static String id(Alert alert) {
     String all =
         String.join("\n", alert.node(), alert.incident(), alert.time().toString(), alert.text());
@@ -262,7 +272,9 @@ public final class Template {
     return new String(JsonStringEncoder.getInstance().quoteAsString(text));
   }
 
-  /** A space is %20 everywhere, but a plus only in the query. */
+  /**
+   * Percent-encodes a string. A space becomes %20, because a plus means a space only in the query.
+   */
   private static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }

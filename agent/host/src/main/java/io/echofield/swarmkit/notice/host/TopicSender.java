@@ -5,7 +5,7 @@ import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.TopicPublisher;
 
-/** Publishes on the MQTT brokers of this node. */
+/** Publishes alerts to a topic on this node's MQTT brokers. */
 record TopicSender(String name, String topic, TopicPublisher publisher) implements AlertSender {
 
   @Override

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
   static final int BYTES_MAX = 8_192;
 
-  /** After this time, the status and what has arrived of the body are the response. */
+  /** Timeout for reading the body. After it, the part received so far is used. */
   private static final long SECONDS_MAX = 60;
 
   private final CompletableFuture<String> text = new CompletableFuture<>();
@@ -53,7 +53,9 @@ final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
     }
   }
 
-  /** A truncated response still has a valid status. */
+  /**
+   * Completes with the part received so far, because a truncated response still has a valid status.
+   */
   @Override
   public void onError(Throwable cause) {
     onComplete();

@@ -26,16 +26,21 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Calls web services. Any thread. */
+/** Calls web services. Thread-safe. */
 final class WebClient {
   private static final Duration CONNECT_MAX = Duration.ofMillis(ServerProbe.CONNECT_MILLIS_MAX);
 
-  /** HTTP sets no timeout. Gateways answer when they have sent the message, as mail servers do. */
+  /**
+   * Response timeout; HTTP defines none. It is long because gateways, like mail servers, respond
+   * only after sending the message.
+   */
   private static final Duration ANSWER_MAX = Duration.ofMinutes(5);
 
   private static final int WORDS_CHARACTERS_MAX = 110;
 
-  /** A proxy passed the request on and got no answer in time; 524 is Cloudflare's status. */
+  /**
+   * Statuses with which a proxy reports that a forwarded request timed out; 524 is Cloudflare's.
+   */
   private static final Set<Integer> UNANSWERED = Set.of(504, 524);
 
   /** Transient errors: request timeout and rate limit. */
@@ -44,7 +49,7 @@ final class WebClient {
   private final Tls tls;
   private final ClientProxies proxies;
 
-  // Created when they are first needed, because they have threads of their own.
+  // The clients are created lazily, because each starts its own threads.
   private HttpClient direct;
   private HttpClient proxied;
   private ProxyServer proxy;
@@ -57,10 +62,10 @@ final class WebClient {
   /**
    * Makes a request, and follows no redirect.
    *
-   * @param service whose name stands in all messages
-   * @param body empty: none
-   * @return the status and a few words
-   * @throws DeliveryException if the response is no success
+   * @param service the service, whose name is used in all messages
+   * @param body the request body, or empty for none
+   * @return the status and a short excerpt of the response
+   * @throws DeliveryException if the request fails or the response reports an error
    */
   String call(Address service, URI target, String method, Map<String, String> headers, String body)
       throws DeliveryException {
@@ -79,7 +84,7 @@ final class WebClient {
       closeAfterwards(builder);
       request = builder.build();
     } catch (IllegalArgumentException e) {
-      // The exception shows the URL or the header.
+      // Omit the cause, because its message contains the URL or a header, which may be secret.
       throw new DeliveryException("the address of " + name + " is invalid", true, null);
     }
     HttpResponse<String> answer;
@@ -98,7 +103,8 @@ final class WebClient {
     Optional<LoginPage> login =
         LoginPage.of(status, answer.headers().firstValue("Location"), target.toString());
     if (login.isPresent()) {
-      // The destination works again after the login. The page's path may have secrets.
+      // A captive portal is a temporary failure. Show only its site, because the path may contain
+      // secrets.
       throw new DeliveryException(
           LoginPage.REASON
               + " and does not let this node through to "
@@ -119,17 +125,21 @@ final class WebClient {
     return judged(answer, service, new SecretRedactor(service, headers.values()));
   }
 
-  /** Routers forget an idle connection, and a request on it would wait for the whole timeout. */
+  /**
+   * Disables keep-alive. Routers drop idle connections, and a request on one would wait for the
+   * whole timeout.
+   */
   private static void closeAfterwards(HttpRequest.Builder request) {
     try {
       request.setHeader("Connection", "close");
     } catch (IllegalArgumentException e) {
-      // A program that embeds the agent used the JDK's client before ClientProxies allowed this.
+      // The header stays restricted if an embedding program used the JDK's client before
+      // ClientProxies allowed it.
       return;
     }
   }
 
-  /** Returns the status and a few words of a successful response. */
+  /** Returns the status and a short excerpt of a successful response; throws for any other. */
   private static String judged(HttpResponse<String> answer, Address service, SecretRedactor secrets)
       throws DeliveryException {
     int status = answer.statusCode();
@@ -174,11 +184,15 @@ final class WebClient {
         : DeliveryException.busy(message + "; it asked to wait " + time, retryAfter);
   }
 
-  /** Sends a request through the proxy, and directly if one of the environment does not help. */
+  /**
+   * Sends a request through the proxy, if any. Falls back to a direct connection if a proxy from
+   * the environment fails.
+   */
   private HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
     URI target = request.uri();
     ProxyException refusal;
-    AtomicInteger said = new AtomicInteger(); // also if the response breaks off after its status
+    // Keeps the status even if the rest of the response is lost.
+    AtomicInteger said = new AtomicInteger();
     try {
       Optional<ProxyServer> by = proxies.find(target);
       if (by.isEmpty()) {
@@ -198,7 +212,7 @@ final class WebClient {
       Optional<ProxyException> refused = proxies.refusalBy(target, status);
       if (refused.isEmpty()
           || (refused.get().isOnlyWay() && status != ClientProxies.LOGIN_WANTED)) {
-        return answer; // perhaps with words of the service
+        return answer; // The response may contain the service's own explanation.
       }
       refusal = refused.get();
     } catch (ProxyException e) {
@@ -245,7 +259,7 @@ final class WebClient {
         .sslContext(tls.context());
   }
 
-  /** Where a redirect leads, without its path. */
+  /** Returns the origin of a redirect's target. */
   private static String host(HttpResponse<?> answer) {
     try {
       URI target = answer.uri().resolve(answer.headers().firstValue("Location").orElse(""));
@@ -270,7 +284,7 @@ final class WebClient {
     String reason = ServerProbe.reason(e, service);
     if (ExceptionCauses.has(e, ConnectException.class)
         || ExceptionCauses.has(e, SSLHandshakeException.class)) {
-      return new DeliveryException(reason, e); // before the request was sent
+      return new DeliveryException(reason, e); // The failure occurred before the request was sent.
     }
     return DeliveryException.unknown(reason, e);
   }

@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Calls a URL with the text that the service behind it wants.
+ * Sends alerts to a webhook, in the format that its template defines.
  *
- * @param form with the method, the headers and the template
+ * @param form supplies the HTTP method, headers and template
  */
 record WebhookSender(WebClient web, Destination form) implements DeliveryService {
   private static final String TYPE = "Content-Type";
@@ -45,7 +45,7 @@ record WebhookSender(WebClient web, Destination form) implements DeliveryService
     try {
       return Template.uri(to.url(), alert);
     } catch (IllegalArgumentException e) {
-      // The exception shows the URL.
+      // Omit the cause, because its message contains the URL, which may be secret.
       throw new DeliveryException(
           "the address of the " + to.name() + " is not a valid URL", true, null);
     }

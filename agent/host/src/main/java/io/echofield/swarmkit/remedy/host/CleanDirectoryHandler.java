@@ -26,8 +26,8 @@ import java.util.SortedMap;
  *   <li>{@code until}: stops when this percentage of the disk is free; the oldest files are deleted
  *       first
  *   <li>{@code as}: the user who deletes
- *   <li>{@code sure}: {@code true} lets it delete where data usually stays, see {@link
- *       CleanableFolder#rehearsal}
+ *   <li>{@code sure}: {@code true} allows deleting outside temporary and log directories, see
+ *       {@link CleanableFolder#rehearsal}
  *   <li>{@code max_files}: default {@value #FILES_DEFAULT}, at most {@value #FILES_MAX}
  * </ul>
  *
@@ -42,23 +42,23 @@ import java.util.SortedMap;
  * disk. That tells a rule that cleaning does not help. In the node's own {@code tmp}, nothing to
  * delete is a success.
  *
- * @param dataFolder of this node, never cleaned except for its {@code tmp}
- * @param home of the user that runs this node, never cleaned
- * @param mounts knows which disk the folders were on before
+ * @param dataFolder the node's data folder, never cleaned except for its {@code tmp}
+ * @param home the home folder of the node's user, never cleaned
+ * @param mounts detects folders whose disk is no longer mounted
  */
 public record CleanDirectoryHandler(Path dataFolder, Path home, InstantSource clock, Mounts mounts)
     implements RemediationHandler {
   public static final String NAME = "clean-directory";
 
-  /** Most files deleted in one run; the result says that there are more. */
+  /** Maximum number of files deleted in one run. The result reports if more remain. */
   public static final int FILES_MAX = 100_000;
 
   static final int FILES_DEFAULT = 10_000;
 
-  /** Percentage that deletes all old files. */
+  /** Value of {@code until} with which all old files are deleted. */
   private static final int ALL = 100;
 
-  /** Most file accesses that are spent on deleting the oldest files first. */
+  /** Budget of file accesses for deleting files in order of age. */
   private static final int ORDER_LOOKS = 100_000;
 
   @Override
@@ -98,7 +98,7 @@ public record CleanDirectoryHandler(Path dataFolder, Path home, InstantSource cl
     String path = Parameters.required(parameters, "path");
     Path folder = CleanableFolder.named(path, dataFolder, home);
     if (ProgramHandler.isAsRoot(parameters) && !folder.equals(Path.of(path))) {
-      // Others could change the link.
+      // Root must not follow a symbolic link that other users could redirect.
       throw OneLine.failure("root follows no link to " + path + "; name " + folder);
     }
     refuseWithoutDisk(Path.of(path), folder);
@@ -141,8 +141,8 @@ public record CleanDirectoryHandler(Path dataFolder, Path home, InstantSource cl
   }
 
   /**
-   * Returns the times up to which files are deleted, one step after the other: single files if
-   * there are few, otherwise groups of similar age.
+   * Returns the cut-off times of successive deletion passes: one per file if there are few files,
+   * otherwise one per group of similar age.
    */
   static List<Long> steps(List<Long> ascending) {
     int files = Math.max(1, ascending.size());

@@ -20,16 +20,16 @@ import java.util.stream.Stream;
  * mistyped path must not destroy a system or a home folder.
  */
 public final class CleanableFolder {
-  /** Confirms that an action may delete where data usually stays. */
+  /** Name of the parameter that allows deleting outside temporary and log directories. */
   public static final String SURE = "sure";
 
-  /** Where data comes and goes, seen from the root of a system. */
+  /** Space-separated folders for transient data, relative to the file system root. */
   static final String PASSING =
       "data home media mnt run/media srv tmp var/cache var/log var/spool var/tmp";
 
   private static final List<Path> PASSING_FOLDERS = paths(PASSING);
 
-  /** Those where packages have files too. */
+  /** Transient-data folders in which packages also install files. */
   private static final List<Path> WITH_PACKAGES = paths("var/cache var/log var/spool");
 
   private static final Path SPOOL = Path.of("/var/spool");
@@ -41,7 +41,9 @@ public final class CleanableFolder {
               + " var/spool/at var/spool/cron");
   private static final List<Path> OF_HOMES = paths("home Users");
 
-  /** Has the settings of many programs, which nothing tells from their data. */
+  /**
+   * The folder with the state of many programs, where settings cannot be told from disposable data.
+   */
   private static final Path OF_PROGRAMS = Path.of("/var/lib");
 
   private static final long LOOK_SECONDS_MAX = 5;
@@ -55,8 +57,8 @@ public final class CleanableFolder {
   /**
    * Returns the real path of a folder that may be cleaned.
    *
-   * @param dataFolder of this node: only its folder {@code tmp} may be cleaned
-   * @param home of the user that runs this node
+   * @param dataFolder the node's data folder, of which only {@code tmp} may be cleaned
+   * @param home the home folder of the node's user
    * @throws RemedyException with the reason if it may not be cleaned
    */
   public static Path check(String text, Path dataFolder, Path home) throws RemedyException {
@@ -66,7 +68,7 @@ public final class CleanableFolder {
     return folder;
   }
 
-  /** Refuses a folder whose own files a system needs, and finds those below it. */
+  /** Returns the protected files below a folder; fails if the folder itself is protected. */
   static NeededFiles needed(String text, Path folder, Path dataFolder, long deadlineNanos)
       throws RemedyException {
     try {
@@ -79,7 +81,7 @@ public final class CleanableFolder {
     }
   }
 
-  /** Returns the real path of a folder that may be cleaned as far as names tell. */
+  /** Validates a folder by its path, without reading its contents, and returns its real path. */
   static Path named(String text, Path dataFolder, Path home) throws RemedyException {
     Path path = path(text);
     if (!path.isAbsolute() || !path.equals(path.normalize())) {
@@ -99,11 +101,11 @@ public final class CleanableFolder {
   }
 
   /**
-   * Returns the usual name of a folder where a system has links for the folders of these rules,
-   * such as /srv/video for /var/srv/video; otherwise the folder itself. Only homes have one where
-   * the link itself leads, because nobody may clean all of them.
+   * Maps a real path back to its conventional name if a standard folder is a symbolic link, such as
+   * /var/srv/video to /srv/video; otherwise returns it unchanged. The link's target itself is
+   * mapped only for the parent of the home folders, which must never be cleaned.
    *
-   * @param target where a link leads
+   * @param target resolves a symbolic link
    */
   static Path byLink(Path real, UnaryOperator<Path> target) {
     boolean isUsual = PASSING_FOLDERS.stream().anyMatch(real::startsWith);
@@ -125,12 +127,12 @@ public final class CleanableFolder {
   }
 
   /**
-   * Returns why an action only says what it would delete, with what to do; empty if it may delete,
-   * or if the handler refuses the folder anyway. Compares only names, so that no disk can delay it.
-   * The handler asks again about the real folder.
+   * Returns why an action is restricted to dry runs, with advice; empty if it may delete, or if the
+   * handler rejects the folder anyway. Compares only names, so that a hung disk cannot block it.
+   * The handler repeats the check with the real path.
    *
-   * @param parameters of {@link CleanDirectoryHandler}
-   * @param dataFolder of this node; its {@code tmp} needs no confirmation
+   * @param parameters the parameters of {@link CleanDirectoryHandler}
+   * @param dataFolder the node's data folder, whose {@code tmp} needs no confirmation
    */
   public static Optional<String> rehearsal(SortedMap<String, String> parameters, Path dataFolder) {
     try {
@@ -142,7 +144,7 @@ public final class CleanableFolder {
     }
   }
 
-  /** As the other one, for a folder that a path leads to. */
+  /** Returns why cleaning a resolved folder is restricted to dry runs; empty if it is not. */
   static Optional<String> rehearsal(SortedMap<String, String> parameters, Path folder, Path data) {
     if (YesNo.of(parameters.getOrDefault(SURE, "")).orElse(false)) {
       return Optional.empty();
@@ -150,7 +152,7 @@ public final class CleanableFolder {
     boolean passes =
         (PASSING_FOLDERS.stream().anyMatch(folder::startsWith) && !folder.equals(SPOOL))
             || folder.startsWith(data.resolve(TEMP));
-    // The handler knows the home of its user; here the data folder stands in for it.
+    // Only the handler knows its user's home folder, so pass the data folder in its place.
     return passes || ban(folder, data, data).isPresent()
         ? Optional.empty()
         : Optional.of(
@@ -169,7 +171,7 @@ public final class CleanableFolder {
     }
   }
 
-  /** Returns the folders that belong to the system, also those below others. */
+  /** Returns the system folders, including nested ones such as {@code /var/spool/cron}. */
   static Stream<Path> systemFolders() {
     return OF_THE_SYSTEM.stream();
   }
@@ -203,7 +205,9 @@ public final class CleanableFolder {
         : Optional.empty();
   }
 
-  /** Whether a folder is the node's own one for temporary files. */
+  /**
+   * Whether a folder is inside the node's data folder, of which only {@code tmp} can be cleaned.
+   */
   static boolean isOwn(Path real, Path dataFolder) throws RemedyException {
     return real.startsWith(real(dataFolder));
   }

@@ -38,10 +38,10 @@ public record CollectDiagnosticsHandler(
   public static final String NAME = "collect-diagnostics";
   public static final String FOLDER = "diagnostics";
 
-  /** Beyond this number the oldest files are deleted. */
+  /** Maximum number of reports to keep. The oldest are deleted. */
   static final int FILES_MAX = 10;
 
-  /** Longest file in characters; the rest is cut. */
+  /** Maximum length of a report in characters. The rest is truncated. */
   static final int FILE_CHARACTERS_MAX = 65_536;
 
   private static final DateTimeFormatter STAMP =
@@ -51,8 +51,8 @@ public record CollectDiagnosticsHandler(
   private static final int MOUNTS_MAX = 100;
 
   /**
-   * {@code nodeSummary}: returns the state of the node, in any number of lines; called from the
-   * worker thread.
+   * Creates a handler without a report listener. {@code nodeSummary} describes the node's state in
+   * any number of lines, and is called on the worker thread.
    */
   public CollectDiagnosticsHandler(
       Path dataFolder, InstantSource clock, Supplier<String> nodeSummary) {
@@ -134,7 +134,8 @@ public record CollectDiagnosticsHandler(
   }
 
   /**
-   * Returns device, folder, type and whether it is writable. Other options may contain user names.
+   * Lists each mount's device, mount point, type and ro/rw flag. Other options are omitted, because
+   * they may contain user names.
    */
   private static String mounts() {
     return kernel(Path.of("/proc/self/mounts"))

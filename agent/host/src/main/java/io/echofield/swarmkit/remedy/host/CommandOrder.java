@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The order behind {@code echofield run}. It runs a command as the only line of a shared script, so
- * with exactly the same rights.
+ * The action that implements {@code echofield run}. It runs a command as the only line of a shared
+ * script, so with exactly the same rights.
  */
 public final class CommandOrder {
   private static final long MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
@@ -34,14 +34,18 @@ public final class CommandOrder {
 
   private CommandOrder() {}
 
-  /** Returns the output as far as a task's result has it. That is complete unless it is marked. */
+  /**
+   * Reconstructs a command's output from a task result. It is complete unless the result is marked
+   * as truncated.
+   */
   public static CommandOutput ofResult(String result) {
     boolean isEmpty = result.isEmpty() || result.equals(ScriptOutput.NOTHING);
     return CommandOutput.plain(isEmpty ? "" : result + "\n", !result.startsWith(OneLine.CUT));
   }
 
   /**
-   * Returns a task's result, which is marked as cut unless {@link #ofResult} restores all from it.
+   * Converts a command's output to a task result, marked as truncated unless {@link #ofResult}
+   * restores it exactly.
    */
   static String result(CommandOutput output) {
     String printed =

@@ -25,7 +25,7 @@ public record DiagnosedHandler(RemediationHandler handler, RemediationHandler di
     return OneLine.result(handler.run(parameters, false, deadlineNanos) + "; " + traces);
   }
 
-  /** Fails if what the action names does not exist. */
+  /** Fails if the action's target does not exist. */
   private void refuseMissing(SortedMap<String, String> parameters, long deadlineNanos)
       throws RemedyException {
     try {
@@ -34,7 +34,8 @@ public record DiagnosedHandler(RemediationHandler handler, RemediationHandler di
       if (e.isUntried()) {
         throw e;
       }
-      // This user may not even look, but root may act.
+      // Ignore other failures: this user may lack permission for the dry run, while the real run is
+      // made as root.
     }
   }
 

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Finds how long a file has been in its place.
+ * Determines when a file was last modified or moved into its folder.
  *
- * <p>A copy can keep the date of its original ({@code cp -p}, rsync, tar), so the last change of
- * the file or its entry counts as well. A numbered log is judged by its creation instead, because
- * log rotation renames each of them every day.
+ * <p>A copy can keep the modification time of its original ({@code cp -p}, rsync, tar), so the
+ * ctime is considered too. For a numbered log the creation time is used instead, because log
+ * rotation renames it every day.
  */
 final class FileAge {
   private static final Pattern NUMBERED = Pattern.compile(".+\\.[0-9]{1,4}(\\.(gz|xz|bz2|zst))?");
@@ -23,11 +23,12 @@ final class FileAge {
   private FileAge() {}
 
   /**
-   * Returns the later of the file's date and its arrival.
+   * Returns the later of the file's modification time and the time at which it arrived in its
+   * folder.
    *
    * @param attributes as read through the open folder
-   * @param clock corrects both
-   * @throws IOException if another file has replaced it
+   * @param clock corrects both timestamps
+   * @throws IOException if the file was replaced after {@code attributes} were read
    */
   static long millis(Path path, BasicFileAttributes attributes, FileClock clock)
       throws IOException {
@@ -38,7 +39,7 @@ final class FileAge {
     }
     FileTime modified = attributes.lastModifiedTime();
     FileTime born = attributes.creationTime();
-    // If the creation time is unknown, the JDK returns the date instead.
+    // If the creation time is unknown, the JDK returns the modification time instead.
     boolean byBirth =
         NUMBERED.matcher(path.getFileName().toString()).matches() && !born.equals(modified);
     FileTime arrived = byBirth ? born : (FileTime) now.get("ctime");

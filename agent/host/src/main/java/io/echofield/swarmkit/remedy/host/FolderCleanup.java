@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Deletes files in one folder, once. Every step uses an open folder (openat, unlinkat), so that a
- * folder that is replaced by a link in the meantime leads nowhere else.
+ * A single cleanup of one folder. Every operation is relative to an open directory (openat,
+ * unlinkat), so that swapping a folder for a symbolic link cannot redirect it.
  */
 final class FolderCleanup {
-  /** Levels of subfolders that are entered; deeper files stay. */
+  /** Maximum recursion depth. Deeper files are kept. */
   static final int DEPTH_MAX = 32;
 
   private static final int EXAMPLES_MAX = 2;
@@ -58,7 +58,7 @@ final class FolderCleanup {
 
   private Optional<FileClock> clock = Optional.empty();
 
-  /** Folders that the system needs as they are. */
+  /** Number of protected folders that were skipped. */
   private long leftOut;
 
   private String firstLeftOut = "";
@@ -67,7 +67,7 @@ final class FolderCleanup {
   private long biggestBytes;
   private String biggest = "";
 
-  /** Arrival times of the files to delete, while they are only listed. */
+  /** Collects the timestamps of deletable files during {@link #survey}; empty otherwise. */
   private Optional<List<Long>> surveyed = Optional.empty();
 
   FolderCleanup(
@@ -87,7 +87,7 @@ final class FolderCleanup {
   }
 
   /**
-   * Cleans once. The counts continue from one call to the next.
+   * Makes one deletion pass. The totals accumulate across calls.
    *
    * @param changedBeforeMillis deletes only files that arrived and changed before this time
    * @throws IOException if the folder itself cannot be read
@@ -117,7 +117,7 @@ final class FolderCleanup {
 
   /**
    * Returns the highest folder from which this user may list all folders down to the one to clean.
-   * For root it is the top, so that no user can put a link in between.
+   * For root this is {@code /}, so that no user can insert a symbolic link into the path.
    */
   private Path top() {
     Path top = root.getParent();
@@ -167,8 +167,8 @@ final class FolderCleanup {
   }
 
   /**
-   * Describes how many files stayed, and why if they were old enough. After an early stop nobody
-   * knows how many there are.
+   * Describes the kept files and skipped folders. After an early stop the total is unknown, so it
+   * is given only if open files were kept.
    */
   String kept() {
     List<String> parts = new ArrayList<>();
@@ -200,7 +200,7 @@ final class FolderCleanup {
     return (dryRun ? "would delete " : "deleted ") + files();
   }
 
-  /** Describes the files that went, or would have. */
+  /** Describes the files that were deleted, or would be in a dry run. */
   String files() {
     StringBuilder text = new StringBuilder();
     text.append(files).append(files == 1 ? " file, " : " files, ").append(Texts.size(bytes));

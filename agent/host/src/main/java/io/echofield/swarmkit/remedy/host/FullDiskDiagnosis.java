@@ -88,7 +88,8 @@ record FullDiskDiagnosis(Path folder, long deadlineNanos) {
   }
 
   /**
-   * Treats a file as new only if the first listing was complete; otherwise its growth is unknown.
+   * Returns a file's size in the first listing. Treats a file as new only if the first listing was
+   * complete; otherwise its growth is unknown.
    */
   private long bytesBefore(Map<String, Sized> before, String key, Sized file) {
     boolean isNew = file.path().startsWith(folder) && before.size() < FILES_MAX;
@@ -169,7 +170,7 @@ record FullDiskDiagnosis(Path folder, long deadlineNanos) {
 
   /**
    * Returns the files in the folder, and those elsewhere on its disk that a process has open for
-   * writing. Uses their number on the disk as key: a renamed file has not grown.
+   * writing. Keyed by inode, so that a rename is not mistaken for growth.
    */
   private Map<String, Sized> look() {
     Map<String, Sized> files = new TreeMap<>();

@@ -20,8 +20,8 @@ import java.util.Map;
 final class GitIndex {
   static final String FOLDER = ".git";
   private static final String LINK = "gitdir: ";
-  private static final int SIGNATURE = 0x44495243; // DIRC
-  private static final int SPLIT = 0x6c696e6b; // link
+  private static final int SIGNATURE = 0x44495243; // "DIRC" in ASCII.
+  private static final int SPLIT = 0x6c696e6b; // "link" in ASCII: the split index extension.
   private static final int HEADER_BYTES = 12;
   private static final int HASH_BYTES = 20;
   private static final int STAT_BYTES = 40;
@@ -41,7 +41,8 @@ final class GitIndex {
    * Returns the folders at and below one folder of a working tree that have tracked files, each
    * with the first of them. Files like {@code .gitkeep} do not count: they only keep a folder.
    *
-   * @param tree has {@code .git}: a folder, or a file that names one
+   * @param tree the root of the working tree; its {@code .git} is a folder, or a file that points
+   *     to one
    * @throws IOException if the index cannot be read or understood
    */
   static Map<Path, String> tracked(Path tree, Path folder) throws IOException {
@@ -97,12 +98,12 @@ final class GitIndex {
     }
     bytes += name.size();
     int padding = Long.BYTES - bytes % Long.BYTES;
-    in.skipNBytes(padding - 1L); // the name's end is the first byte of it
+    in.skipNBytes(padding - 1L); // The name's terminating NUL was the first padding byte.
     position += bytes + padding;
     return name.toString(StandardCharsets.UTF_8);
   }
 
-  /** Looks at the extensions behind the entries: one of them moves entries to another file. */
+  /** Fails if the index has the split index extension, which moves entries to another file. */
   private void refuseSplit(DataInputStream in) throws IOException {
     long end = Files.size(index) - HASH_BYTES;
     while (position < end) {

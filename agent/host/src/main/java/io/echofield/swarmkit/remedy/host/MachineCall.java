@@ -6,7 +6,7 @@ import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** A call of a handler that runs programs on this machine. */
+/** An operation in which a handler runs local programs, with a deadline. */
 @FunctionalInterface
 interface MachineCall<T> {
   T run(long deadlineNanos) throws IOException, InterruptedException;
@@ -15,7 +15,7 @@ interface MachineCall<T> {
    * Runs the call with an earlier deadline, so that the handler returns in time even if a program
    * has to be killed.
    *
-   * @param deadlineNanos of the handler
+   * @param deadlineNanos the handler's deadline
    */
   static <T> T within(long deadlineNanos, MachineCall<T> call) throws RemedyException {
     try {

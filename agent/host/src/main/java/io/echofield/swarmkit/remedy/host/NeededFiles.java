@@ -22,29 +22,31 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which folders a system needs as they are, for one cleaning: those with files of installed
- * packages, of databases and of repositories.
+ * Determines which folders a cleanup must skip: those with files of installed packages, databases
+ * or repositories.
  *
- * <p>Reads what lies above the folder to clean once, and each folder below when it is asked about
- * it. Every reason is the end of a sentence about the folder, such as "holds the database x.db".
+ * <p>Inspects the ancestors of the folder to clean once, and each subfolder on demand. Every reason
+ * is the end of a sentence about the folder, such as "holds the database x.db".
  */
 final class NeededFiles {
-  /** Every program puts files here, so a database in it tells nothing about the others. */
+  /**
+   * Folders that all programs share. A database in one of them does not protect the other files.
+   */
   private static final List<Path> SHARED = List.of(Path.of("/tmp"), Path.of("/var/tmp"));
 
   private static final Set<String> PARTS_OF_DATABASES = Set.of("-wal", "-shm", "-journal");
 
-  /** Files of databases are made of blocks at least this long. */
+  /** Smallest block size of a database file. Its length is a multiple of this. */
   private static final int BLOCK_BYTES = 512;
 
   private static final int HEAD_BYTES = 20;
 
-  /** Folders that are tried before none is suggested. */
+  /** Maximum number of subfolders that are examined to suggest an alternative. */
   private static final int TRIES_MAX = 20;
 
   /**
-   * The first bytes of databases in one file, by where they begin: SQLite; GDBM; Berkeley DB as
-   * tree, hash and queue; LMDB; bbolt. Source: file(1), and files that these programs made.
+   * Offsets and magic numbers of single-file databases: SQLite; GDBM; Berkeley DB as tree, hash and
+   * queue; LMDB; bbolt. Source: file(1), and files that these programs made.
    */
   private static final List<Map.Entry<Integer, String>> HEADS =
       List.of(
@@ -60,14 +62,20 @@ final class NeededFiles {
   private final boolean shared;
   private final Optional<String> above;
 
-  /** Reasons for folders at and below the root that other files tell. */
+  /**
+   * Why folders at or below the root are protected, according to package lists, git indexes and the
+   * list of system folders.
+   */
   private final Map<Path, String> listed = new HashMap<>();
 
-  /** Spares a second look at the root, which may have very many files. */
+  /**
+   * Whether the root was found to be unprotected. Avoids scanning it twice, since it may be very
+   * large.
+   */
   private boolean isRootFree;
 
   /**
-   * Looks at what lies above a folder.
+   * Creates an instance and inspects the ancestors of {@code root}.
    *
    * @param root the real path of the folder to clean
    * @param shared whether unrelated programs put files into the root
@@ -84,7 +92,7 @@ final class NeededFiles {
   }
 
   /**
-   * Finds what this machine needs around and below a folder.
+   * Finds the protected files in and around a folder of this machine.
    *
    * @param mayHavePackages whether to look for files of packages, which takes time
    */
@@ -97,14 +105,14 @@ final class NeededFiles {
     return root;
   }
 
-  /** Returns why nothing in the root may be deleted, with what to do; empty if files may go. */
+  /** Returns why nothing in the root may be deleted, with advice; empty if it may be cleaned. */
   Optional<String> ban(long deadlineNanos) throws IOException {
     if (above.isPresent()) {
       return above.map(why -> "it " + why + "; choose another folder");
     }
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(root)) {
       if (!(stream instanceof SecureDirectoryStream<Path> folder)) {
-        return Optional.empty(); // the sweep refuses to begin
+        return Optional.empty(); // FolderCleanup refuses to run without a SecureDirectoryStream.
       }
       Optional<String> why = reason(folder, root, deadlineNanos);
       isRootFree = why.isEmpty();
@@ -145,11 +153,11 @@ final class NeededFiles {
   }
 
   /**
-   * Returns why nothing in a folder and below it may be deleted; empty if files may go. Stops at
-   * the deadline without a reason.
+   * Returns why nothing in a folder and below it may be deleted; empty if it may be cleaned. Stops
+   * at the deadline without a reason.
    *
-   * @param folder the root or one below it, open
-   * @param path of the same folder
+   * @param folder an open stream of the root or a subfolder
+   * @param path the path of {@code folder}
    */
   Optional<String> reason(SecureDirectoryStream<Path> folder, Path path, long deadlineNanos)
       throws IOException {
@@ -159,7 +167,7 @@ final class NeededFiles {
       return Optional.empty();
     }
     ProtectedData.Names names = new ProtectedData.Names(path, data -> true);
-    // The caller reads the names too, and each stream gives them once.
+    // Open a second stream, because the caller iterates over the first, which works only once.
     try (SecureDirectoryStream<Path> again =
         folder.newDirectoryStream(Path.of("."), LinkOption.NOFOLLOW_LINKS)) {
       for (Path entry : again) {
@@ -179,7 +187,7 @@ final class NeededFiles {
     return Optional.empty();
   }
 
-  /** Whether a file stays although others in its folder may go. */
+  /** Whether a file must be kept even though its folder may be cleaned. */
   boolean keeps(SecureDirectoryStream<Path> folder, Path path) throws IOException {
     String name = path.getFileName().toString();
     return name.startsWith(GitIndex.FOLDER)
@@ -217,19 +225,22 @@ final class NeededFiles {
         folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS))) {
       bytes = Channels.newInputStream(file).readNBytes(HEAD_BYTES);
     } catch (AccessDeniedException e) {
-      return false; // only its name can tell
+      return false; // An unreadable database can be recognised only by its name.
     }
     String head = new String(bytes, StandardCharsets.ISO_8859_1);
     return HEADS.stream().anyMatch(known -> head.startsWith(known.getValue(), known.getKey()));
   }
 
-  /** Looks at each folder above the root, and lists what git tracks below. */
+  /**
+   * Returns why an ancestor protects the root, if one does. Also records the folders with files
+   * that git tracks.
+   */
   private Optional<String> findAbove() {
     for (Path top = root.getParent(); top != null; top = top.getParent()) {
       Path below = top.relativize(root);
       Optional<ProtectedData> owner =
           find(top, new ProtectedData.Names(top, data -> !data.frees(below)));
-      // The machine's own root is a whole system, of course.
+      // Ignore /, which always matches "a whole system".
       if (owner.isPresent() && top.getNameCount() > 0) {
         return Optional.of("belongs to " + owner.get().what() + " in " + top);
       }
@@ -255,7 +266,7 @@ final class NeededFiles {
       }
       return Optional.empty();
     } catch (IOException | DirectoryIteratorException e) {
-      // This user may not list it, but can ask for single names.
+      // This user cannot list the folder, but can still test for individual names.
       return ProtectedData.plainNames()
           .filter(name -> Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS))
           .flatMap(name -> names.add(name).stream())

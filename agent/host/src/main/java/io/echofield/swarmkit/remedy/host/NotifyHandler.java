@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Notifies people: writes one line ({@code text}) to the log and to {@code notifications.log} in
  * the data folder. Can also send it to an address that accepts JSON ({@code webhook}), to an MQTT
- * topic ({@code topic}) and to a program like sendmail ({@code mail}). What cannot leave now leaves
- * later.
+ * topic ({@code topic}) and to a program like sendmail ({@code mail}). Alerts that cannot be
+ * delivered now are queued.
  */
 public record NotifyHandler(
     Path dataFolder, InstantSource clock, String node, AlertSink desk, String action)
@@ -45,14 +45,17 @@ public record NotifyHandler(
   private static final List<String> WAYS = List.of("webhook", "topic", "mail");
 
   /**
-   * @param node name of this node, for people who receive alerts from several
-   * @param desk for alerts that leave this machine
+   * @param node the name of this node, which identifies the alert's origin
+   * @param desk delivers alerts to external destinations
    */
   public NotifyHandler(Path dataFolder, InstantSource clock, String node, AlertSink desk) {
     this(dataFolder, clock, node, desk, "");
   }
 
-  /** Returns the handler for one action: an alert that waits tells whether its trouble is over. */
+  /**
+   * Returns a copy bound to the named action, so that a delayed alert can report whether the
+   * problem has been resolved.
+   */
   public NotifyHandler of(String name) {
     return new NotifyHandler(dataFolder, clock, node, desk, name);
   }
@@ -82,7 +85,7 @@ public record NotifyHandler(
       // The alert may be about this full disk, so still send it elsewhere.
       faults.add("cannot write " + dataFolder.resolve(FILE));
     }
-    // Some services show only the text.
+    // Prefix the node's name, because some services show only the text.
     Alert alert = new Alert(node, node + ": " + text, "", now, false);
     boolean taken = false;
     for (String way : WAYS) {

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.remedy.RemedyException;
 
 /** Shortens any text to one line for the log or a task's result. */
 public final class OneLine {
-  /** Begins a result that is only the end of the output. */
+  /** Prefix of a result that contains only the end of the output. */
   public static final String CUT = "[...] ";
 
   /** Longest result of a handler, in bytes of UTF-8. */

@@ -27,8 +27,8 @@ record PackageFiles(Path lists) {
   }
 
   /**
-   * Returns the folders at and below one folder that have files of packages, each with a sentence's
-   * end that names one. Reads all lists, but keeps only what it returns.
+   * Returns the folders at and below one folder that have files of packages, each with a
+   * description of one such file. Reads all lists, but keeps only what it returns.
    */
   Map<Path, String> below(Path folder) throws IOException {
     Map<Path, String> folders = new HashMap<>();
@@ -44,7 +44,7 @@ record PackageFiles(Path lists) {
   private static void read(Path list, String prefix, Map<Path, String> folders) throws IOException {
     String name = list.getFileName().toString();
     String owner = name.substring(0, name.length() - ENDING.length()).replaceFirst(":.*", "");
-    // Unlike Files.lines, it accepts names in any encoding.
+    // Unlike Files.lines, InputStreamReader tolerates file names that are not valid UTF-8.
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(list), StandardCharsets.UTF_8))) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 
-/** Reads the parameters of handlers and refuses what they do not understand. */
+/** Parses and validates the parameters of handlers. */
 final class Parameters {
   private Parameters() {}
 

@@ -12,15 +12,15 @@ import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reboots the machine or switches it off. Uses the first of the usual programs that exists, or
- * another one ({@code program}).
+ * Reboots or powers off the machine, with the first standard program that exists, or with the one
+ * in the {@code program} parameter.
  */
 public record PowerHandler(Path root, String word) implements RemediationHandler {
   public static final String REBOOT = "reboot";
   public static final String POWEROFF = "poweroff";
 
   /**
-   * Time to write data to the disk. Whatever is not written by then is lost, as after a power
+   * Timeout for flushing data to disk. Whatever is not written by then is lost, as after a power
    * failure.
    */
   private static final long SYNC_SECONDS_MAX = 10;
@@ -28,7 +28,7 @@ public record PowerHandler(Path root, String word) implements RemediationHandler
   /**
    * Returns a handler that reboots.
    *
-   * @param root folder in which the programs are, {@code /} for those of this machine
+   * @param root the file system root in which programs are looked up, normally {@code /}
    */
   public static PowerHandler reboot(Path root) {
     return new PowerHandler(root, REBOOT);

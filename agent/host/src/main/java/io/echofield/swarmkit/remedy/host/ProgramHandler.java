@@ -12,11 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Runs a program of the configuration ({@code command}, see {@link CommandLine}) without a shell.
+ * Runs a configured program ({@code command}, see {@link CommandLine}) without a shell.
  *
- * <p>Every other parameter replaces its name in the command. With {@code daemon} true, the
- * processes that the program starts keep running and its output is not read; otherwise they are
- * ended.
+ * <p>Every other parameter fills the placeholder of the same name in the command. With {@code
+ * daemon} true, the processes that the program starts keep running and its output is not read;
+ * otherwise they are ended.
  */
 public final class ProgramHandler implements RemediationHandler {
   public static final String NAME = "command";
@@ -67,7 +67,8 @@ public final class ProgramHandler implements RemediationHandler {
   }
 
   /**
-   * Whether root must run an action with these parameters. In a command, {as} is any other word.
+   * Whether an action with these parameters must run as root. If the command contains the
+   * placeholder {as}, that parameter has no special meaning.
    */
   public static boolean isAsRoot(SortedMap<String, String> parameters) {
     return ROOT.equals(parameters.get(AS))

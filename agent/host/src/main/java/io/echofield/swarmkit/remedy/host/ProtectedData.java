@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Data of which only its own program may delete files, such as a database or a repository.
+ * A kind of data whose files only its own program may delete, such as a database or a repository.
  *
  * <p>Source: the folders that these programs make, or the layouts that they document.
  *
- * @param what how a sentence calls it
- * @param marks the names in a folder that together show it: {@code *.ibd} for an ending, {@code
- *     MANIFEST-#} for any number, {@code a/b} for a file below
- * @param free folders below that hold something else; {@code .} for all of them
+ * @param what a description for messages, such as "a git repository"
+ * @param marks the file names that together identify it: {@code *.ibd} matches an extension, {@code
+ *     MANIFEST-#} any number, and {@code a/b} a file in a subfolder
+ * @param free subfolders that are not protected; {@code .} means all of them
  */
 record ProtectedData(String what, List<String> marks, List<Path> free) {
   private static final String ALL_BELOW = ".";
@@ -82,7 +82,7 @@ record ProtectedData(String what, List<String> marks, List<Path> free) {
           of("Docker's storage", "containers image plugins volumes", "volumes"),
           of("Podman's storage", "overlay-images overlay-layers", "volumes"),
           of("containerd's storage", "io.containerd.metadata.v1.bolt"),
-          // GitIndex knows which folders of it are free.
+          // GitIndex determines which subfolders of a working tree are protected.
           of("a git working tree", ".git", ALL_BELOW),
           of("a git repository", "HEAD objects refs"),
           of("a Mercurial repository", ".hg"),
@@ -97,7 +97,7 @@ record ProtectedData(String what, List<String> marks, List<Path> free) {
           of("the data of an EchoField node", "format journal runs"),
           of("SSH keys", "authorized_keys", ALL_BELOW));
 
-  /** By the first name of each mark. */
+  /** The kinds of protected data, indexed by the first path element of each marker. */
   private static final Map<String, List<ProtectedData>> BY_NAME =
       ALL.stream()
           .flatMap(data -> data.marks.stream().map(mark -> Map.entry(first(mark), data)))
@@ -105,14 +105,14 @@ record ProtectedData(String what, List<String> marks, List<Path> free) {
               Collectors.groupingBy(
                   Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
 
-  /** Endings of databases that are one file. */
+  /** File extensions of single-file databases. */
   private static final Set<String> DATABASES =
       Set.of("db", "db3", "sqlite", "sqlite3", "mdb", "rdb", "aof", "rrd");
 
-  /** Small pictures that Windows keeps beside the large ones. */
+  /** Thumbnail caches of Windows, which are not protected despite their extension. */
   private static final Set<String> NO_DATABASES = Set.of("thumbs.db", "ehthumbs.db");
 
-  /** PostgreSQL 9.6 has a point in its number. */
+  /** Matches a number in a file name, including one with a dot, as for PostgreSQL 9.6. */
   private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
 
   private static ProtectedData of(String what, String marks) {
@@ -128,7 +128,7 @@ record ProtectedData(String what, List<String> marks, List<Path> free) {
     return mark.split("/", 2)[0];
   }
 
-  /** Whether a folder below this data holds something else. */
+  /** Whether the subfolder is exempt from this data's protection. */
   boolean frees(Path below) {
     return free.contains(Path.of(ALL_BELOW)) || free.stream().anyMatch(below::startsWith);
   }
@@ -157,7 +157,7 @@ record ProtectedData(String what, List<String> marks, List<Path> free) {
       this.matters = matters;
     }
 
-    /** Returns the data that is known once this name is there too. */
+    /** Adds a file name, and returns the kind of data whose markers it completes, if any. */
     Optional<ProtectedData> add(String name) {
       Optional<ProtectedData> known = addMark(name);
       int dot = name.lastIndexOf('.');

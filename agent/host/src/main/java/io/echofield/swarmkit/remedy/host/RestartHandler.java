@@ -21,7 +21,7 @@ public record RestartHandler(Services services, Interfaces interfaces, Consumer<
     this(services, interfaces, name -> {});
   }
 
-  /** Returns a handler that first passes on the state and the last log lines of the service. */
+  /** Returns a handler that reports the service's state and last log lines before restarting it. */
   public RestartHandler reporting(Consumer<String> report) {
     return new RestartHandler(
         services, interfaces, name -> report.accept(new ServiceLog(Path.of("/")).report(name)));

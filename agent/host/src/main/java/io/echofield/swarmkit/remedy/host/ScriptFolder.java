@@ -28,29 +28,34 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A folder in which each executable is an action of its name, with - for _.
+ * A folder of scripts. Each executable defines an action named after the file, with {@code _}
+ * replaced by {@code -}.
  *
  * <p>In the folder of an installed node, only root may be able to change a script, the folder, the
  * folders above it and whatever a link leads to. So nobody else can exchange a script between the
  * check and its start. In any other folder, the node's user may change them too.
  *
- * @param path absolute
+ * @param path the folder's absolute path
  */
 public record ScriptFolder(Path path) {
-  /** As many as a node can report to others. Further files are not read. */
+  /**
+   * Maximum number of scripts, which is as many as a node can report to its peers. Further files
+   * are ignored.
+   */
   static final int FILES_MAX = 64;
 
   private static final int NAME_BYTES_MAX = 64;
   private static final int OTHERS_WRITE = 0022;
   private static final int ANY_RUNS = 0111;
 
-  /** Hidden files, copies of editors, and remarks. */
+  /** Matches files to ignore: hidden files, editor backups and READMEs. */
   private static final Pattern IGNORED = Pattern.compile("(?s)\\..*|.*~|README.*");
 
   /**
    * The content of the folder.
    *
-   * @param faults see {@link Orders#faults}; that of the folder itself has an empty name
+   * @param faults errors by script name, see {@link Orders#faults}; an error of the folder itself
+   *     has the empty name
    */
   public record Found(List<Action> scripts, SortedMap<String, String> faults) {}
 
@@ -73,7 +78,7 @@ public record ScriptFolder(Path path) {
     }
     Set<String> names = new HashSet<>();
     for (Path file : files.subList(0, Math.min(files.size(), FILES_MAX))) {
-      // Of two files for one action, the first has it; hyphens sort first.
+      // If two files map to the same action, the first wins; hyphens sort before underscores.
       boolean isFirst = ActionName.isLegal(actionOf(file)) && names.add(actionOf(file));
       String name =
           isFirst ? actionOf(file) : OneLine.of(file.getFileName().toString(), NAME_BYTES_MAX);
@@ -93,7 +98,7 @@ public record ScriptFolder(Path path) {
     return file.getFileName().toString().replace('_', '-');
   }
 
-  /** Returns the file whose name is this one, but for _ in place of -. */
+  /** Returns the script file for an action name, treating {@code _} as {@code -}. */
   public Optional<Path> find(String name) {
     try {
       return files().stream().filter(file -> actionOf(file).equals(name)).findFirst();
@@ -104,7 +109,7 @@ public record ScriptFolder(Path path) {
 
   private List<Path> files() throws IOException {
     if (!path.toFile().exists()) {
-      return List.of(); // the usual case, which must cost no exception
+      return List.of(); // The folder is usually missing, so avoid the cost of an exception.
     }
     return FolderListing.of(path).stream()
         .filter(file -> !IGNORED.matcher(file.getFileName().toString()).matches())
@@ -145,7 +150,7 @@ public record ScriptFolder(Path path) {
         .withHelp(header.help().isEmpty() ? "runs a script" : header.help());
   }
 
-  /** Suggests a name, if one is obvious. */
+  /** Returns " to NAME" with a valid name for the script, or an empty string if none is obvious. */
   private static String legal(String name) {
     String plain = name.replaceFirst("\\.[^.]*$", "").toLowerCase(Locale.ROOT);
     String hyphens = plain.replaceAll("[_. ]+", "-");

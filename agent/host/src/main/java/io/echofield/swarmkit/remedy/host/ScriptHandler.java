@@ -25,26 +25,27 @@ import java.util.function.Consumer;
 
 /**
  * Runs a script of a {@link ScriptFolder} or a {@link SharedScript} without arguments, or the
- * command of a {@link CommandOrder}, and ends all that it started.
+ * command of a {@link CommandOrder}, and kills any processes that it leaves behind.
  *
- * <p>The result is the end of its output. After a failure, that follows the reason's line.
+ * <p>The result is the end of the script's output. After a failure, a line with the reason precedes
+ * it.
  */
 public final class ScriptHandler implements RemediationHandler {
   static final String FILE = "file";
   static final String TIMEOUT = ScriptTimeout.PARAMETER;
 
-  /** The parameter with the argument of a script of the package. */
+  /** Name of the parameter that holds the argument for a script shipped in the package. */
   public static final String ARGUMENT = "argument";
 
   private final Consumer<String> whole;
   private final ScriptStreams streams;
 
-  /** {@code whole}: receives the output if the result has only its end. */
+  /** Creates a handler; {@code whole} receives the full output whenever the result is truncated. */
   public ScriptHandler(Consumer<String> whole) {
     this(whole, ScriptStreams.NONE);
   }
 
-  /** The same with input or live output. */
+  /** Creates a handler with standard input or live output. */
   public ScriptHandler(Consumer<String> whole, ScriptStreams streams) {
     this.whole = whole;
     this.streams = streams;

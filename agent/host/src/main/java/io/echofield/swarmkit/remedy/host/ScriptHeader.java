@@ -14,37 +14,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the comments above the first command of a script say. Pure.
+ * The help text and settings in the comments above a script's first command.
  *
- * @param help the first comment that is no setting; may be empty
+ * @param help the first comment that is not a setting; may be empty
  * @param asRoot from {@code # as: root}
  * @param timeoutMillis from {@code # timeout: 30m}
  */
 record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
-  /** More of a file is read only if all of this is comments, such as a licence. */
+  /** Number of bytes read first. More is read only if they are all comments, such as a licence. */
   static final int BYTES_USUAL = 8_192;
 
-  /** The rest of a file is not read. */
+  /** Maximum number of bytes read from a script. */
   static final int BYTES_MAX = 1 << 20;
 
   static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
-  /** The unit {@code echofield-root@.service} allows a little more. */
+  /** Maximum timeout of a script. The unit {@code echofield-root@.service} allows a little more. */
   static final long TIMEOUT_MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
 
   private static final long TIMEOUT_MILLIS_MIN = 1_000;
 
-  /** As long as messages to other nodes allow. */
+  /** Maximum length of the help text, limited by the messages that carry it to peers. */
   private static final int HELP_BYTES_MAX = 100;
 
   private static final Pattern SETTING = Pattern.compile("(?is)#+\\s*(as|timeout)\\s*:(.*)");
 
-  /** A setting in another form, which must not pass for a remark. */
+  /** Matches a misspelt setting, which must not be mistaken for an ordinary comment. */
   private static final Pattern SLIP =
       Pattern.compile(
           "(?i)#+\\s*(?:(?:as|user|run[ _-]?as)[ :=]+root|time-?out[ :=]+(?:none|[0-9]\\S*))");
 
-  /** Whether the beginning of a file has the first command. */
+  /** Whether the header ends within this text, that is, whether the text contains a command. */
   static boolean endsIn(String text) {
     return !text.lines().map(String::strip).allMatch(ScriptHeader::isNoCommand);
   }
@@ -53,7 +53,7 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     return line.isEmpty() || line.startsWith("#");
   }
 
-  /** Reads the beginning of a file; a compiled program has the defaults. */
+  /** Parses the beginning of a script. A compiled program gets the defaults. */
   static Decoded<ScriptHeader> read(String text) {
     ScriptHeader header = new ScriptHeader("", false, TIMEOUT_MILLIS);
     List<String> lines = List.of(PastedText.withPlainSpaces(text).split("\n", -1));
@@ -80,7 +80,7 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     return new Decoded.Accepted<>(header);
   }
 
-  /** Takes a line above the first command. {@code given}: the settings so far. */
+  /** Applies a line above the first command; {@code given} holds the keys set so far. */
   private Decoded<ScriptHeader> with(String line, Set<String> given) {
     Matcher setting = SETTING.matcher(line);
     if (!setting.matches()) {
@@ -108,7 +108,7 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
         : new Decoded.Rejected<>("the timeout must be 1s to 12h, or none; write `# timeout: 30m`");
   }
 
-  /** A setting among the commands would be ignored without a word. */
+  /** Rejects a setting below the first command, where it would be silently ignored. */
   private Decoded<ScriptHeader> below(String line) {
     return SETTING.matcher(line).matches() && SLIP.matcher(line).matches()
         ? new Decoded.Rejected<>("move this setting above the first command")

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.text.TerminalCodes;
 import java.util.regex.Pattern;
 
-/** Makes the end of what a script printed fit for a task's result. Pure. */
+/** Sanitises and truncates a script's output for a task result. Has no side effects. */
 final class ScriptOutput {
   static final String NOTHING = "(no output)";
 
@@ -21,7 +21,8 @@ final class ScriptOutput {
    */
   static String end(String output) {
     String plain = plain(output);
-    // All nodes would report that the script has not run.
+    // Output that starts with the dry-run marker would make all nodes report that the script did
+    // not run.
     String safe = plain.startsWith(RepairNote.DRY_RUN) ? " " + plain : plain;
     if (safe.getBytes(UTF_8).length > OneLine.RESULT_BYTES_MAX) {
       return OneLine.CUT + last(safe, OneLine.RESULT_BYTES_MAX - OneLine.CUT.length());
@@ -39,7 +40,7 @@ final class ScriptOutput {
     byte[] bytes = text.getBytes(UTF_8);
     int from = Math.max(0, bytes.length - bytesMax);
     while (from < bytes.length && ((bytes[from] & 0xc0) == 0x80 || bytes[from] == '\n')) {
-      from++; // the rest of a character, or an empty line
+      from++; // Skip UTF-8 continuation bytes and leading empty lines.
     }
     return new String(bytes, from, bytes.length - from, UTF_8);
   }

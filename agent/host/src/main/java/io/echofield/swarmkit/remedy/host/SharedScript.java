@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes an order of a script that came with shared settings. The action contains the text, so no
- * file can be missing, damaged or out of date.
+ * Creates an action from a script in the shared settings. The action contains the text, so no file
+ * can be missing, damaged or out of date.
  */
 public final class SharedScript {
-  /** The parameter with the text. */
+  /** Name of the parameter that holds the script's text. */
   public static final String TEXT = "script_text";
 
   private SharedScript() {}
 
-  /** Returns the order, or what the author must correct. */
+  /** Returns the action for a script, or the reason why the script is invalid. */
   public static Decoded<Action> order(ActionName name, String text) {
     return ScriptHeader.read(text).fold(header -> order(name, text, header), Decoded.Rejected::new);
   }
@@ -43,7 +43,7 @@ public final class SharedScript {
             .withHelp(header.help().isEmpty() ? "runs a shared script" : header.help()));
   }
 
-  /** Whether an action is such an order. */
+  /** Whether an action runs a shared script. */
   public static boolean is(Action action) {
     return action.handler().equals(Orders.SCRIPT) && action.fixed().containsKey(TEXT);
   }
