@@ -40,25 +40,25 @@ import org.slf4j.LoggerFactory;
  * A link through a folder that nodes share.
  *
  * <p>Each node writes its own folder and reads those of the others. The nodes need not run at the
- * same time or on the same machine: the folder may be carried. One thread writes the payloads
- * offered within {@value #GATHER_MILLIS} ms and reads the others' files once per poll interval,
- * until {@link #stop}. A second one watches whether the folder still answers the first. The link
- * accepts retained payloads at any time, and others while it is up.
+ * same time or on the same machine: the folder may be on a USB drive. One thread writes the
+ * payloads offered within {@value #GATHER_MILLIS} ms and reads the others' files once per poll
+ * interval, until {@link #stop}. A watchdog thread detects when that I/O hangs. The link accepts
+ * retained payloads at any time, and others while it is up.
  */
 public final class DropLink extends RecordingLink {
   private static final Logger log = LoggerFactory.getLogger(DropLink.class);
 
   static final int BURST_BYTES = PendingPayloads.BYTES_MAX / 4;
 
-  /** Collects payloads offered in quick succession into one file. */
+  /** Delay during which payloads offered in quick succession are batched into one file. */
   static final long GATHER_MILLIS = 20;
 
-  /** Pause after the node had no room. */
+  /** Retry delay after the node's inbox was full. */
   private static final long NO_ROOM_MILLIS = 200;
 
   private static final long STOP_MARGIN_MILLIS = 500;
 
-  // fixed
+  // Set at construction.
   private final DropLinkSettings settings;
   private final Path root;
   private final Author key;
@@ -68,36 +68,37 @@ public final class DropLink extends RecordingLink {
   private final StallTimer silence = new StallTimer();
   private final CountDownLatch stopped = new CountDownLatch(1);
 
-  /** Held to change between up and down, and never during an access to the folder. */
+  /** Guards transitions between up and down. Never held during file I/O. */
   private final Object turn = new Object();
 
-  // set by start
+  // Set by start().
   private volatile LinkEvents events;
   private LinkHello hello;
 
-  // while it runs
+  // Mutable state that is shared between threads.
   private volatile boolean up;
   private final AtomicBoolean erasing = new AtomicBoolean();
   private volatile List<TailFilter> tails = List.of();
 
-  // guarded by this: the folder belongs to one thread at a time
+  // Guarded by this, so that only one thread at a time accesses the folder.
   private final Volume volume;
   private FolderChoice choice;
   private Optional<NodeId> folderName = Optional.empty();
   private OwnFolder own;
   private PeerFolders peers;
   private List<TailFilter> tailsRead = List.of();
-  private boolean fresh; // nothing was read yet since the link came up
+  private boolean fresh; // Whether the first scan since the link came up is still incomplete.
   private final RefusedFiles refusals = new RefusedFiles();
   private String lastRefusal = "";
-  private String firstRefusal = ""; // since the last line about them in the log
+  private String firstRefusal = ""; // The first file rejected since rejections were last logged.
 
   /**
    * Creates a link that uses another folder if a node with the same name already writes to the
-   * usual one.
+   * default one.
    *
    * @param key this node's key
-   * @param senderOf returns the key that a frame gives as its sender. Accepts any bytes; any thread
+   * @param senderOf extracts the sender's key from a frame; must accept any bytes and be
+   *     thread-safe
    */
   public DropLink(
       DropLinkSettings settings, Author key, Function<Bytes, Optional<Author>> senderOf) {
@@ -140,8 +141,8 @@ public final class DropLink extends RecordingLink {
   /**
    * {@inheritDoc}
    *
-   * <p>Each segment is delivered once in any case. This reads it again, for a node that could not
-   * store it then.
+   * <p>Every tail segment is delivered once anyway. This delivers matching ones again, for a node
+   * that could not store them the first time.
    */
   @Override
   public void readTails(List<TailFilter> filters) {
@@ -213,8 +214,8 @@ public final class DropLink extends RecordingLink {
   /**
    * {@inheritDoc}
    *
-   * <p>A folder publishes no will, so the link writes a last health document that reports the node
-   * as gone.
+   * <p>A folder has no MQTT-style last will, so the link writes a last health document that reports
+   * the node as gone.
    */
   @Override
   public void suspend() {
@@ -241,8 +242,7 @@ public final class DropLink extends RecordingLink {
   }
 
   /**
-   * Reports the link as down if the folder does not answer. The thread that waits for the folder
-   * cannot do that itself.
+   * Reports the link as down if I/O on the folder hangs. The blocked thread cannot do that itself.
    */
   void look() {
     synchronized (turn) {
@@ -264,8 +264,8 @@ public final class DropLink extends RecordingLink {
   }
 
   /**
-   * Writes, and reads if {@code scan} is set. Returns false if the node had no room for everything,
-   * so that more is to be done soon.
+   * Writes pending payloads, and reads new files if {@code scan} is set. Returns false if it should
+   * run again soon, as when the node's inbox is full.
    */
   private synchronized boolean work(boolean scan) {
     boolean room = true;
@@ -283,7 +283,7 @@ public final class DropLink extends RecordingLink {
         logRefusals();
         yieldName();
       }
-      room &= up; // if look() reported it as down, it can come up again at once
+      room &= up; // If the watchdog marked the link as down, retry soon to bring it up.
     } catch (DirectoryIteratorException e) {
       goDown(e.getCause());
     } catch (IOException e) {
@@ -339,7 +339,7 @@ public final class DropLink extends RecordingLink {
         && choice.mustYield(System.currentTimeMillis())) {
       up = false;
       events.down("another node has the folder " + hello.node());
-      comeUp(); // the node then sends its retained payloads again
+      comeUp(); // The node then resends its retained payloads.
     }
   }
 
@@ -392,7 +392,7 @@ public final class DropLink extends RecordingLink {
     }
   }
 
-  /** Writes one line for all, since a stranger may put thousands of files there. */
+  /** Logs one summary line for all rejected files, because the folder may contain thousands. */
   private void logRefusals() {
     long refused = peers.refusedEntries();
     if (refusals.isNews(refused)) {

@@ -9,10 +9,9 @@ import java.util.regex.Pattern;
 /**
  * The configuration of one folder link.
  *
- * @param folder created at its first use if it is missing and its disk is mounted, but never later:
- *     a removed stick must not become a folder on the disk
- * @param root folder of the swarm in it, {@code [a-z0-9-]{1,8}}, like the first topic level on a
- *     broker
+ * @param folder the shared folder. It is created on first use if its disk is mounted, but never
+ *     later: a removed USB drive must not be replaced by a folder on the local disk
+ * @param root the swarm's subfolder, {@code [a-z0-9-]{1,8}}, like the first topic level on a broker
  * @param pollMillis interval between two checks for new files, 10 to 86,400,000
  */
 public record DropLinkSettings(LinkName name, Path folder, String root, long pollMillis) {

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Maps places in a node's folder to file names and back. Pure.
+ * Maps retained slots and frame batches in a node's folder to file names and back. Has no side
+ * effects.
  *
  * <pre>
  * beacon, head, tail-0 to tail-15, health.json   the newest payload, as sent
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
 final class FileNames {
   static final String OUT = "out";
 
-  /** Start of the name of every unfinished file. Programs that sync folders use it too. */
+  /** Prefix of temporary files. Folder synchronisation tools use it too. */
   static final String HIDDEN = ".";
 
   private static final Pattern FRAMES =
@@ -27,7 +28,7 @@ final class FileNames {
 
   private FileNames() {}
 
-  /** A retained place. */
+  /** Identifies a retained payload by channel and slot. */
   record Kept(Channel channel, int slot) {}
 
   /** Identifies a file of frames. Sorted by session and then by counter. */
@@ -57,8 +58,8 @@ final class FileNames {
   }
 
   /**
-   * Returns the place for a name; empty for a name that {@link #nameOf(Kept)} never returns.
-   * Accepts any text.
+   * Returns the retained slot for a file name; empty for a name that {@link #nameOf(Kept)} never
+   * returns. Accepts any text.
    */
   static Optional<Kept> kept(String name) {
     return switch (name) {

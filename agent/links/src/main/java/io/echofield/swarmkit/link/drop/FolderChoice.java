@@ -22,7 +22,7 @@ import java.util.function.Function;
 final class FolderChoice {
   private static final int KEY_DIGITS = 8;
 
-  // fixed
+  // Set at construction.
   private final Path root;
   private final NodeId name;
   private final Author self;
@@ -76,7 +76,8 @@ final class FolderChoice {
           .apply(Bytes.copyOf(Files.readAllBytes(beacon)))
           .filter(sender -> !sender.equals(self));
     } catch (IOException e) {
-      return Optional.empty(); // there is none, or opening the folder will report the fault
+      // Either there is no beacon, or opening the folder will report the error.
+      return Optional.empty();
     }
   }
 }

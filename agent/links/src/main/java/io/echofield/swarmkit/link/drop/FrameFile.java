@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Stores several frames in one file. Pure.
+ * Stores several frames in one file. Has no side effects.
  *
  * <p>Format: 4 bytes {@code EFF1}, then for each frame the payload length (u32 big-endian), the
  * channel (u8: 1 DELTA, 2 SYNC), the CRC32C of channel and payload (u32 big-endian) and the
  * payload.
  */
 public final class FrameFile {
-  /** Larger files are not read, so no batch exceeds this. */
+  /** Maximum size of a batch file. Readers reject larger ones. */
   public static final int FILE_BYTES_MAX = 1024 * 1024;
 
   static final int OVERHEAD_BYTES = 9;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * The folder that only this node writes. One thread at a time.
+ * The folder that only this node writes. Not thread-safe.
  *
  * <p>Every file is written under a hidden name, synced and renamed, so that readers only see
  * complete files. The files with sent frames form a ring: the oldest are deleted if there are more
@@ -35,7 +35,7 @@ final class OwnFolder {
   static final long OUT_BYTES_MAX = 16L * 1024 * 1024;
   static final long OUT_AGE_MILLIS_MAX = 7L * 86_400_000;
 
-  /** Large enough to fail on a full disk. */
+  /** Size of the test file, large enough for the write to fail on a full disk. */
   private static final int PROBE_BYTES = 4_096;
 
   private final Path folder;
@@ -43,7 +43,7 @@ final class OwnFolder {
   private final long session;
   private final LongSupplier wallMillis;
 
-  // durable: open() reads it from the folder
+  // Persistent state, which open() rebuilds from the folder.
   private final NavigableMap<Batch, Long> ring = new TreeMap<>();
   private long ringBytes;
   private long counter;
@@ -99,7 +99,7 @@ final class OwnFolder {
     FolderSync.force(out);
   }
 
-  /** Returns when the names of all retained files are on the disk, which may then be removed. */
+  /** Syncs the folder, so that all retained files survive removal of the disk. */
   void settle() throws IOException {
     FolderSync.force(folder);
   }
@@ -116,7 +116,7 @@ final class OwnFolder {
     trim();
   }
 
-  /** Creates a folder if it is missing; returns whether it was. */
+  /** Creates a folder if it is missing; returns whether it was created. */
   private static boolean make(Path folder) throws IOException {
     boolean missing = Files.notExists(folder, LinkOption.NOFOLLOW_LINKS);
     if (missing) {
@@ -136,7 +136,7 @@ final class OwnFolder {
     try (AtomicFile draft = draft(folder, name)) {
       SharedPermissions.showFile(draft.path());
       draft.out().write(content);
-      draft.commitCache(folder.resolve(name)); // callers sync the folder, once for several files
+      draft.commitCache(folder.resolve(name)); // Callers sync the folder once for several files.
     }
   }
 

@@ -30,41 +30,44 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Reads the folder of another node and remembers how far. One thread at a time.
+ * Reads a peer's folder and tracks the progress in each file. Not thread-safe.
  *
- * <p>A stranger may have created everything here. Unknown names, links and files above their size
- * limits are refused, each once, and do not keep the other files from being read.
+ * <p>The contents are untrusted. Unknown names, links and files above their size limits are
+ * refused, each once, and do not keep the other files from being read.
  */
 final class PeerFolder {
   /**
-   * Most entries that are read in one folder. A folder normally has 19 files and a ring of 256. Of
-   * a longer ring, the newest files are read.
+   * Maximum number of entries read per folder. A folder normally has 19 retained files and up to
+   * 256 batch files. If there are too many batches, the newest are read.
    */
   static final int LIST_FILES_MAX = 1_024;
 
   /**
-   * A younger file may still grow, or change without a new timestamp on a stick that stores times
-   * in steps of 2 s.
+   * Age at which a file is considered stable. A younger one may still grow, or change unnoticed on
+   * a drive with 2 s timestamp resolution.
    */
   static final long SETTLE_MILLIS = 3_000;
 
-  /** Stands for the folder itself among the names of its files. */
+  /** The name under which an error of the folder itself is recorded. */
   private static final String WHOLE = "";
 
   /** Receives payloads and refused files. */
   interface Sink {
-    /** Returns false if there is no room now. */
+    /** Delivers a payload. Returns false if the node's inbox is full. */
     boolean take(Incoming incoming);
 
     void refuse(String file, String why);
 
-    /** Reports that the file system answered one call; the next one follows. */
+    /** Reports that a file system call has returned, so the folder is not hung. */
     default void answered() {}
   }
 
-  /** Shows whether a file has changed. */
+  /** The attributes by which a change to a file is detected. */
   private record Stamp(long modifiedMillis, long size, Optional<Object> key) {
-    /** For a file that is replaced. Its key identifies a new one with the same time and length. */
+    /**
+     * Returns the stamp of a retained file. The file key reveals a replacement with the same time
+     * and size.
+     */
     static Stamp ofKept(BasicFileAttributes attributes) {
       return new Stamp(
           attributes.lastModifiedTime().toMillis(),
@@ -73,8 +76,8 @@ final class PeerFolder {
     }
 
     /**
-     * For a file that is written once. Its key is left out, because keys are not stable on every
-     * stick.
+     * Returns the stamp of a batch file, which is written once. Omits the file key, which is
+     * unstable on some USB drives.
      */
     static Stamp ofBatch(BasicFileAttributes attributes) {
       return new Stamp(
@@ -101,10 +104,10 @@ final class PeerFolder {
   private final Sink sink;
   private final LongSupplier wallMillis;
 
-  // until the process ends; only names that are in the folder now
+  // In-memory state, only for files that are currently in the folder.
   private final Map<String, Progress> progress = new HashMap<>();
   private final Map<Kept, Bytes> newest =
-      new HashMap<>(); // hash of the payload that the node accepted
+      new HashMap<>(); // Hash of the last payload that the node accepted.
 
   PeerFolder(Path folder, NodeId writer, Sink sink, LongSupplier wallMillis) {
     this.folder = folder;
@@ -131,8 +134,8 @@ final class PeerFolder {
   /**
    * Reads new files.
    *
-   * @param retained whether they were there before the link came up, so they may be stale
-   * @return false if the node has no room; call again soon
+   * @param retained whether the files existed before the link came up, so they may be stale
+   * @return false if the node's inbox is full; call again soon
    */
   boolean read(boolean retained) {
     Set<String> present = new HashSet<>();
@@ -140,7 +143,7 @@ final class PeerFolder {
     try {
       room = readKept(present, retained) && readOut(present, retained);
     } catch (NoSuchFileException e) {
-      // Its owner has just removed it; the next list of nodes will show that.
+      // The peer has just removed its folder; the next listing will show that.
     } catch (DirectoryIteratorException e) {
       refuse(WHOLE, present, "cannot be listed: " + e.getCause().getMessage());
     } catch (IOException e) {
@@ -244,7 +247,7 @@ final class PeerFolder {
     for (Map.Entry<Batch, Stamp> batch : batches.entrySet()) {
       String name = FileNames.OUT + "/" + FileNames.nameOf(batch.getKey());
       if (!readBatch(name, batch.getValue(), retained)) {
-        return false; // order matters: the next file waits too
+        return false; // Batches are delivered in order, so later files wait too.
       }
     }
     return true;
@@ -270,7 +273,7 @@ final class PeerFolder {
       taken++;
     }
     if (content.fault().isPresent() && stamp.mayChangeUnseen(wallMillis.getAsLong())) {
-      // A program may still be copying it, without a rename.
+      // Another program may still be copying the file in place.
       progress.put(name, new Progress(stamp, taken, false, Optional.empty()));
     } else {
       finish(name, stamp, taken, content.fault());
@@ -278,7 +281,10 @@ final class PeerFolder {
     return true;
   }
 
-  /** Returns no writer for sync messages, as on a broker, where their topic contains none. */
+  /**
+   * Returns the frame's writer; empty for sync messages, as with MQTT, where the sync topic names
+   * no writer.
+   */
   private Optional<NodeId> writerOf(FrameFile.Frame frame) {
     return frame.channel() == Channel.SYNC ? Optional.empty() : Optional.of(writer);
   }
@@ -289,7 +295,7 @@ final class PeerFolder {
     Optional<BasicFileAttributes> attributes = attributes(file);
     sink.answered();
     if (attributes.isEmpty()) {
-      return Optional.empty(); // its writer has just removed it
+      return Optional.empty(); // The peer has just removed the file.
     }
     if (legal && attributes.get().isRegularFile()) {
       present.add(name);
@@ -308,15 +314,16 @@ final class PeerFolder {
     byte[] bytes;
     // Do not follow a symbolic link that has replaced the file since the listing.
     try (InputStream in = Files.newInputStream(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
-      bytes = in.readNBytes((int) stamp.size() + 1); // one more shows that it grew
+      // One extra byte reveals that the file has grown.
+      bytes = in.readNBytes((int) stamp.size() + 1);
     } catch (NoSuchFileException e) {
-      return Optional.empty(); // its writer has just removed or replaced it
+      return Optional.empty(); // The peer has just removed or replaced the file.
     } catch (IOException e) {
       record(name, new Progress(stamp, 0, false, Optional.of("cannot be read: " + e.getMessage())));
       return Optional.empty();
     }
     if (bytes.length != stamp.size() || stamp.size() == 0) {
-      return Optional.empty(); // it is changing; the next call sees another stamp
+      return Optional.empty(); // The file is being written; the next scan will read it again.
     }
     return Optional.of(Bytes.copyOf(bytes));
   }
@@ -340,7 +347,7 @@ final class PeerFolder {
     record(name, new Progress(stamp, taken, true, fault));
   }
 
-  /** Reports a new fault once. */
+  /** Records the progress in a file, and reports its error unless already reported. */
   private void record(String name, Progress now) {
     Progress before = progress.put(name, now);
     boolean known =

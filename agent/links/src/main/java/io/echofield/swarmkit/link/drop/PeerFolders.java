@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** The folders of all other nodes of the swarm. One thread at a time. */
+/** The folders of all other nodes of the swarm. Not thread-safe. */
 final class PeerFolders {
-  /** Most nodes whose files are read; of more, the first listed ones. */
+  /** Maximum number of node folders that are read. Further ones in the listing are ignored. */
   static final int NODES_MAX = 4_096;
 
   private final Path root;
@@ -25,9 +25,9 @@ final class PeerFolders {
   private final PeerFolder.Sink sink;
   private final LongSupplier wallMillis;
 
-  // until the process ends
+  // This node's own folder, read in the same way as a peer's.
   private final PeerFolder own;
-  // until the process ends; only nodes that are in the folder now
+  // In-memory state, only for entries that are currently in the folder.
   private final Map<NodeId, PeerFolder> peers = new TreeMap<>();
   private final Set<String> refused = new HashSet<>();
 
@@ -50,9 +50,8 @@ final class PeerFolders {
   }
 
   /**
-   * Reads new files, node by node. Returns false if the node has no room; call again soon. Also
-   * reads the beacon under this node's own name: only the node can tell that another process wrote
-   * it.
+   * Reads new files, node by node. Returns false if the inbox is full; call again soon. Also reads
+   * the beacon under this node's own name: only the node can tell that another process wrote it.
    */
   boolean read(boolean retained) throws IOException {
     own.readOwn(List.of(Channel.BEACON), retained);

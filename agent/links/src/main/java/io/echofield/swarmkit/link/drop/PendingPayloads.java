@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Payloads that wait to be written: frames in order, and the newest payload of each retained place.
+ * Payloads that wait to be written: frames in order, and the newest payload of each retained slot.
  * Holds at most {@value #FRAMES_MAX} payloads and {@value #BYTES_MAX} bytes, and accepts no more.
- * Any thread.
+ * Thread-safe.
  */
 final class PendingPayloads {
   static final int FRAMES_MAX = 4_096;

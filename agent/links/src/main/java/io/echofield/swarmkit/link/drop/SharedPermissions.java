@@ -23,7 +23,7 @@ public final class SharedPermissions {
   private static final String UNIX = "unix:";
 
   // Bits of a mode, see inode(7).
-  private static final int PASSED_ON = 03777; // all but setuid
+  private static final int PASSED_ON = 03777; // All mode bits except setuid.
   private static final int SETGID = 02000;
   private static final int OWNER_ALL = 0700;
   private static final int GROUP_ALL = 0070;
@@ -51,7 +51,10 @@ public final class SharedPermissions {
     passOn(file, (own, parent) -> own | (parent & READ));
   }
 
-  /** {@code rights}: computes the new mode from the present one and that of the parent. */
+  /**
+   * Makes a new file inherit its parent's group and mode; {@code rights} computes the new mode from
+   * the file's and the parent's.
+   */
   private static void passOn(Path made, IntBinaryOperator rights) {
     try {
       Map<String, Object> parent =
@@ -66,10 +69,11 @@ public final class SharedPermissions {
       int before = (Integer) own.get(MODE) & PASSED_ON;
       int after = rights.applyAsInt(before, given);
       if (after != before && !set(made, MODE, after)) {
-        set(made, MODE, after & ~SETGID); // the service may not set that bit, nor keep it
+        // The service may be forbidden to set or keep the setgid bit.
+        set(made, MODE, after & ~SETGID);
       }
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
-      // not a Unix
+      // The file system has no Unix permissions.
     } catch (IOException e) {
       log.trace("file={} rights=unknown reason=\"{}\"", made, e.getMessage());
     }

@@ -11,22 +11,23 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 
 /**
- * The volume that holds a shared folder: a disk, a share or a stick. Refuses the folder below its
- * mount point, where files would fill the wrong disk and reach nobody. One thread at a time.
+ * The volume that holds a shared folder: a disk, a network share or a USB drive. Refuses to write
+ * while it is unmounted, because files would fill the wrong disk and reach no peer. Not
+ * thread-safe.
  */
 final class Volume {
   private final Path folder;
   private final Path root;
   private final FolderDisk disk;
 
-  // since the folder was used first
+  // Set when the folder is first used.
   private boolean used;
   private Optional<Object> device = Optional.empty();
 
-  /** Identifies the root folder; empty if it is gone, or the system does not tell. */
+  /** File key of the root folder; empty if the folder is gone or the file system has no keys. */
   private Optional<Object> key = Optional.empty();
 
-  /** {@code root}: the swarm's folder in the shared one. */
+  /** Creates the volume; {@code root} is the swarm's subfolder of the shared folder. */
   Volume(Path folder, Path root, FolderDisk disk) {
     this.folder = folder;
     this.root = root;
@@ -44,7 +45,8 @@ final class Volume {
     if (!used) {
       Files.createDirectories(folder);
     } else if (!device(folder).equals(device) && Files.notExists(root) && !disk.isPlanned()) {
-      // Perhaps only the mount point of a stick is left, or somebody's own stick is there now.
+      // The USB drive may have been removed, leaving its mount point, or replaced by an unrelated
+      // one.
       throw new FileSystemException(folder.toString(), null, "is another, empty volume");
     }
   }
@@ -57,29 +59,29 @@ final class Volume {
     used = true;
   }
 
-  /** What writes to the root folder. */
+  /** An operation that writes to the root folder. */
   interface Work {
     void run() throws IOException;
   }
 
   /**
-   * Works in the root folder if it is still on its volume. Nobody can unmount that meanwhile: they
-   * are told that it is busy.
+   * Runs an operation if the root folder is still on its volume. Keeps the folder open meanwhile,
+   * so that unmounting fails as busy.
    *
    * @throws NotMountedException if its disk is not mounted
    */
-  @SuppressWarnings("try") // it is open, and not read
+  @SuppressWarnings("try") // The stream is only held open.
   void hold(Work work) throws IOException {
     try (DirectoryStream<Path> held = Files.newDirectoryStream(root)) {
       Optional<Object> now = key();
-      // Some file systems give the same folder another number after a while.
+      // Some file systems change a folder's inode number over time.
       if (now.isEmpty() || !now.equals(key)) {
         requireMounted();
         key = now;
       }
       work.run();
     } catch (NoSuchFileException e) {
-      requireMounted(); // that may be the reason
+      requireMounted(); // Report an unmounted disk as the cause, if it is.
       throw e;
     }
   }
@@ -100,7 +102,7 @@ final class Volume {
     try {
       return Optional.of(Files.getAttribute(folder, "unix:dev"));
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
-      return Optional.empty(); // not a Unix
+      return Optional.empty(); // The file system has no Unix attributes.
     }
   }
 }

@@ -1,5 +1,5 @@
 /**
- * A shared folder as a {@link io.echofield.swarmkit.link.Link}: a disk, a synced folder, a stick
- * that is carried.
+ * A shared folder as a {@link io.echofield.swarmkit.link.Link}: a disk, a synchronised folder or a
+ * USB drive.
  */
 package io.echofield.swarmkit.link.drop;

@@ -16,20 +16,20 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * Counts the bytes of calls. The JDK's client hides its connections, so the headers are computed
- * from their texts. Any thread.
+ * Counts the bytes of HTTP calls. The JDK's client hides its connections, so header sizes are
+ * computed from their strings. Thread-safe.
  */
 final class CallMeter {
-  /** {@code HTTP/1.1 200 OK} and the empty line after the headers. */
+  /** Size of {@code HTTP/1.1 200 OK} and the empty line after the headers. */
   private static final int ANSWER_BYTES = 19;
 
-  /** The same of a request, and the names of the headers that the client adds. */
+  /** Fixed size of a request line, its line breaks and the headers that the client adds. */
   private static final int REQUEST_BYTES = "POST  HTTP/1.1Host: Content-Length: 0".length() + 8;
 
   private final Traffic traffic;
   private final boolean tls;
 
-  // guarded by this; without TLS
+  // Guarded by this. Used to estimate the number of connections without TLS.
   private int connections;
   private int calls;
 
@@ -63,7 +63,7 @@ final class CallMeter {
     traffic.read(ANSWER_BYTES + bytes(head.headers()));
   }
 
-  /** {@code kept}: whether the connection can be used again. */
+  /** Records the end of a call; {@code kept} is whether the connection can be reused. */
   synchronized void ends(boolean kept) {
     calls--;
     connections -= kept ? 0 : 1;
@@ -78,7 +78,7 @@ final class CallMeter {
         .sum();
   }
 
-  /** Returns the same context, which counts its connections. */
+  /** Wraps an SSL context so that it counts new connections. */
   SSLContext counting(SSLContext context) {
     return new SSLContext(new Counting(context), context.getProvider(), context.getProtocol()) {};
   }

@@ -3,11 +3,11 @@ package io.echofield.swarmkit.link.http;
 import io.echofield.swarmkit.core.sync.SlowLine;
 
 /**
- * Chooses how many bytes one call carries, so that it takes a second or two on any network. One
- * thread.
+ * Chooses how many bytes one call carries, so that it takes a second or two on any network. Not
+ * thread-safe.
  */
 final class CallSizer {
-  /** Largest call: half of what nginx accepts by default. */
+  /** Maximum size of a request body: half of what nginx accepts by default. */
   static final int BYTES_MAX = 512 * 1024;
 
   static final int BYTES_MIN = 1_024;
@@ -31,12 +31,12 @@ final class CallSizer {
     }
   }
 
-  /** Continues with small calls, because the line is slow. */
+  /** Reduces the call size for a slow link. */
   void startSmall() {
     bytes = Math.min(bytes, SlowLine.FRAME_BYTES);
   }
 
-  /** Reports that a call did not end in time. */
+  /** Halves the call size after a slow or timed-out call. */
   void slower() {
     bytes = Math.max(BYTES_MIN, bytes / 2);
   }

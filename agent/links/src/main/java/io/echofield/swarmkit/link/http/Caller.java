@@ -14,12 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One connection of another node to a hub. Any thread; never blocks. */
+/** One connection of another node to a hub. Thread-safe; never blocks. */
 final class Caller {
-  /** Calls of one node at a time. It needs two, and a third after one was interrupted. */
+  /**
+   * Maximum number of concurrent calls per node. A node needs two, and a third after one was
+   * interrupted.
+   */
   private static final int CALLS_MAX = 4;
 
-  // fixed
+  // Set at construction.
   final Bytes id;
   final Opening opening;
   final Author author;
@@ -35,7 +38,7 @@ final class Caller {
   /** Number of the last accepted frame; written only while holding {@code intake}. */
   private volatile long taken;
 
-  // guarded by this
+  // Guarded by this.
   private int calls;
   private long silentSinceMillis;
   private Optional<Held> held = Optional.empty();
@@ -44,15 +47,15 @@ final class Caller {
   private long pulsedMillis;
   private long slowTimeoutMillis;
 
-  /** What a metered caller wants to receive; empty: it is not metered. */
+  /** What a metered caller wants to receive; empty if the caller is not metered. */
   private volatile Optional<Listening> listening;
 
-  /** A call that waits for frames to answer with. */
+  /** A long poll: a call that is held open until there are frames to return. */
   record Held(HubExchange reply, int room, long pulseMillis, long untilMillis) {}
 
   /** Receives the frames of one call. */
   interface Taker {
-    /** Returns false if there is no room for this frame now, nor for later ones. */
+    /** Delivers a frame. Returns false if there is no capacity for it or for later frames. */
     boolean take(HttpFrame frame);
   }
 
@@ -79,7 +82,7 @@ final class Caller {
     return listening.isPresent();
   }
 
-  /** Whether it wants to receive this channel. */
+  /** Whether the caller is subscribed to this channel. */
   boolean hears(Channel channel) {
     return hears(listening, channel);
   }
@@ -120,7 +123,10 @@ final class Caller {
         && opening.link().equals(other.opening.link());
   }
 
-  /** Takes the round trip of its login. On a slow line it may be silent for longer. */
+  /**
+   * Records the round-trip time of the login. A metered caller on a slow link gets a longer idle
+   * timeout.
+   */
   synchronized void measured(long roundTripMillis) {
     if (isMetered() && roundTripMillis >= LineSpeed.LATE_MILLIS) {
       slowTimeoutMillis = LineSpeed.slowTimeoutMillis(roundTripMillis);
@@ -137,14 +143,16 @@ final class Caller {
     silentSinceMillis = nowMillis;
   }
 
-  /** Whether it has just exceeded this time of silence. Returns true once until it calls again. */
+  /**
+   * Whether the caller has just exceeded the idle timeout. Returns true only once per idle period.
+   */
   synchronized boolean isMissed(long silentMillisMax, long nowMillis) {
     boolean before = missed;
     missed = silentMillis(nowMillis) > silentMillisMax + slowTimeoutMillis;
     return missed && !before;
   }
 
-  /** Returns how long it has had no call under way. */
+  /** Returns how long the caller has had no call in progress. */
   synchronized long silentMillis(long nowMillis) {
     return calls > 0 || held.isPresent() ? 0 : nowMillis - silentSinceMillis;
   }
@@ -181,7 +189,7 @@ final class Caller {
    */
   synchronized Optional<Held> hold(HubExchange reply, Call call, long nowMillis, long untilMillis) {
     Optional<Held> before = held;
-    // A second earlier, because the hub looks once a second.
+    // Subtract a second, because the hub checks only once a second.
     long pulseMillis =
         call.pulseSeconds() > 0 ? (call.pulseSeconds() - 1) * 1_000L : Long.MAX_VALUE;
     held = Optional.of(new Held(reply, call.room(), pulseMillis, untilMillis));
@@ -211,14 +219,14 @@ final class Caller {
     return due;
   }
 
-  /** Returns the waiting call if it is time to show that it lives. */
+  /** Returns the pending long poll if a keep-alive is due on it. */
   synchronized Optional<Held> pulse(long nowMillis) {
     Optional<Held> due = held.filter(call -> nowMillis - pulsedMillis >= call.pulseMillis());
     pulsedMillis = due.isPresent() ? nowMillis : pulsedMillis;
     return due;
   }
 
-  /** Returns the waiting call in any case, and removes it. */
+  /** Removes and returns the pending long poll, whether or not it is due. */
   synchronized Optional<Held> leave() {
     Optional<Held> last = held;
     held = Optional.empty();

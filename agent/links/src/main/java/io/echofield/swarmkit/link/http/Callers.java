@@ -17,39 +17,42 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The nodes that are connected to a hub. Any thread; never blocks. */
+/** The nodes that are connected to a hub. Thread-safe; never blocks. */
 final class Callers {
   static final int MEMBERS_MAX = 256;
   static final int GUESTS_MAX = 16;
 
   /**
-   * Size of all frames that wait for callers. A single caller may have {@link
+   * Maximum total size of the frames queued for all callers. A single caller may have {@link
    * OutboundFrames#BYTES_MAX}.
    */
   static final int BYTES_MAX = 16 * 1024 * 1024;
 
-  /** A guest only receives one short answer. */
+  /** Maximum number of bytes queued for a guest, which receives only one short response. */
   private static final int GUEST_BYTES_MAX = 65_536;
 
-  /** A caller without a call for this long is removed. */
+  /** Idle time after which a caller is removed. */
   static final long SILENT_MILLIS_MAX = 60_000;
 
   /** Longest pause between two calls of a caller that is still connected. */
   private static final long LISTENS_MILLIS = 1_000;
 
-  /** A member that is silent for this long ended without a shutdown notice, or lost its network. */
+  /** Idle time after which a member is assumed to have crashed or lost its network. */
   static final long MISSED_MILLIS = 10_000;
 
   /**
-   * The same for a metered member. It may notice only at the end of a waiting call that its line is
-   * dead, and some mobile networks need many seconds to wake up.
+   * Idle time after which a metered member is assumed to be gone. It may notice a dead connection
+   * only when its long poll ends, and some cellular networks take many seconds to wake up.
    */
   static final long METERED_MISSED_MILLIS = 60_000;
 
-  /** Keeps the connection of a metered member, because a new one costs bytes. */
+  /**
+   * Idle time after which a metered caller is removed. It is long, because reconnecting costs
+   * traffic.
+   */
   static final long METERED_SILENT_MILLIS_MAX = 600_000;
 
-  /** Collects what the node sends in quick succession into one answer. */
+  /** Delay during which frames sent in quick succession are batched into one response. */
   private static final long GATHER_MILLIS = 5;
 
   private final HubAuthenticator authenticator;
@@ -57,21 +60,21 @@ final class Callers {
   private final Map<Bytes, Caller> all = new ConcurrentHashMap<>();
   private final ScheduledExecutorService clock = Daemons.timer("http-callers");
 
-  // set before the first caller
+  // Set before the first caller connects.
   private volatile BiConsumer<Caller, Held> answer = (caller, held) -> {};
   private volatile Consumer<Held> pulse = held -> {};
 
-  /** {@code missed}: receives members that became silent. */
+  /** Creates the registry; {@code missed} is notified of members that time out. */
   Callers(HubAuthenticator authenticator, Consumer<Caller> missed) {
     this.authenticator = authenticator;
     this.missed = missed;
   }
 
   /**
-   * Sets what happens to waiting calls; both return immediately.
+   * Sets the handlers for long polls. Neither may block.
    *
-   * @param answering answers a call
-   * @param pulsing shows on its connection that the call still waits
+   * @param answering completes a long poll
+   * @param pulsing sends a keep-alive on a long poll
    */
   void serveBy(BiConsumer<Caller, Held> answering, Consumer<Held> pulsing) {
     answer = answering;
@@ -101,9 +104,9 @@ final class Callers {
   /**
    * Forwards a frame to the other callers.
    *
-   * @param author wrote the frame and does not receive it
-   * @param cell only its members receive a frame of the sync channel
-   * @return false if no interested caller has room
+   * @param author the frame's sender, to which it is not echoed
+   * @param cell the cell whose members receive the frame, if it is on the sync channel
+   * @return false if no interested caller has queue space
    */
   boolean tell(HttpFrame frame, Author author, String cell) {
     boolean sync = frame.channel() == Channel.SYNC;
@@ -130,14 +133,14 @@ final class Callers {
   }
 
   /**
-   * Gives a packet of a transfer to the member of this name. Packets leave half of its room to the
-   * ledger.
+   * Queues a transfer packet for the named member. Packets use at most half of its queue, leaving
+   * the rest for the ledger.
    *
-   * @return false if it is not connected or has no room
+   * @return false if the member is not connected or its queue is full
    */
   boolean pass(NodeId from, NodeId to, Bytes packet) {
     long now = LinkThread.monoMillis();
-    // The connection of a killed process stays for a minute.
+    // Pick the newest process, because the connection of a killed one lingers for a minute.
     Optional<Caller> caller =
         all.values().stream()
             .filter(each -> each.isMember() && each.opening.node().equals(to))

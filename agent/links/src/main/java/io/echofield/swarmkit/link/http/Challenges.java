@@ -12,7 +12,7 @@ import java.util.Set;
 
 /**
  * Random values that callers must sign. The hub remembers used ones and not issued ones, so that
- * requests from strangers fill no memory. Any thread.
+ * requests from strangers fill no memory. Thread-safe.
  */
 final class Challenges {
   private static final long LIFE_MILLIS = 60_000;
@@ -50,7 +50,7 @@ final class Challenges {
     return ours && age >= 0 && age <= LIFE_MILLIS && used.add(challenge);
   }
 
-  /** Returns how long ago a good challenge was issued, which is its caller's round trip. */
+  /** Returns how long ago a valid challenge was issued, which is its caller's round trip. */
   static long ageMillis(Bytes challenge) {
     return LinkThread.monoMillis() - ByteBuffer.wrap(challenge.toArray()).getLong();
   }

@@ -32,15 +32,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 
-/** Makes the HTTP calls of one link. Any thread. */
+/** Makes the HTTP calls of one link. Thread-safe. */
 final class HttpClientCalls {
-  /** The timeout for a connection and its TLS handshake on a fast line. */
+  /** The timeout for a connection and its TLS handshake on a fast link. */
   private static final Duration DIAL_MAX = Duration.ofSeconds(5);
 
-  /** The time for a byte of an answer on a slow line: 800 bit/s. */
+  /** Time allowed per response byte on a slow link, which corresponds to 800 bit/s. */
   private static final long SLOW_MILLIS_PER_BYTE = 10;
 
-  /** Less than a hub's, so that it does not close a connection that a call begins to use. */
+  /**
+   * Idle timeout of pooled connections. It is shorter than the hub's, so that the hub does not
+   * close a connection just as it is reused.
+   */
   private static final int IDLE_SECONDS_MAX = HubHttpHandler.IDLE_SECONDS_MAX - 30;
 
   private static final int OK = 200;
@@ -49,7 +52,8 @@ final class HttpClientCalls {
   private static final int STRANGE_BYTES_MAX = 4_096;
 
   static {
-    // A metered link uses two connections in turn, each for minutes. Newer JDKs allow 30 s.
+    // A metered link alternates between two connections, each idle for minutes. Newer JDKs would
+    // close them after 30 s.
     System.getProperties()
         .putIfAbsent("jdk.httpclient.keepalive.timeout", String.valueOf(IDLE_SECONDS_MAX));
   }
@@ -60,7 +64,7 @@ final class HttpClientCalls {
   private final LineSpeed speed;
   private final ClientProxies proxies;
 
-  // Each client needs threads, so it is replaced only when one of these changes.
+  // Each client starts threads, so clients are replaced only when one of these fields changes.
   private Optional<SSLContext> trusted = Optional.empty();
   private volatile Optional<ProxyServer> proxy = Optional.empty();
   private final Map<Duration, HttpClient> clientsByDialTimeout = new HashMap<>();
@@ -68,7 +72,9 @@ final class HttpClientCalls {
 
   private volatile Socket probe;
 
-  /** Whether short calls travel in a header: the hub reads them there, and proxies pass it on. */
+  /**
+   * Whether short calls are sent in a header, which the hub must support and proxies must forward.
+   */
   private volatile Headers headers = Headers.UNKNOWN;
 
   private enum Headers {
@@ -129,15 +135,15 @@ final class HttpClientCalls {
    * Gives new connections twice the time that the first one took, but at least {@link #DIAL_MAX}.
    */
   synchronized void expectDial(long firstMillis) {
-    // In few steps, because each timeout needs a client of its own.
+    // Round up coarsely, because each distinct timeout needs its own client.
     dialTimeout = DIAL_MAX.multipliedBy(1 + 2 * firstMillis / DIAL_MAX.toMillis());
   }
 
   /**
-   * Times a bare TCP connection to the hub or its proxy, which the JDK's client cannot report. So a
-   * link waits long only for a server that is there.
+   * Times a bare TCP connection to the hub or its proxy, which the JDK's client cannot report. This
+   * lets the link use long timeouts only for a reachable server.
    *
-   * @return whether it answered
+   * @return whether the connection succeeded
    */
   boolean probe() {
     int usualPort = settings.tls().isPresent() ? 443 : 80;
@@ -154,7 +160,7 @@ final class HttpClientCalls {
       speed.dialled(LinkThread.monoMillis() - startMillis);
       return true;
     } catch (IOException e) {
-      return false; // the call that follows reports the reason
+      return false; // The HTTP call that follows reports the reason.
     }
   }
 
@@ -171,7 +177,7 @@ final class HttpClientCalls {
   /**
    * Calls the hub.
    *
-   * @param answerBytesMax a longer answer is a fault
+   * @param answerBytesMax maximum size of the response; a longer one is an error
    * @return a call whose answer is the part after the code, or fails with a {@link CallException}.
    *     Cancelling it ends the call
    */
@@ -188,7 +194,8 @@ final class HttpClientCalls {
           .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     }
     if (settings.tariff().isPresent() || speed.isSlow()) {
-      request.header("User-Agent", "echofield"); // shorter than the JDK's
+      // This saves bytes over the JDK's default User-Agent.
+      request.header("User-Agent", "echofield");
     }
     settings.account().ifPresent(account -> request.header("Authorization", basic(account)));
     proxy.ifPresent(any -> ClientProxies.login(any, request));
@@ -231,7 +238,7 @@ final class HttpClientCalls {
   }
 
   /**
-   * A call under way.
+   * An HTTP call in progress.
    *
    * @param bodyNanos time between the first and the last byte of the answer, once it is complete
    */
@@ -290,7 +297,7 @@ final class HttpClientCalls {
       return in.readAllBytes();
     } catch (IOException e) {
       if (inHeader) {
-        headers = Headers.REMOVED; // by a proxy, or the hub is an older one now
+        headers = Headers.REMOVED; // A proxy stripped the header, or the hub was downgraded.
         throw new CompletionException(new CallException(HttpFault.ofCall(e, address, ""), 0, e));
       }
       throw new CompletionException(
@@ -299,7 +306,10 @@ final class HttpClientCalls {
     }
   }
 
-  /** {@code status}: of an answer that broke off behind it, else 0. */
+  /**
+   * Converts a failure to a CallException; {@code status} is that of a partly received response, or
+   * 0.
+   */
   private CallException failed(Throwable failure, int status) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
@@ -316,8 +326,8 @@ final class HttpClientCalls {
   }
 
   /**
-   * Returns the proxy to use. If the environment names one that the client cannot use, earlier
-   * releases connected directly, and links may depend on that.
+   * Returns the proxy to use. An unusable proxy from the environment is ignored, because earlier
+   * releases connected directly in that case and links may depend on it.
    */
   private Optional<ProxyServer> findProxy() throws ProxyException {
     try {

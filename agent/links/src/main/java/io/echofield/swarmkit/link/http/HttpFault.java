@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Why a call failed, in words for an operator. Pure.
+ * The reason why an HTTP call failed, with advice for the operator.
  *
- * @param next what may help; empty if waiting is enough
+ * @param next advice for the operator; empty if waiting is enough
  * @param slow whether a quick retry is pointless because someone has to change something first
  * @param denial see {@code Link.denial}
  */
@@ -35,17 +35,17 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     this(reason, next, slow, Optional.empty());
   }
 
-  /** Someone has to change something first, so a quick retry is pointless. */
+  /** Returns a persistent failure: it needs intervention, so a quick retry is pointless. */
   static HttpFault lasting(String reason, String next) {
     return new HttpFault(reason, next, true);
   }
 
-  /** A quick retry may succeed. */
+  /** Returns a temporary failure, after which a quick retry may succeed. */
   static HttpFault passing(String reason, String next) {
     return new HttpFault(reason, next, false);
   }
 
-  /** Names a slow line as the likely cause of a failed attempt, unless the cause is known. */
+  /** Names a slow link as the likely cause of a failed attempt, unless the cause is known. */
   HttpFault on(LineSpeed speed) {
     Optional<RoundTrip> trip = speed.slowRoundTrip();
     return slow || trip.isEmpty()
@@ -61,7 +61,7 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
   private static final String CHECK_ADDRESS =
       "check the address; the other node needs http.links, see docs/links.md";
 
-  /** The call failed with this fault. */
+  /** Thrown when an HTTP call fails. */
   static final class CallException extends Exception {
     private static final long serialVersionUID = 1L;
     private final transient HttpFault fault;
@@ -98,14 +98,15 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
 
     /** Whether no connection could be made. */
     boolean isUnreached() {
-      return getCause() instanceof ConnectException // also for an unknown name
+      // ConnectException also covers an unknown host name.
+      return getCause() instanceof ConnectException
           || getCause() instanceof HttpConnectTimeoutException
           || getCause() instanceof NoRouteToHostException;
     }
   }
 
   /**
-   * There was no answer.
+   * Describes a call that received no valid response.
    *
    * @param through the proxy in use; empty if there is none
    */
@@ -131,7 +132,7 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     Optional<TlsFault> tls =
         e instanceof IOException io ? TlsFault.of(io, "node", address) : Optional.empty();
     if (tls.isPresent()) {
-      // With TLS, a network that asks for a login can only show a certificate of its own.
+      // Over TLS, a captive portal shows up as a wrong certificate.
       String login = has(e, CertificateException.class) ? LoginPage.MAYBE : "";
       return new HttpFault(
           tls.get().reason(), tls.get().next() + login, !TlsFault.mayOfferAnotherKey(e));
@@ -162,7 +163,7 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
             : "check that the other node is running");
   }
 
-  /** A web server or proxy answered, but not the hub. */
+  /** Describes an error status from a web server or proxy, rather than from the hub. */
   static HttpFault ofStatus(int status, Optional<String> location, String address) {
     Optional<LoginPage> login = LoginPage.of(status, location, address);
     if (login.isPresent()) {
@@ -204,7 +205,7 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     };
   }
 
-  /** The hub itself refused. */
+  /** Describes a rejection by the hub itself. */
   static HttpFault ofCode(Code code, String address) {
     return switch (code) {
       case STRANGER ->
@@ -223,7 +224,10 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     };
   }
 
-  /** Some messages contain what a stranger sent, such as a header that is none. */
+  /**
+   * Returns the exception's message, sanitised and truncated, because it may contain untrusted
+   * input such as a malformed header.
+   */
   private static String said(Throwable e) {
     String text = String.valueOf(e.getMessage()).replaceAll("[^ -~]", "?");
     return text.length() <= SAID_MAX ? text : text.substring(0, SAID_MAX) + "...";

@@ -15,23 +15,25 @@ import java.util.Optional;
  * A payload as it is sent over HTTP.
  *
  * @param slot 0 to {@link Channel#slots} - 1
- * @param kept whether the hub had stored it before the reader connected
- * @param writer the node from which the hub received it; on the way to the hub empty, or the
- *     addressee of a packet of a transfer
+ * @param kept whether the frame is retained, that is, stored by the hub before the reader connected
+ * @param writer in a frame from the hub, the original sender; in a frame to the hub, the recipient
+ *     of a transfer packet, or empty
  */
 record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> writer, Bytes payload) {
   /** Size of the largest frame with its header. */
   static final int BYTES_MAX = FrameCodec.FRAME_BYTES_MAX + 64;
 
-  /** Length, channel, slot, kept, length of the writer's name. */
+  /**
+   * Size of the frame header: length, channel, slot, retained flag and length of the writer's name.
+   */
   private static final int HEAD_BYTES = 8;
 
-  /** Returns the number of bytes in a call. */
+  /** Returns the encoded size of the frame in bytes. */
   int size() {
     return HEAD_BYTES + writer.map(node -> node.text().length()).orElse(0) + payload.size();
   }
 
-  /** Returns the same frame, marked as stored for later readers. */
+  /** Returns a copy that is marked as retained. */
   HttpFrame asKept() {
     return new HttpFrame(channel, slot, true, writer, payload);
   }

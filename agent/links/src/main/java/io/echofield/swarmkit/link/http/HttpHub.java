@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A link on which this node answers others over HTTP.
+ * The server side of an HTTP link, to which other nodes connect.
  *
  * <p>The hub forwards the frames of one caller to this node and to all other callers, as a broker
  * does, and keeps retained frames for those that connect later. It stores everything in memory, so
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * #stop}, and checks every second for callers that are silent or no longer allowed.
  */
 public final class HttpHub extends RecordingLink {
-  /** Path of the hub behind the address of a link. */
+  /** The hub's path, appended to a link's address. */
   public static final String PATH = "/link";
 
   private static final Logger log = LoggerFactory.getLogger(HttpHub.class);
@@ -48,18 +48,18 @@ public final class HttpHub extends RecordingLink {
   private static final long LISTEN_PAUSE_MILLIS = 5_000;
 
   /**
-   * How long the node may have no room for frames from callers. After that the hub drops them for
-   * the node and still forwards them to the other callers.
+   * How long callers are held back while the node's inbox is full. After that, the hub drops their
+   * frames locally, but still forwards them to other callers.
    */
   private static final long NODE_PATIENCE_MILLIS = 5_000;
 
-  /** How long the node's last frames may take to reach the connected callers. */
+  /** Maximum time at shutdown for delivering the remaining frames to callers. */
   private static final long LAST_WORDS_MILLIS_MAX = 500;
 
   private static final long LAST_LOOK_NANOS = 10_000_000;
   private static final long STOP_MARGIN_MILLIS = 1_000;
 
-  // fixed
+  // Set at construction.
   private final HubSettings settings;
   private final Author self;
   private final Callers callers;
@@ -67,19 +67,19 @@ public final class HttpHub extends RecordingLink {
   private final RetainedFrames kept = new RetainedFrames();
   private final LinkThread thread;
 
-  // set by start
+  // Set by start().
   private volatile NodeId node;
   private volatile LinkEvents events;
 
-  // while it runs
+  // Mutable state that is shared between threads.
   private volatile boolean renew;
   private volatile int port;
   private volatile long refusedSinceMillis;
 
-  // guarded by this
+  // Guarded by this.
   private boolean called;
 
-  /** {@code self}: the key of this node. */
+  /** Creates a hub; {@code self} is this node's key. */
   public HttpHub(HubSettings settings, Author self, HubAuthenticator authenticator) {
     super(new LinkStatusRecorder(settings.name(), "http", address(settings)));
     this.settings = settings;
@@ -117,7 +117,9 @@ public final class HttpHub extends RecordingLink {
       return false;
     }
     if (channel == Channel.HEALTH) {
-      return true; // for people who read a broker or a folder; here are none
+      // Health documents are for external tools that read a broker or folder, so HTTP links skip
+      // them.
+      return true;
     }
     if (!outgoing.fits(LinkLimits.LAN_FRAME_BYTES)) {
       recorder.refused(1);
@@ -154,13 +156,16 @@ public final class HttpHub extends RecordingLink {
     kept.clear(gone);
   }
 
-  /** Also forgets the plain frames of callers, which cannot erase them. */
+  /**
+   * Drops all unencrypted retained frames, including those of callers, which cannot erase their
+   * own.
+   */
   @Override
   public void erase(Channel channel, int slot) {
     kept.keepOnlyEncrypted();
   }
 
-  /** Listens again with a changed certificate. Callers lose no more than one answer. */
+  /** Restarts the server with a new certificate. Callers lose no more than one answer. */
   public void renewTls() {
     renew = true;
     thread.wake();
@@ -204,7 +209,10 @@ public final class HttpHub extends RecordingLink {
     }
   }
 
-  /** A hub for neighbours without a caller must not make the node believe in a fast link (C-16). */
+  /**
+   * Keeps a hub for nearby nodes up only while a member is connected, so that the node does not
+   * assume that it has a fast link (C-16).
+   */
   private synchronized void followCallers() {
     if (settings.neighbours().isPresent() && called != callers.anyMember()) {
       called = !called;
@@ -221,14 +229,16 @@ public final class HttpHub extends RecordingLink {
     recorder.enter(up ? State.UP : State.AWAY, up ? "" : NO_CALLER, "");
   }
 
-  /** Closes the server, after a moment for the node's last frames. */
+  /**
+   * Closes the server. At shutdown, first waits briefly for the remaining frames to be delivered.
+   */
   private void close(HttpPort server) {
     long endMillis = LinkThread.monoMillis() + LAST_WORDS_MILLIS_MAX;
     while (thread.isStopping() && callers.anybodyWaits() && LinkThread.monoMillis() < endMillis) {
       callers.look(LinkThread.monoMillis());
       LockSupport.parkNanos(LAST_LOOK_NANOS);
     }
-    server.close(); // ends all calls immediately
+    server.close(); // Closing aborts all calls immediately.
   }
 
   private Optional<HttpPort> listen() {
@@ -263,8 +273,8 @@ public final class HttpHub extends RecordingLink {
   }
 
   /**
-   * Remembers that a caller has all tails. If it loses their entries, this node answers its
-   * requests, which it does only within its own cell.
+   * Records that a caller has received all tail segments. Applies only within this node's cell,
+   * where the caller can request the entries again if it loses them.
    */
   private void acknowledged(Caller caller) {
     followCallers();
@@ -274,7 +284,7 @@ public final class HttpHub extends RecordingLink {
     }
   }
 
-  /** Reports a silent member as gone, as a broker does by a will. */
+  /** Reports a silent member as gone, as an MQTT last will would. */
   private void missed(Caller caller) {
     events.vanished(caller.opening.node(), caller.opening.process());
   }
@@ -309,7 +319,10 @@ public final class HttpHub extends RecordingLink {
     return true;
   }
 
-  /** A packet that finds no room is requested again. */
+  /**
+   * Delivers or forwards a transfer packet. If a queue is full, the packet is dropped and will be
+   * requested again.
+   */
   private void takePacket(NodeId from, NodeId to, Bytes packet) {
     boolean unused =
         to.equals(node)
@@ -318,7 +331,8 @@ public final class HttpHub extends RecordingLink {
   }
 
   /**
-   * Passes a frame to the node. Returns false if it has no room now, unless it has hung for long.
+   * Delivers a frame to the node. Returns false if its inbox is full; if that persists, drops the
+   * frame and returns true.
    */
   private boolean deliver(HttpFrame frame) {
     Incoming incoming =

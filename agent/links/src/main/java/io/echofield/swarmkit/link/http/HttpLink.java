@@ -24,47 +24,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A link to a node that answers over HTTP.
+ * The client side of an HTTP link, which connects to another node's hub.
  *
  * <p>One thread of its own calls that node until {@link #stop}. The link accepts retained payloads
- * at any time and keeps the newest of each place until it is connected. It accepts others only
- * while it is up and drops them when it goes down. Frames of an interrupted call are sent again;
- * their numbers let the other side recognise duplicates.
+ * at any time and keeps the newest of each slot until it is connected. It accepts others only while
+ * it is up and drops them when it goes down. Frames of an interrupted call are sent again; their
+ * numbers let the other side recognise duplicates.
  */
 public final class HttpLink extends RecordingLink {
   private static final Logger log = LoggerFactory.getLogger(HttpLink.class);
 
   static final int BURST_BYTES = OutboundFrames.BYTES_MAX / 8;
 
-  /** Smaller ones would cost more in headers than they carry. */
+  /** Lower bound of the frame size. With smaller frames, headers would outweigh the payload. */
   private static final int FRAME_BYTES_MIN = 1_000;
 
   private static final long BACKOFF_MILLIS_MIN = 250;
 
-  /** A network that came back is noticed within this time. */
+  /** Maximum reconnect delay, which bounds the time to notice that the network is back. */
   private static final long BACKOFF_MILLIS_MAX = 4_000;
 
-  /** Pause after a fault that lasts until an operator changes something. */
+  /** Reconnect delay after a failure that needs an operator's intervention. */
   private static final long SLOW_MILLIS = 15_000;
 
   /**
-   * The same on a metered link: each attempt costs up to 0.2 kB if nobody answers, and several kB
-   * if somebody does.
+   * Maximum reconnect delay on a metered link. Each attempt costs up to 0.2 kB if the server is
+   * unreachable, and several kB otherwise.
    */
   private static final long METERED_BACKOFF_MILLIS_MAX = 60_000;
 
   private static final long METERED_SLOW_MILLIS_MAX = 600_000;
 
-  /** A metered connection that lasted for less does not shorten the next pause. */
+  /** Minimum lifetime of a metered connection for the backoff to be reset. */
   private static final long STEADY_MILLIS = 60_000;
 
   private static final long STOP_MARGIN_MILLIS = HttpSession.LEAVE_MILLIS_MAX + 500;
 
-  // fixed
+  // Set at construction.
   private final HttpLinkSettings settings;
   private final RandomGenerator random;
 
-  // fixed, and shared with the sessions
+  // Final fields that are shared with the sessions.
   final HubCredentials credentials;
   final HttpClientCalls calls;
   final OutboundFrames outbound = new OutboundFrames();
@@ -72,25 +72,28 @@ public final class HttpLink extends RecordingLink {
   final LineSpeed speed = recorder.speed();
   final LineMode line = new LineMode(speed);
 
-  /** In bytes a call; lasts from session to session, as the network does. */
+  /** Size limit for uploads. It is kept across sessions, because it describes the network. */
   final CallSizer upload = new CallSizer();
 
   final CallSizer download = new CallSizer();
   final LongPollTimeout waits = new LongPollTimeout(HttpSession.WAIT_SECONDS_MAX);
 
-  // set by start
+  // Set by start().
   private volatile LinkHello hello;
   private volatile LinkEvents events;
 
-  // only on the link's thread: whether somebody answered the last attempt to connect
+  // Whether the last connection attempt reached a server. Confined to the link's thread.
   private boolean reached;
 
-  // while it runs
+  // Mutable state that is shared between threads.
   private volatile boolean up;
   private volatile int frameBytesMax = LinkLimits.LAN_FRAME_BYTES;
   private volatile Listening listening = Listening.FEED;
 
-  /** {@code random}: for the jitter between attempts; used by the link's thread only. */
+  /**
+   * Creates a link; {@code random} supplies the reconnect jitter, and is used only by the link's
+   * thread.
+   */
   public HttpLink(HttpLinkSettings settings, HubCredentials credentials, RandomGenerator random) {
     super(new LinkStatusRecorder(settings.name(), "http", settings.address().toString()));
     this.settings = settings;
@@ -120,9 +123,12 @@ public final class HttpLink extends RecordingLink {
       return false;
     }
     if (channel == Channel.HEALTH) {
-      return true; // for people who read a broker or a folder; here are none
+      // Health documents are for external tools that read a broker or folder, so HTTP links skip
+      // them.
+      return true;
     }
-    if (channel == Channel.FEED || !outgoing.fits(frameBytesMax)) { // a feed comes from the hub
+    // Only the hub sends on the feed channel.
+    if (channel == Channel.FEED || !outgoing.fits(frameBytesMax)) {
       recorder.refused(1);
       return false;
     }
@@ -141,7 +147,8 @@ public final class HttpLink extends RecordingLink {
   /**
    * {@inheritDoc}
    *
-   * <p>The frame names the addressee in place of its writer. A released hub drops it, as any feed.
+   * <p>The frame's writer field carries the recipient. Hubs of earlier releases drop it, like any
+   * feed frame.
    */
   @Override
   public boolean offerPacket(NodeId to, Bytes packet) {
@@ -215,7 +222,7 @@ public final class HttpLink extends RecordingLink {
         speed.timedOut();
       }
       return e.fault().on(speed);
-    } catch (RuntimeException e) { // the password file; it is read at each call
+    } catch (RuntimeException e) { // The password file, which is read for each call, is unreadable.
       return HttpFault.lasting(e.getMessage(), "make the file readable");
     }
     up = true;
@@ -230,7 +237,7 @@ public final class HttpLink extends RecordingLink {
     return fault;
   }
 
-  // The rest is for the current session.
+  // The methods below are called by the current HttpSession.
 
   String address() {
     return settings.address().toString();
@@ -244,12 +251,12 @@ public final class HttpLink extends RecordingLink {
     return settings.cell();
   }
 
-  /** Tells the node if a slow line has become congested, or has room again. */
+  /** Notifies the node when a slow link becomes congested or recovers. */
   void reportQueue() {
     line.queued(outbound.bytes(), events);
   }
 
-  /** Returns what a link wants to receive that is metered or on a slow line; empty on others. */
+  /** Returns the subscription of a metered or slow link; empty for other links. */
   Optional<Listening> listening() {
     return metered() || line.isSlow() ? Optional.of(listening) : Optional.empty();
   }
@@ -263,7 +270,7 @@ public final class HttpLink extends RecordingLink {
     recorder.sent(frame.payload().size());
   }
 
-  /** Passes a frame to the node; false: it has no room now. */
+  /** Delivers a frame to the node. Returns false if its inbox is full. */
   boolean deliver(HttpFrame frame) {
     boolean taken =
         events.received(

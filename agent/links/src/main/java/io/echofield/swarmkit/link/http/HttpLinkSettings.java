@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 /**
  * The configuration of one link over HTTP.
  *
- * @param address of the hub, without a slash at its end: {@code https://hq:8480/echofield}
+ * @param address the hub's URL, without a trailing slash: {@code https://hq:8480/echofield}
  * @param cell the link receives only sync messages of this cell, {@code [a-z0-9-]{1,32}}
- * @param account for a reverse proxy that requires one
- * @param tls absent: plain HTTP
- * @param proxies may stand between this node and the hub
- * @param tariff present: each byte costs money
+ * @param account credentials for a reverse proxy that requires them
+ * @param tls the TLS settings; empty for plain HTTP
+ * @param proxies the proxies that may be used to reach the hub
+ * @param tariff present if the link is metered
  */
 public record HttpLinkSettings(
     LinkName name,

@@ -24,47 +24,58 @@ import java.util.Optional;
  * One connection to a hub, from the proof of membership to the last call. Runs on the link's
  * thread.
  *
- * <p>One call waits at the hub for frames and carries the frames to send. If more arise while it
- * waits, a second call carries them. Both sides number their frames, so an interrupted call only
- * has to be repeated.
+ * <p>A long poll waits at the hub for frames and carries the frames to send. If more are queued
+ * meanwhile, a second call carries them. Both sides number their frames, so an interrupted call
+ * only has to be repeated.
  *
- * <p>On a metered link the second call then waits in place of the first, which the hub ends. That
- * costs the same bytes, and a line that silently lost the first call does not delay the answer to
- * the second. On a slow line frames always travel in the second call, since a replaced answer would
- * be sent twice.
+ * <p>On a metered link the second call replaces the long poll, which the hub then ends. That costs
+ * the same traffic, and a silently lost first call does not delay the response. On a slow link
+ * frames always go in a separate call, because the response to a replaced one would be sent twice.
  */
 final class HttpSession {
-  /** Many proxies end a silent call after 30 s, and nearly all after 60 s. */
+  /**
+   * Default duration of a long poll. Many proxies close an idle request after 30 s, and nearly all
+   * after 60 s.
+   */
   static final int WAIT_SECONDS_MAX = 25;
 
-  /** Longest wait at a released hub, which does not know metered callers. */
+  /**
+   * Maximum duration of a long poll at a hub of an earlier release, which does not support metered
+   * callers.
+   */
   private static final int RELEASED_WAIT_SECONDS = 60;
 
-  /** Time for the last call. */
+  /** Timeout for the final call that closes the session. */
   static final long LEAVE_MILLIS_MAX = 500;
 
-  /** Wait for an immediate answer; some networks need seconds to wake up. */
+  /** Timeout for a call that the hub answers immediately. Some networks take seconds to wake up. */
   private static final long ANSWER_MILLIS_MAX = 15_000;
 
   /** How long calls may fail and be repeated before the link counts as down. */
   private static final long PATIENCE_MILLIS = 3_000;
 
-  /** Pause after a failed call, and while the node has no room. */
+  /** Retry delay after a failed call, or while the node's inbox is full. */
   private static final long REST_MILLIS = 200;
 
   /** Pause after a failed call on a metered link. */
   private static final long METERED_REST_MILLIS = 1_000;
 
-  /** Waits for the node's replies, so that the next waiting call carries them. */
+  /** Delay before the next long poll, so that it can carry the node's replies. */
   private static final long GATHER_MILLIS = 10;
 
-  /** The same on a metered link, where a call more costs money. */
+  /** Batching delay on a metered link, where each extra call costs money. */
   private static final long METERED_GATHER_MILLIS = 50;
 
-  /** Larger amounts are sent in calls of their own, which the hub acknowledges immediately. */
+  /**
+   * Maximum size of the frames piggybacked on a long poll. More are sent in separate calls, which
+   * the hub acknowledges immediately.
+   */
   private static final int RIDE_BYTES_MAX = 16_384;
 
-  /** Lets a waiting call arrive before another one continues its frame numbers. */
+  /**
+   * Head start for a long poll with frames, so that it arrives before a call with later frame
+   * numbers.
+   */
   private static final long RIDE_MILLIS = 100;
 
   private static final long IDLE_MILLIS = 60_000;
@@ -75,12 +86,12 @@ final class HttpSession {
   /** How often to check whether the hub ended a replaced call. */
   private static final long LATE_MILLIS = 1_000;
 
-  // fixed
+  // Set at construction.
   private final HttpLink link;
   private final OutboundFrames outbound;
   private final LongPollTimeout waits;
 
-  // while it is open
+  // State of the open session.
   private final Deque<HttpFrame> inbound = new ArrayDeque<>();
   private Bytes id = Bytes.EMPTY;
   private byte[] challenge;
@@ -96,11 +107,11 @@ final class HttpSession {
   /** Whether the hub sends only what a metered caller wants. */
   private boolean feeds;
 
-  /** What the last waiting call asked for. */
+  /** The subscription that the last long poll requested. */
   private Optional<Listening> asked = Optional.empty();
 
   /**
-   * A call under way.
+   * An HTTP call in progress.
    *
    * @param waitSeconds how long the hub may delay its answer
    * @param replaced whether a later call took its place, so that the hub ends it
@@ -137,10 +148,11 @@ final class HttpSession {
 
   /** Proves this node's identity to the hub. */
   void open() throws CallException, InterruptedException {
-    long firstMillis = askChallenge(); // includes the handshakes, so it is no round trip
+    // This time includes the TCP and TLS handshakes, so it is more than one round trip.
+    long firstMillis = askChallenge();
     link.speed.judge(firstMillis, this::probe, LinkThread.monoMillis());
     if (link.speed.isSlow() && firstMillis < LineSpeed.LATE_MILLIS) {
-      long unused = probe(); // the line may be fast again
+      long unused = probe(); // Measure again, because the link may have become fast.
     }
     link.line.begin(link.speed.isSlow());
     if (link.line.isSlow()) {
@@ -212,7 +224,7 @@ final class HttpSession {
     return link.speed.timeoutMillis(link.speed.retryTimeoutMillis(ANSWER_MILLIS_MAX));
   }
 
-  /** Returns how much of a call's time was for its bytes. */
+  /** Returns a call's duration minus the round-trip time of a slow link. */
   private long transferMillis(long millis) {
     return millis - link.speed.slowRoundTrip().map(RoundTrip::millis).orElse(0L);
   }
@@ -288,15 +300,16 @@ final class HttpSession {
     }
   }
 
-  /** Whether another call should wait in place of the current one. */
+  /** Whether the current long poll should be replaced by a new one. */
   private boolean isOutdated(long now) {
     boolean news = !link.line.isSlow() && outbound.hasMore() && now >= pushFrom;
     return !link.listening().equals(asked) || (news && outbound.waitingBytes() <= RIDE_BYTES_MAX);
   }
 
-  /** Starts a call that waits at the hub. */
+  /** Starts a long poll. */
   private void beginWait(long now) {
-    // The hub acknowledges riding frames only with its answer, and the line would seem congested.
+    // Do not piggyback on a slow link: the frames are acknowledged only when the poll ends, which
+    // looks like congestion.
     boolean rides =
         !link.line.isSlow()
             && push == null
@@ -305,7 +318,7 @@ final class HttpSession {
     Batch batch = rides ? outbound.next(RIDE_BYTES_MAX) : outbound.none();
     pushFrom = rides ? now + RIDE_MILLIS : pushFrom;
     asked = link.listening();
-    // After trouble on a metered link, an immediate answer shows whether the line is back.
+    // After a failure on a metered link, request an immediate response to test the connection.
     poll = exchange(batch, metered() && troubleSince > 0 ? 0 : waits.seconds(), now);
   }
 
@@ -314,7 +327,7 @@ final class HttpSession {
     int pulse = waitSeconds > 0 ? waits.pulseSeconds() : 0;
     Call call = new Call(id, false, asked, waitSeconds, pulse, room, received, batch.first());
     byte[] body = body(call, batch);
-    // A frame that is larger than the pace of the network is alone in its call.
+    // A frame above the current call size is sent alone, and gets extra time.
     long slow = body.length > link.upload.bytes() + HttpWire.HEAD_BYTES_MAX ? body.length : 0;
     long millisMax = waitSeconds * 1_000L + timeoutMillis() + slow;
     int answerBytesMax = HttpWire.HEAD_BYTES_MAX + Math.max(room, HttpFrame.BYTES_MAX);
@@ -351,7 +364,7 @@ final class HttpSession {
         }
       }
       outbound.acknowledged(taken).forEach(link::sent);
-      if (taken < exchange.last()) { // the other node has no room, or an earlier call was lost
+      if (taken < exchange.last()) { // The hub's inbox is full, or an earlier call was lost.
         outbound.rewind();
         restUntil = now + REST_MILLIS;
       }
@@ -388,7 +401,7 @@ final class HttpSession {
       waits.broke(lasted);
     } else {
       if (lasted >= exchange.waitSeconds() * 1_000L && exchange.waitSeconds() > 0) {
-        waits.broke(lasted); // never answered
+        waits.broke(lasted); // The long poll was never answered.
       }
       link.upload.slower();
       if (waited && lasted > ANSWER_MILLIS_MAX) {
@@ -399,7 +412,7 @@ final class HttpSession {
       } else if (now - troubleSince > PATIENCE_MILLIS) {
         fault = e.fault();
       }
-      hangUp(); // an old connection may never answer
+      hangUp(); // Cancel all calls, because a stale connection may never respond.
     }
   }
 
@@ -415,8 +428,8 @@ final class HttpSession {
   }
 
   /**
-   * Gives up both connections: the hub did not end a replaced call, so either its line is dead, or
-   * the call in its place never arrived. The next call shows whether the hub can be reached.
+   * Cancels both calls after the hub failed to end a replaced one: either that connection is dead,
+   * or the replacement never arrived. The next call shows whether the hub is reachable.
    */
   private void notEnded() {
     hangUp();
@@ -432,7 +445,7 @@ final class HttpSession {
     }
   }
 
-  /** Returns false if the node has no room for all received frames. */
+  /** Delivers the received frames to the node. Returns false if its inbox fills up first. */
   private boolean deliver() {
     while (!inbound.isEmpty()) {
       if (!link.deliver(inbound.getFirst())) {

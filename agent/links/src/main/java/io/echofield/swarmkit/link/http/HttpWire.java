@@ -27,13 +27,13 @@ final class HttpWire {
   static final int MAC_BYTES = 32;
   static final int SIGNATURE_BYTES = 64;
 
-  /** Longest answer without its frames. */
+  /** Maximum size of a response, excluding its frames. */
   static final int HEAD_BYTES_MAX = 64;
 
-  /** Most that fits into the 3 bytes for the size of an answer. */
+  /** Largest response size that the 3-byte field can express. */
   private static final int ROOM_MAX = 0xFF_FFFF;
 
-  /** Name of the header that has a short message in place of the body. */
+  /** Name of the HTTP header that carries a short message instead of the body. */
   static final String HEADER = "EF";
 
   /**
@@ -42,21 +42,21 @@ final class HttpWire {
    */
   static final int HEADER_BYTES_MAX = 300;
 
-  /** Start of every call and every answer. */
+  /** Magic bytes at the start of every request and response. */
   private static final byte[] MAGIC = "EFH1".getBytes(StandardCharsets.US_ASCII);
 
-  /** The byte after the start. */
+  /** The type byte that follows the magic bytes. */
   interface Word {
     int code();
   }
 
   /** What a caller requests. */
   enum Kind implements Word {
-    /** A challenge. */
+    /** Requests a challenge. */
     ASK(0),
-    /** To be accepted. */
+    /** Authenticates and opens a session. */
     OPEN(1),
-    /** To exchange frames. */
+    /** Exchanges frames. */
     CALL(2);
 
     private final int code;
@@ -74,7 +74,7 @@ final class HttpWire {
   /** The result, at the start of an answer. */
   enum Code implements Word {
     DONE(0),
-    /** The proof shows no membership. */
+    /** The caller did not prove that it is a member. */
     STRANGER(1),
     /** The session no longer exists: the hub restarted, or the caller was silent for too long. */
     UNKNOWN(2),
@@ -98,7 +98,7 @@ final class HttpWire {
   private HttpWire() {}
 
   /**
-   * Identifies a caller that wants to be accepted.
+   * The request with which a caller identifies itself and opens a session.
    *
    * @param process session of the caller's process; frames of a newer connection of the same
    *     process replace earlier ones
@@ -137,11 +137,11 @@ final class HttpWire {
   /**
    * The header of a call that exchanges frames.
    *
-   * @param leaves whether it is the last one
-   * @param listening what a metered caller wants to receive; absent: it is not metered, or this is
+   * @param leaves whether this call closes the session
+   * @param listening what a metered caller wants to receive; empty if it is not metered, or this is
    *     its last call
    * @param waitSeconds how long the answer may wait for frames; 0: answer immediately, without any
-   * @param pulseSeconds how often the hub sends a byte meanwhile; 0: never
+   * @param pulseSeconds interval of the hub's keep-alive bytes during the wait; 0 for none
    * @param room bytes of frames that the answer may contain; one frame is always allowed
    * @param received number of the last frame that the caller received
    * @param first number of the first frame in this call
@@ -181,7 +181,7 @@ final class HttpWire {
     }
   }
 
-  /** Returns the byte by which a caller says what it wants to receive. */
+  /** Encodes a caller's subscription as a byte. */
   static int code(Listening listening) {
     return switch (listening) {
       case FEED -> 2;
@@ -190,7 +190,7 @@ final class HttpWire {
     };
   }
 
-  /** Returns the meaning of that byte; empty if it has another one. */
+  /** Decodes a subscription byte; empty if the value is not a subscription. */
   static Optional<Listening> listening(int code) {
     return Arrays.stream(Listening.values()).filter(each -> code(each) == code).findFirst();
   }
@@ -252,7 +252,7 @@ final class HttpWire {
     return Bytes.copyOf(bytes);
   }
 
-  /** Reads ASCII text after its length in one byte. */
+  /** Reads an ASCII string with a one-byte length prefix. */
   static String text(DataInputStream in) throws IOException {
     return new String(fixed(in, in.readUnsignedByte()).toArray(), StandardCharsets.US_ASCII);
   }

@@ -4,9 +4,9 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.http.HubCredentials.Proof;
 import java.util.Optional;
 
-/** Port: decides which callers a hub serves. Any thread; never blocks for long. */
+/** Decides which callers a hub serves. Thread-safe; never blocks for long. */
 public interface HubAuthenticator {
-  /** How a caller is served. */
+  /** A caller's level of access. */
   enum Rank {
     MEMBER,
     /** Has an invitation: may ask to become a member, and receives only the answer. */

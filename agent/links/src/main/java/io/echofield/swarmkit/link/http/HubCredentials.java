@@ -2,10 +2,10 @@ package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.Bytes;
 
-/** Port: proves to a hub that it may serve this node. Any thread. */
+/** Authenticates this node to a hub. Thread-safe. */
 public interface HubCredentials {
   /**
-   * The proof.
+   * The caller's response to a hub's challenge.
    *
    * @param mac 32 bytes, computed with a secret that the hub knows too
    * @param signature 64 bytes, made with the key that the caller presents as its own

@@ -10,16 +10,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 
-/** Reads one call to a hub and writes its answer. Any thread. */
+/** Reads one call to a hub and writes its answer. Thread-safe. */
 final class HubExchange {
   static final int BUFFER_BYTES = 16_384;
   private static final int OK = 200;
 
-  // fixed
+  // Set at construction.
   private final HttpExchange exchange;
   private final Optional<String> header;
 
-  // guarded by this
+  // Guarded by this.
   private boolean begun;
   private boolean ended;
 
@@ -28,7 +28,10 @@ final class HubExchange {
     this.header = Optional.ofNullable(exchange.getRequestHeaders().getFirst(HttpWire.HEADER));
   }
 
-  /** Returns the call, which a caller that saves bytes puts into a header. */
+  /**
+   * Returns the request, from the header if the caller sent it there to save traffic, otherwise
+   * from the body.
+   */
   DataInputStream call() throws IOException {
     return header.isPresent()
         ? HttpWire.ofHeader(header.get())
@@ -46,13 +49,13 @@ final class HubExchange {
     try {
       if (!begun) {
         begun = true;
-        exchange.sendResponseHeaders(OK, 0); // of unknown length
+        exchange.sendResponseHeaders(OK, 0); // Length 0 selects chunked encoding.
       }
       OutputStream body = exchange.getResponseBody();
       body.write(0);
       body.flush();
     } catch (IOException e) {
-      ended = true; // the caller is gone; it will call again
+      ended = true; // The caller has disconnected and will retry.
       exchange.close();
     }
   }
@@ -66,7 +69,7 @@ final class HubExchange {
     try {
       if (!begun && header.isPresent() && size <= HttpWire.HEADER_BYTES_MAX) {
         exchange.getResponseHeaders().set(HttpWire.HEADER, HttpWire.toHeader(answer));
-        exchange.sendResponseHeaders(OK, -1); // without a body
+        exchange.sendResponseHeaders(OK, -1); // Length -1 means that there is no body.
         return;
       }
       if (!begun) {

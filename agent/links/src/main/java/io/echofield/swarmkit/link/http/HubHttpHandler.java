@@ -45,10 +45,10 @@ final class HubHttpHandler {
   /** How long a connection stays open between two calls. */
   static final int IDLE_SECONDS_MAX = HttpPort.IDLE_SECONDS_MAX;
 
-  /** Callers that are not metered ask for less. */
+  /** Maximum duration of a long poll. Only metered callers request this much. */
   static final int WAIT_SECONDS_MAX = 240;
 
-  /** Time to send an answer, plus a second for each kB. */
+  /** Base timeout for sending a response. One second per kB is added. */
   private static final long ANSWER_MILLIS_MAX = 15_000;
 
   private static final Batch NOTHING = new Batch(0, List.of());
@@ -59,7 +59,7 @@ final class HubHttpHandler {
       echofield agent run --link THIS-ADDRESS
       """;
 
-  // fixed
+  // Set at construction.
   private final Callers callers;
   private final HubAuthenticator authenticator;
   private final Consumer<Caller> welcome;
@@ -75,9 +75,9 @@ final class HubHttpHandler {
    * Creates a handler without a server.
    *
    * @param welcome receives each new caller
-   * @param catchUp receives a caller that now wants to receive these channels too
+   * @param catchUp called with the channels that a caller has newly subscribed to
    * @param acknowledged receives a caller after each of its acknowledgements
-   * @param take receives the frames of callers; returns false if there is no room
+   * @param take receives the frames of callers; returns false if a frame cannot be accepted now
    */
   HubHttpHandler(
       Callers callers,
@@ -86,7 +86,8 @@ final class HubHttpHandler {
       BiConsumer<Caller, Set<Channel>> catchUp,
       Consumer<Caller> acknowledged,
       BiPredicate<Caller, HttpFrame> take) {
-    HttpPort.limitServers(); // here, because the node's other servers may start before this one
+    // Set the JVM-wide limits now, because the node's other servers may start before this one.
+    HttpPort.limitServers();
     this.callers = callers;
     this.authenticator = authenticator;
     this.welcome = welcome;
@@ -248,7 +249,7 @@ final class HubHttpHandler {
     }
   }
 
-  /** Answers a call that waited. */
+  /** Completes a long poll. */
   private void answer(Caller caller, Held held) {
     write(held.reply(), caller, caller.next(held.room()));
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 
-/** Reads the body of an answer up to a maximum length. Skips the zero bytes before it. */
+/** Reads a response body up to a maximum length, skipping leading keep-alive (zero) bytes. */
 final class LimitedBody implements BodySubscriber<byte[]> {
   private final int bytesMax;
   private final CompletableFuture<byte[]> body = new CompletableFuture<>();

@@ -2,15 +2,18 @@ package io.echofield.swarmkit.link.http;
 
 /**
  * Learns the timeout of long polls at the hub. Many proxies end silent calls after 30 or 60 s, and
- * some cellular networks drop them. If the hub can send a byte now and then, the call waits longer.
+ * some cellular networks drop them. If the hub can send keep-alive bytes, the call waits longer.
  *
- * <p>Lasts from connection to connection, as the network does. One thread.
+ * <p>An instance is kept across connections, because it describes the network. Not thread-safe.
  */
 final class LongPollTimeout {
   static final int SECONDS_MIN = 2;
   private static final int UNLIMITED = 255;
 
-  /** The hub checks once a second, and networks add some delay. */
+  /**
+   * Minimum safety margin below a detected timeout. The hub checks only once a second, and networks
+   * add delay.
+   */
   private static final long MARGIN_MILLIS_MIN = 2_500;
 
   /** Time after which a longer wait is tried again; doubles each time that it fails. */
@@ -18,11 +21,11 @@ final class LongPollTimeout {
 
   static final long TRIAL_MILLIS_MAX = 24 * TRIAL_MILLIS_MIN;
 
-  // what the hub allows
+  // Limits set by the hub.
   private int hubSeconds;
   private boolean hubPulses;
 
-  // what the network allows
+  // Limits learnt from the network's behaviour.
   private Limits limits = Limits.NONE;
 
   /** The limits before the current trial; null if there is none. */
@@ -37,8 +40,8 @@ final class LongPollTimeout {
   /**
    * How long a call may last.
    *
-   * @param silent seconds without a byte
-   * @param whole seconds in any case
+   * @param silent maximum idle time in seconds
+   * @param whole maximum total duration in seconds
    */
   private record Limits(int silent, int whole) {
     static final Limits NONE = new Limits(UNLIMITED, UNLIMITED);
@@ -49,10 +52,10 @@ final class LongPollTimeout {
   }
 
   /**
-   * Sets what the current hub does.
+   * Sets the capabilities of the current hub.
    *
-   * @param seconds its longest wait, up to 255
-   * @param pulses whether it sends a byte now and then if it is asked to
+   * @param seconds the hub's maximum long-poll duration, up to 255
+   * @param pulses whether the hub can send keep-alive bytes
    */
   void hubAllows(int seconds, boolean pulses) {
     hubSeconds = seconds;
@@ -65,16 +68,16 @@ final class LongPollTimeout {
     return Math.min(hubSeconds, network);
   }
 
-  /** Returns how often the hub should send a byte during that time; 0: never. */
+  /** Returns the keep-alive interval to request for the next long poll; 0 for none. */
   int pulseSeconds() {
     return seconds() > limits.silent() ? limits.silent() : 0;
   }
 
-  /** Reports a waiting call that the hub answered after this time. */
+  /** Records a long poll that the hub answered after {@code millis}. */
   void answered(long millis) {
     suspectMillis = millis >= suspectMillis ? 0 : suspectMillis;
     if (tried != null && millis > Math.min(tried.silent(), tried.whole()) * 1_500L) {
-      tried = null; // the network allows more than it did
+      tried = null; // The trial succeeded: the network now allows longer polls.
       trialMillis = TRIAL_MILLIS_MIN;
     }
     calmMillis += millis;
@@ -86,7 +89,7 @@ final class LongPollTimeout {
   }
 
   /**
-   * Reports a waiting call that was interrupted or never answered. Once may be chance; twice after
+   * Records a long poll that was interrupted or never answered. Once may be chance; twice after
    * about the same time is a limit of the network.
    */
   void broke(long millis) {

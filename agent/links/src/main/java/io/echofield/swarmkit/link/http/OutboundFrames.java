@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Frames for one other side, numbered from 1 and kept until it acknowledges them.
+ * Frames for one peer, numbered from 1 and kept until it acknowledges them.
  *
- * <p>They are sent in order, except that a retained payload replaces an older one for the same
- * place that still waits. Holds at most {@value #FRAMES_MAX} frames and {@value #BYTES_MAX} bytes,
- * including those under way, and accepts no more. Any thread.
+ * <p>They are sent in order, except that a retained payload replaces an older one for the same slot
+ * that still waits. Holds at most {@value #FRAMES_MAX} frames and {@value #BYTES_MAX} bytes,
+ * including those in flight, and accepts no more. Thread-safe.
  */
 final class OutboundFrames {
   static final int FRAMES_MAX = 8_192;
@@ -29,13 +29,15 @@ final class OutboundFrames {
   /** Frames that already have numbers and must be sent again before the waiting ones. */
   private final Deque<HttpFrame> again = new ArrayDeque<>();
 
-  /** Keyed by the place of a retained payload, or by a new object. */
+  /**
+   * Unsent frames in order. A retained frame is keyed by its slot, any other by a unique object.
+   */
   private final Map<Object, HttpFrame> waiting = new LinkedHashMap<>();
 
   private long acknowledged;
   private long bytes;
 
-  /** Where a newer payload replaces an older one. */
+  /** The slot of a retained payload, in which a newer one replaces an older one. */
   private record Place(Optional<NodeId> writer, Channel channel, int slot) {}
 
   /** Frames for one call. */
@@ -71,7 +73,7 @@ final class OutboundFrames {
     return true;
   }
 
-  /** Drops the waiting frames of all other channels. Those under way keep their numbers. */
+  /** Drops the unsent frames of unwanted channels. Frames in flight keep their numbers. */
   synchronized void keepOnly(Predicate<Channel> wanted) {
     waiting.values().removeIf(frame -> !wanted.test(frame.channel()));
     bytes =
@@ -105,7 +107,7 @@ final class OutboundFrames {
     return new Batch(acknowledged + underWay.size() + 1, List.of());
   }
 
-  /** Returns the next frames and marks them as under way: at least one, and more while they fit. */
+  /** Returns the next frames and marks them as in flight: at least one, and more while they fit. */
   synchronized Batch next(int bytesMax) {
     long first = acknowledged + underWay.size() + 1;
     List<HttpFrame> batch = new ArrayList<>();
@@ -151,8 +153,8 @@ final class OutboundFrames {
   }
 
   /**
-   * Resets the numbers, which the other side has forgotten. Retained payloads up to this size wait
-   * again; all other frames are dropped.
+   * Restarts the numbering after a lost connection. Retained payloads of up to {@code
+   * payloadBytesMax} are queued again; all other frames are dropped.
    *
    * @return how many were dropped
    */

@@ -16,12 +16,14 @@ import java.util.function.Predicate;
  *
  * <p>At most {@value #BYTES_MAX} bytes. Beyond that the oldest tail segments are dropped first,
  * because nodes can fetch their entries after comparing digests. A caller that returns gets only
- * the tail segments that it has not received. Any thread.
+ * the tail segments that it has not received. Thread-safe.
  */
 final class RetainedFrames {
   static final int BYTES_MAX = 4 * 1024 * 1024;
 
-  /** Callers whose progress is remembered; the others get all tail segments again. */
+  /**
+   * Maximum number of callers whose progress is remembered; the others get all tail segments again.
+   */
   private static final int READERS_MAX = 4 * Callers.MEMBERS_MAX;
 
   private final Map<Place, Numbered> frames = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 /**
  * HTTP as a {@link io.echofield.swarmkit.link.Link}: {@link
- * io.echofield.swarmkit.link.http.HttpHub} answers, {@link
- * io.echofield.swarmkit.link.http.HttpLink} calls.
+ * io.echofield.swarmkit.link.http.HttpHub} is the server, {@link
+ * io.echofield.swarmkit.link.http.HttpLink} the client.
  */
 package io.echofield.swarmkit.link.http;

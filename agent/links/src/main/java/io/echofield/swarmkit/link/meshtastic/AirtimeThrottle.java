@@ -7,22 +7,33 @@ import java.util.OptionalInt;
  * Decides how much of its channel a node uses, from what its radio reports each minute. All nodes
  * hear the same channel, so any number of them share it without settings.
  *
- * @param dutyPercent of an hour in which the region lets a radio send; 100 if it sets no limit
- * @param sharePercent of the channel that the node uses while there is room
- * @param slower how many times as slowly it sends now
+ * @param dutyPercent the region's duty cycle: the percentage of an hour in which a radio may
+ *     transmit; 100 if unlimited
+ * @param sharePercent the percentage of airtime that the node uses while the channel is not
+ *     congested
+ * @param slower the factor by which sending is currently slowed down
  */
 public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePercent, int slower) {
-  /** Above this the radios hold back their own telemetry. */
+  /**
+   * Channel utilisation at which the channel is congested, and radios hold back their own
+   * telemetry.
+   */
   static final double BUSY_PERCENT = 25;
 
   private static final double SHARE_PERCENT = 10;
 
-  /** The radio also relays the others, and sends its own reports. */
+  /**
+   * Default fraction of the duty cycle to use. The radio needs the rest for relaying and its own
+   * reports.
+   */
   private static final double OF_DUTY_CYCLE = 0.25;
 
   private static final double NEAR_DUTY_CYCLE = 0.8;
 
-  /** Of all members together: with their relays, the channel stays below {@link #BUSY_PERCENT}. */
+  /**
+   * Peak airtime of all members together. Including relayed packets, the channel stays below {@link
+   * #BUSY_PERCENT}.
+   */
   private static final double PEAK_PERCENT = 10;
 
   private static final int SLOWER_MAX = 8;
@@ -43,8 +54,8 @@ public record AirtimeThrottle(Modem modem, double dutyPercent, double sharePerce
   /**
    * Returns the throttle after a report of the radio.
    *
-   * @param busyPercent of the last minute in which anyone sent
-   * @param sentPercent of the last hour in which this radio sent
+   * @param busyPercent the channel utilisation in the last minute
+   * @param sentPercent the percentage of the last hour in which this radio transmitted
    */
   public AirtimeThrottle after(double busyPercent, double sentPercent) {
     boolean crowded = busyPercent >= BUSY_PERCENT || isNearDutyCycle(sentPercent);

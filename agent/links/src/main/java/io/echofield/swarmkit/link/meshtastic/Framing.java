@@ -13,12 +13,15 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * Finds the radio's reports in the bytes of its port: {@code 94 C3}, a length of two bytes, a
  * message. Log text and junk are counted and skipped. There is no checksum, so a report that was
- * cut off may take the next one with it. One thread; the counters any thread.
+ * cut off may take the next one with it. Not thread-safe, except for the counters.
  */
 final class Framing {
   static final int MESSAGE_BYTES_MAX = 512;
 
-  /** A report whose next byte is later than this was cut off. */
+  /**
+   * Maximum gap between the bytes of a report. After a longer one, the report is treated as
+   * truncated.
+   */
   static final long GAP_MILLIS_MAX = 2_000;
 
   private static final byte FIRST = (byte) 0x94;
@@ -28,7 +31,7 @@ final class Framing {
   final LongAdder skippedBytes = new LongAdder();
   final LongAdder brokenReports = new LongAdder();
 
-  /** The beginning of a report. */
+  /** The buffered bytes of an incomplete report. */
   private Bytes rest = Bytes.EMPTY;
 
   private long restMono;
@@ -58,7 +61,10 @@ final class Framing {
     return reports;
   }
 
-  /** Looks into a broken report too: whole ones may follow its cut. */
+  /**
+   * Extracts complete reports from the buffer. Also searches within a truncated report, because
+   * intact ones may follow the cut.
+   */
   private void scan(boolean ended, List<Report> reports) {
     int at = 0;
     while (at < rest.size()) {

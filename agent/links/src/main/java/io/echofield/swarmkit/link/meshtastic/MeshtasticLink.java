@@ -25,7 +25,7 @@ public final class MeshtasticLink extends RecordingLink {
   private static final long RETRY_MILLIS_MIN = 2_000;
   private static final long RETRY_MILLIS_MAX = 20_000;
 
-  // fixed
+  // Set at construction.
   private final MeshtasticSettings settings;
   private final LinkThread thread = new LinkThread(recorder);
   private final Framing framing = new Framing();
@@ -33,7 +33,7 @@ public final class MeshtasticLink extends RecordingLink {
   /** Present while the link is up. */
   private volatile Optional<RadioSession> session = Optional.empty();
 
-  // of the thread
+  // Confined to the link's thread.
   private LinkEvents events;
 
   private long retryMillis = RETRY_MILLIS_MIN;
@@ -64,7 +64,7 @@ public final class MeshtasticLink extends RecordingLink {
   @Override
   public boolean offer(Outgoing outgoing) {
     if (outgoing.channel() == Channel.HEALTH) {
-      return true; // documents for people are too long for a radio
+      return true; // Health documents are too large for a radio.
     }
     return outgoing.fits(settings.frameBytes())
         && session.filter(up -> up.offer(outgoing)).isPresent();
@@ -119,7 +119,10 @@ public final class MeshtasticLink extends RecordingLink {
     }
   }
 
-  /** Reads the settings whenever they are in doubt; the link stays up if they are the same. */
+  /**
+   * Runs the link, rereading the radio's settings whenever they may have changed. The link stays up
+   * if they have not.
+   */
   private void serve(RadioClient client) throws RadioFault, InterruptedException {
     recorder.at(client.port.name());
     for (var radio = client.settings(); radio.isPresent(); radio = client.settings()) {

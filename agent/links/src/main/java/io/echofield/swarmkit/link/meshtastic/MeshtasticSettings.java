@@ -8,12 +8,14 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * What a link needs to know of its radio.
+ * The configuration of a Meshtastic link.
  *
- * @param channel a channel of the radio; empty: the link adds its own
- * @param airtimePercent this node's share of the channel; empty: by the radio's region
+ * @param channel the name of an existing radio channel; if empty, the link adds its own
+ * @param airtimePercent this node's share of the channel; if empty, it is derived from the radio's
+ *     region
  * @param openSwarm whether everyone who knows the swarm's name has its keys
- * @param key of the link's own channel, 32 bytes; it changes with the swarm's. Any thread
+ * @param key supplies the 32-byte key of the link's own channel, which changes with the swarm key;
+ *     must be thread-safe
  */
 public record MeshtasticSettings(
     LinkName name,

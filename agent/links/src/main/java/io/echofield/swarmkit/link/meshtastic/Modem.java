@@ -3,28 +3,31 @@ package io.echofield.swarmkit.link.meshtastic;
 import io.echofield.swarmkit.core.sync.AirShare;
 
 /**
- * How a Meshtastic radio puts a frame on the air, and how long that takes. Source: Semtech's SX126x
- * data sheet, section 6.1.4, with a header, a checksum and the firmware's preamble.
+ * The LoRa modulation of a Meshtastic radio, from which a frame's airtime is computed. Source:
+ * Semtech's SX126x data sheet, section 6.1.4, with a header, a checksum and the firmware's
+ * preamble.
  *
  * @param codingRate 5 to 8, for 4/5 to 4/8
  * @param signs whether the radio signs each packet that has room for it, as firmware 2.8 does
  */
 public record Modem(int bandwidthHz, int spreadFactor, int codingRate, boolean signs)
     implements AirShare.Cost {
-  /** Most bytes of a frame in one packet of 255. */
+  /** Maximum size of a frame in a 255-byte LoRa packet. */
   public static final int FRAME_BYTES_MAX = 231;
 
-  /** Most bytes of a frame that leaves room for the radio's signature. */
+  /** Maximum size of a frame that leaves space for the radio's signature. */
   static final int SIGNED_BYTES_MAX = 165;
 
   private static final int SIGNATURE_BYTES = 66;
 
-  /** The header of 16 bytes, and port number, flags and a short length. */
+  /** Packet overhead: the 16-byte header, port number, flags and a short length field. */
   private static final int ENVELOPE_BYTES = 23;
 
   private static final double PREAMBLE_SYMBOLS = 16 + 4.25;
 
-  /** From this length on a symbol carries two bits less. */
+  /**
+   * Symbol duration at or above which a symbol carries two bits fewer (low data rate optimisation).
+   */
   private static final double SLOW_SYMBOL_MICROS = 16_000;
 
   @Override

@@ -7,14 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How and where a radio sends, by the tables of firmware 2.8 and the rules of its own.
+ * A radio's frequency and modulation, derived from the tables of firmware 2.8 and the rules of the
+ * radio's own firmware version.
  *
  * @param text region, preset and frequency; radios with the same text hear each other
- * @param preset also the name of a channel that has none
- * @param dutyPercent of an hour in which it may send
+ * @param preset the modem preset, whose name is also used for an unnamed channel
+ * @param dutyPercent the percentage of an hour in which the radio may transmit
  */
 record RadioChannel(String text, String preset, Modem modem, double dutyPercent) {
-  /** By number: name, duty cycle in per cent, width in kHz (0: the slots follow other rules). */
+  /**
+   * The LoRa regions, indexed by number: name, duty cycle in per cent, width in kHz (0: the slots
+   * follow other rules).
+   */
   private static final List<String> REGIONS =
       List.of(
           """
@@ -28,7 +32,7 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
           """
               .split(",", -1));
 
-  /** By number: name, bandwidth in Hz, spread factor, coding rate. */
+  /** The modem presets, indexed by number: name, bandwidth in Hz, spread factor, coding rate. */
   private static final List<String> PRESETS =
       List.of(
           """
@@ -52,7 +56,7 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
           "ITU3_70CM", 37,
           "ITU2_125CM", 37);
 
-  /** These settings in kHz stand for another bandwidth, in Hz. */
+  /** The exact bandwidths in Hz for settings that are rounded values in kHz. */
   private static final Map<Integer, Integer> BANDWIDTHS =
       Map.of(31, 31_250, 62, 62_500, 200, 203_125, 400, 406_250, 800, 812_500, 1_600, 1_625_000);
 
@@ -62,7 +66,8 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
   private static final double ROUTER_DUTY_PERCENT = 10;
 
   /**
-   * Takes a cautious guess for a region or a preset of a later firmware.
+   * Derives the channel from a radio's LoRa settings. Assumes conservative values for an unknown
+   * region or preset.
    *
    * @param from28 whether the firmware is 2.8 or later, which signs packets and rounds the number
    *     of slots to the nearest; older firmware rounds it down
@@ -85,7 +90,7 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
     String how = lora.getUsesPreset() ? name : hertz / 1_000 + " kHz SF" + spread;
     double fitting = 1_000.0 * Integer.parseInt(region[2]) / hertz;
     long slots = from28 ? Math.round(fitting) : (long) fitting;
-    // Beyond the last slot, firmware before 2.8 begins again with the first.
+    // Firmware before 2.8 wraps slot numbers around.
     String where =
         chosen(lora, from28 ? 0 : slots)
             .orElseGet(() -> defaultSlot(region[0], slots, primaryName, name));
@@ -105,7 +110,10 @@ record RadioChannel(String text, String preset, Modem modem, double dutyPercent)
         : Optional.of("slot " + (wrap == 0 ? slot : 1 + (slot - 1) % wrap));
   }
 
-  /** In most regions the radio chooses its slot by the djb2 hash of the primary channel's name. */
+  /**
+   * Describes the default frequency slot. In most regions the radio chooses its slot by the djb2
+   * hash of the primary channel's name.
+   */
   private static String defaultSlot(String region, long slots, ByteString name, String preset) {
     if (DEFAULT_SLOTS.containsKey(region)) {
       return "slot " + DEFAULT_SLOTS.get(region);

@@ -14,23 +14,29 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Talks to a radio over an open port. The link's thread; a thread of its own reads. */
+/**
+ * Communicates with a radio over an open port. Confined to the link's thread, with a separate
+ * thread for reading.
+ */
 final class RadioClient {
-  /** An ESP32-S3 on USB pauses for up to 20 s at times. */
+  /** Timeout for a response from the radio. An ESP32-S3 on USB pauses for up to 20 s at times. */
   static final long ANSWER_MILLIS = 25_000;
 
-  /** Asks for the settings without the list of all radios. */
+  /** Special request ID that asks for the settings without the list of known radios. */
   private static final int ONLY_SETTINGS = 69_420;
 
-  /** A radio that has just started misses the request. */
+  /** Retry interval of the settings request, which a radio that has just booted misses. */
   private static final long ASK_AGAIN_MILLIS = 2_500;
 
-  /** Old firmware lists up to 250 radios; a port that talks for longer has no radio. */
+  /**
+   * Overall timeout for reading the settings. Old firmware also lists up to 250 radios; a device
+   * that sends for longer is not a radio.
+   */
   private static final long SETTINGS_MILLIS_MAX = 60_000;
 
   private static final int REPORTS_MAX = 512;
 
-  // with a request, both fit the 256 bytes that a radio buffers
+  // Either wake-up sequence plus a request fits into the radio's 256-byte buffer.
   private static final int WAKE_BYTES = 32;
   private static final int WAKE_AGAIN_BYTES = 200;
 
@@ -62,7 +68,7 @@ final class RadioClient {
         }
       }
     } catch (IOException | InterruptedException e) {
-      // The port is closed, which the link's thread learns from the end.
+      // The port was closed; the flag below informs the link's thread.
     } finally {
       ended = true;
       thread.wake();
@@ -112,7 +118,9 @@ final class RadioClient {
     return Optional.empty();
   }
 
-  /** Gives the radio a packet, and returns the ID by which its queue answers. */
+  /**
+   * Passes a packet to the radio, and returns the ID that the radio's queue status will refer to.
+   */
   int send(Packet.Builder packet, int portNumber, ByteString payload) throws RadioFault {
     // Radios drop a packet whose ID they have seen lately, also from an earlier client.
     int id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
@@ -142,12 +150,15 @@ final class RadioClient {
         "check its cable and power; a radio serves one program at a time");
   }
 
-  /** Says goodbye, so that the radio switches Bluetooth on again at once. */
+  /**
+   * Sends a disconnect request, so that the radio re-enables Bluetooth immediately, and closes the
+   * port.
+   */
   void close() throws IOException, InterruptedException {
     try {
       send(Request.newBuilder().setGoodbye(true));
     } catch (RadioFault e) {
-      // It is gone already.
+      // The radio is already disconnected.
     }
     reader.interrupt();
     port.closing().close();

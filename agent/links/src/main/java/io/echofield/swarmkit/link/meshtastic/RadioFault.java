@@ -8,7 +8,7 @@ final class RadioFault extends IOException {
 
   final String next;
 
-  /** Whether the radio is not there, so that looking for it again disturbs nobody. */
+  /** Whether no radio was found, so that frequent retries cannot disturb other programs. */
   final boolean absent;
 
   RadioFault(String reason, String next) {

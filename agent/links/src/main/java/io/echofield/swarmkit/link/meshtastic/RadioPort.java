@@ -13,9 +13,9 @@ import java.net.UnknownHostException;
 /**
  * An open connection to a radio.
  *
- * @param name of the device or the address
- * @param option by which the {@code meshtastic} command reaches the same radio
- * @param closing also ends a read or a write that waits
+ * @param name the device path or network address
+ * @param option the option that selects this radio in the {@code meshtastic} command
+ * @param closing closes the connection, which also aborts a blocked read or write
  */
 record RadioPort(String name, String option, InputStream in, OutputStream out, Closeable closing) {
   private static final int CONNECT_MILLIS = 5_000;

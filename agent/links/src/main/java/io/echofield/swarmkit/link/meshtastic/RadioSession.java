@@ -21,17 +21,17 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Carries frames over a radio that is ready, one at a time. The link's thread, except {@link
- * #offer}; times are monotonic milliseconds.
+ * Sends and receives frames over a configured radio, one at a time. Confined to the link's thread,
+ * except for {@link #offer}. Times are monotonic milliseconds.
  */
 final class RadioSession {
-  /** One of the private ports, 256 to 511. */
+  /** The Meshtastic port number for frames, from the private range 256 to 511. */
   static final int PORT = 357;
 
   private static final int TELEMETRY_PORT = 67;
   private static final int EVERYONE = 0xffffffff;
 
-  // answers of the radio's queue; some firmware gives 35 for success
+  // Result codes of the radio's send queue. Some firmware returns 35 for success.
   private static final Set<Integer> TAKEN = Set.of(0, 35);
   private static final int DUTY_CYCLE = 9;
   private static final int QUEUE_FULL = 32;
@@ -40,21 +40,21 @@ final class RadioSession {
   private static final long MINUTE_MILLIS = 60_000;
 
   /**
-   * The settings are read again after this time. That keeps the radio's session alive, and renews
-   * it after a restart; a heartbeat would be answered without one.
+   * Interval at which the settings are reread. That keeps the radio's API session alive and renews
+   * it after a restart, whereas a heartbeat is answered even without a session.
    */
   private static final long SETTINGS_MILLIS = 5 * MINUTE_MILLIS;
 
   /**
-   * The same before a frame. Another client may move the radio's channels, and a packet names only
-   * the place: it could go out on a public one.
+   * Maximum age of the settings when a frame is sent. Another client may reorder the radio's
+   * channels, and a packet names only the index, so it could go out on a public channel.
    */
   private static final long FRESH_MILLIS = 30_000;
 
-  /** How often the session looks whether the swarm has a new key. */
+  /** Interval at which the session checks for a new swarm key. */
   private static final long LOOK_MILLIS = 5_000;
 
-  // fixed
+  // Set at construction.
   final RadioWatch watch;
   private final RadioClient client;
   private final LinkStatusRecorder recorder;
@@ -63,14 +63,14 @@ final class RadioSession {
 
   private long sendMono = LinkThread.monoMillis();
 
-  // when the radio's settings were read, and must be read again
+  // When the radio's settings were last read, and when they must be read again.
   private long readMono;
   private long doubtMono;
 
-  /** The packet with the oldest frame, until the radio has answered; otherwise 0. */
+  /** ID of the packet that the radio has not yet acknowledged, or 0. */
   private int unanswered;
 
-  /** Shows the link as up. */
+  /** Creates a session and reports the link as up. */
   RadioSession(
       RadioClient client, RadioWatch watch, LinkStatusRecorder recorder, LinkEvents events) {
     this.client = client;
@@ -86,7 +86,10 @@ final class RadioSession {
     return accepted;
   }
 
-  /** Sends the newest frame at once if it is a beacon: a stopping node's last one tells so. */
+  /**
+   * Sends the newest queued frame immediately if it is a beacon, because the last beacon announces
+   * the shutdown.
+   */
   void finish() throws RadioFault {
     Outgoing last = frames.peekLast();
     if (last != null && last.channel() == Channel.BEACON) {
@@ -94,7 +97,9 @@ final class RadioSession {
     }
   }
 
-  /** Returns when the link stops, the swarm has another key, or the settings are to be read. */
+  /**
+   * Exchanges frames until the link stops, the swarm key changes, or the settings must be reread.
+   */
   void carry(BooleanSupplier sameKey) throws RadioFault, InterruptedException {
     long now = LinkThread.monoMillis();
     readMono = now;
@@ -115,7 +120,8 @@ final class RadioSession {
     }
     if (unanswered != 0) {
       unanswered = 0;
-      frames.remove(); // it may well be on the air
+      // Do not resend the unacknowledged frame, because it may have been transmitted.
+      frames.remove();
       watch.refused(false);
     }
   }
@@ -131,7 +137,7 @@ final class RadioSession {
   }
 
   private void send(Bytes frame, long now) throws RadioFault {
-    // A radio relays nothing of a client that leaves the hops out.
+    // Without an explicit hop limit, a client's packets are not relayed.
     Packet.Builder packet =
         Packet.newBuilder()
             .setTo(EVERYONE)
@@ -155,7 +161,7 @@ final class RadioSession {
     }
   }
 
-  /** Takes the radio's answer to the oldest frame. */
+  /** Handles the radio's answer to the oldest frame. */
   private void answered(Report.Queue queue, long now) {
     int refusal = queue.getRefusal();
     watch.refused(refusal == DUTY_CYCLE);

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Collects what a radio tells of itself, and says whether the link can work with it. */
+/** Collects the settings that a radio reports, and checks whether the link can use it. */
 final class RadioSettings {
   private static final int PLACES = 8;
   private static final Pattern VERSION =
@@ -33,7 +33,7 @@ final class RadioSettings {
   private Optional<Report.Device> device = Optional.empty();
   private Report.Radio own = Report.Radio.getDefaultInstance();
 
-  /** Returns whether the report was a part of the settings. */
+  /** Merges a report into the settings. Returns whether it was a settings report. */
   boolean take(Report report) {
     switch (report.getKindCase()) {
       case SELF -> number = OptionalInt.of(report.getSelf().getNumber());
@@ -52,18 +52,23 @@ final class RadioSettings {
     return true;
   }
 
-  /** Whether no part was lost: a place that was not seen may be in use. */
+  /** Whether all settings were received. A channel slot whose report was lost might be in use. */
   boolean isComplete() {
     boolean all = places.size() == PLACES && settings.hasLora() && settings.hasRelaying();
     return number.isPresent() && device.isPresent() && (all || isLocked());
   }
 
-  /** A locked radio tells empty settings, without even its version. */
+  /**
+   * Whether the radio is locked. It then reports empty settings, without even a firmware version.
+   */
   private boolean isLocked() {
     return device.orElseThrow().getFirmware().isEmpty();
   }
 
-  /** Refuses a radio that cannot carry the link; {@code command} reaches it. */
+  /**
+   * Throws if the link cannot use this radio. {@code command} is the {@code meshtastic} command
+   * line to suggest.
+   */
   void check(String command) throws RadioFault {
     if (isLocked()) {
       throw new RadioFault("the radio is locked", "unlock it in its app");
@@ -101,12 +106,15 @@ final class RadioSettings {
     return settings.getSecurity().getManaged();
   }
 
-  /** Whether it works under an amateur's licence, and so without keys. */
+  /** Whether the radio is in licensed (ham) mode, which disables encryption. */
   boolean isLicensed() {
     return own.getOwner().getLicensed();
   }
 
-  /** Returns what holds a link back that works; {@code command} reaches the radio. */
+  /**
+   * Returns warnings about settings that impair the link, each with advice. {@code command} is the
+   * {@code meshtastic} command line to suggest.
+   */
   Map<String, String> notes(String command) {
     Map<String, String> notes = new LinkedHashMap<>();
     String set = "stop the agent, then: " + command + " --set ";
@@ -149,7 +157,10 @@ final class RadioSettings {
     return version.find() ? version.group() : "unknown";
   }
 
-  /** Returns 2,007 for 2.7; a version in another form is taken as a new one. */
+  /**
+   * Returns the firmware version as a number, such as 2,007 for 2.7. An unrecognised version is
+   * treated as the newest.
+   */
   private int version() {
     Matcher version = VERSION.matcher(firmware());
     return version.matches()

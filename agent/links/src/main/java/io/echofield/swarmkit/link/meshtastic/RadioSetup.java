@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A radio that is ready to carry the link.
+ * The configuration of a radio that is ready for the link.
  *
- * @param number by which the radio is known to others
+ * @param number the radio's Meshtastic node number
  * @param hops how often other radios may relay a packet
- * @param notes what its settings cost the link, each with what to do
- * @param command how a command line begins that changes this radio
+ * @param notes warnings about the radio's settings, each with advice
+ * @param command the start of a {@code meshtastic} command line for this radio
  */
 record RadioSetup(
     int number,
@@ -30,7 +30,10 @@ record RadioSetup(
   private static final Logger LOG = LoggerFactory.getLogger(RadioSetup.class);
   private static final int ADMIN_PORT = 6;
 
-  /** A radio tells its old settings until it has stored a change. */
+  /**
+   * Delay before a change is verified. A radio reports its old settings until it has stored the new
+   * ones.
+   */
   private static final long CHANGE_MILLIS = 500;
 
   private static final int LOOKS = 8;
@@ -38,8 +41,8 @@ record RadioSetup(
   /**
    * Checks a radio, and adds the swarm's channel unless the configuration names another one.
    *
-   * @param radio its present settings
-   * @param key of the link's own channel
+   * @param radio the radio's current settings
+   * @param key the key of the link's own channel
    * @return empty if the link is being stopped
    */
   static Optional<RadioSetup> of(
@@ -91,7 +94,10 @@ record RadioSetup(
     return Collections.unmodifiableMap(notes);
   }
 
-  /** A radio that ignores the change acknowledges it too, so only its settings prove it. */
+  /**
+   * Adds the swarm's channel and verifies it by rereading the settings, because a radio
+   * acknowledges even a change that it ignores.
+   */
   private static Optional<SwarmChannel> add(
       RadioClient client, RadioSettings radio, Place place, Bytes key)
       throws RadioFault, InterruptedException {

@@ -10,11 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Follows what a working radio reports, and tells people what holds the link back. Any thread;
+ * Tracks a radio's load reports, and produces warnings about what slows the link. Thread-safe;
  * times are monotonic milliseconds.
  */
 final class RadioWatch {
-  /** Members report four times in this time. */
+  /**
+   * Time without a packet from a member after which a warning is shown. Members report four times
+   * in this period.
+   */
   static final long ALONE_MILLIS = 3_600_000;
 
   private static final int STRANGERS_MAX = 1_000;
@@ -25,7 +28,7 @@ final class RadioWatch {
   final RadioSetup setup;
   private final MeshtasticSettings link;
 
-  // guarded by this
+  // Guarded by this.
   private AirtimeThrottle pace;
   private Load load;
   private boolean refused;
@@ -41,7 +44,7 @@ final class RadioWatch {
     boolean unused = measured(load);
   }
 
-  /** Takes the radio's report of a minute; returns whether it changed the pace. */
+  /** Applies the radio's per-minute load report. Returns whether the send rate changed. */
   synchronized boolean measured(Load reported) {
     AirtimeThrottle before = pace;
     load =
@@ -61,7 +64,7 @@ final class RadioWatch {
     return pace.share();
   }
 
-  /** Notes whether the radio refused the last frame for its duty cycle. */
+  /** Records whether the radio rejected the last frame because of its duty cycle. */
   synchronized void refused(boolean now) {
     refused = now;
   }
@@ -70,7 +73,7 @@ final class RadioWatch {
     return refused;
   }
 
-  /** Notes a packet of another radio. */
+  /** Records a packet received from another radio. */
   synchronized void heard(int radio, boolean ofSwarm, long nowMono) {
     if (ofSwarm) {
       memberMono = nowMono;
@@ -80,7 +83,7 @@ final class RadioWatch {
     }
   }
 
-  /** Returns what an operator should know, each with what to do. */
+  /** Returns the warnings for the operator, each with advice. */
   synchronized Map<String, String> notes(long nowMono) {
     Map<String, String> notes = new LinkedHashMap<>();
     String slower =

@@ -25,10 +25,10 @@ final class SerialPort {
   private static final long END_MILLIS = 500;
 
   /**
-   * The port is opened for reading first, which creates no file if it has just vanished. The {@code
-   * meshtastic} command takes the same lock. Without {@code hupcl}, closing the port does not make
-   * the next opening restart an ESP32. {@code -drain}, which only GNU has, does not wait for a
-   * radio that reads nothing.
+   * The shell script that opens the port and relays its data. The port is opened for reading first,
+   * which creates no file if it has just vanished. The {@code meshtastic} command takes the same
+   * lock. Without {@code hupcl}, closing the port does not make the next opening restart an ESP32.
+   * {@code -drain}, which only GNU has, does not wait for a radio that reads nothing.
    */
   private static final String SCRIPT =
       """
@@ -111,14 +111,14 @@ final class SerialPort {
     };
   }
 
-  /** Lets the last bytes reach the radio, unless it takes none. */
+  /** Stops the shell, after a short wait for the last bytes to reach the radio. */
   private static void end(Process shell) {
     List<ProcessHandle> cats = shell.descendants().toList();
     try {
       shell.getOutputStream().close();
       boolean unused = shell.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
     } catch (IOException e) {
-      // It has ended already.
+      // The shell has already exited.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

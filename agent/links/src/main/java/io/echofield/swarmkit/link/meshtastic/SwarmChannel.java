@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
- * The channel of a radio on which the swarm talks.
+ * The Meshtastic channel that the swarm uses.
  *
- * @param mark shows whether two radios have the same key, without revealing it
- * @param readable whether it has no key, or one that is published
+ * @param mark a checksum of the key, for comparing radios without revealing it
+ * @param readable whether anyone can read the channel, because it has no key or a well-known one
  * @param published whether the radio passes its packets on to an MQTT broker
- * @param added whether the link made it
+ * @param added whether the link created the channel
  */
 record SwarmChannel(
     int index, String name, String mark, boolean readable, boolean published, boolean added) {
@@ -24,10 +24,13 @@ record SwarmChannel(
   private static final int UNUSED = 0;
   private static final int SECONDARY = 2;
 
-  /** What the published keys begin with, if they are written in full. */
+  /** Common prefix of Meshtastic's well-known keys in their expanded form. */
   private static final ByteString PUBLIC = ByteString.fromHex("d4f1bb3a20290759f0bcffabcf4e69");
 
-  /** Returns a channel that the configuration names; without a name it has the preset's. */
+  /**
+   * Returns the radio's channel with the configured name. An unnamed channel has the name of the
+   * preset.
+   */
   static SwarmChannel named(String name, RadioSettings radio) throws RadioFault {
     List<String> names = new ArrayList<>();
     for (Place place : radio.places.values()) {
@@ -52,8 +55,8 @@ record SwarmChannel(
   }
 
   /**
-   * Returns what adds the link's own channel: where it is with another key, or else in the first
-   * free place. A channel that is only switched off keeps its place.
+   * Returns the slot settings that add the link's own channel: in its existing slot if only the key
+   * differs, otherwise in the first free one. A disabled channel's slot is not free.
    */
   static Place addition(Bytes key, RadioSettings radio) throws RadioFault {
 
@@ -92,9 +95,9 @@ record SwarmChannel(
   }
 
   /**
-   * A packet shows the XOR of its channel's name and key, and firmware 2.8 does not relay what
-   * looks like its own channel but is not. The public ones are below 128, so this one gets the top
-   * bit.
+   * Returns the channel key, adjusted so that the channel hash has its top bit set. The hash is the
+   * XOR of name and key. Firmware 2.8 does not relay foreign packets whose hash matches one of its
+   * own channels, and public channels have hashes below 128.
    */
   private static ByteString key(Bytes derived, RadioSettings radio) {
     byte[] key = derived.toArray();
@@ -106,7 +109,10 @@ record SwarmChannel(
     return radio.isLicensed() ? ByteString.EMPTY : ByteString.copyFrom(key);
   }
 
-  /** A channel without a key has that of the primary one; a key of one byte is a published one. */
+  /**
+   * Describes the channel in a slot. A channel without a key uses the primary channel's; a one-byte
+   * key selects a well-known key.
+   */
   private static SwarmChannel of(Place place, String name, RadioSettings radio, boolean added) {
     ByteString key =
         (place.getChannel().getKey().isEmpty() ? radio.places.get(0) : place).getChannel().getKey();

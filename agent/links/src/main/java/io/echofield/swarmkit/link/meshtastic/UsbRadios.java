@@ -10,14 +10,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds radios among the serial ports on USB by their maker, without opening any: a modem or a GPS
+ * Finds radios among the serial ports on USB by vendor ID, without opening any: a modem or a GPS
  * receiver must not be disturbed.
  */
 final class UsbRadios {
-  /** Adafruit and RAK, Espressif, Seeed, Raspberry Pi, Nordic. */
+  /**
+   * USB vendor IDs of board makers: Adafruit and RAK, Espressif, Seeed, Raspberry Pi and Nordic.
+   */
   private static final Set<String> BOARDS = Set.of("239a", "303a", "2886", "2e8a", "1915");
 
-  /** Silicon Labs and WCH: converters that older boards have, and many other devices. */
+  /**
+   * USB vendor IDs of Silicon Labs and WCH, whose serial converters are in older boards and in many
+   * other devices.
+   */
   private static final Set<String> CONVERTERS = Set.of("10c4", "1a86");
 
   private UsbRadios() {}

@@ -3,9 +3,11 @@ package io.echofield.swarmkit.link.mqtt;
 import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 
-/** Times one request of a connection at a time, and reports it to {@link LineSpeed}. Any thread. */
+/**
+ * Times one request of a connection at a time, and reports it to {@link LineSpeed}. Thread-safe.
+ */
 final class AnswerTimer {
-  // A publish is named by the ID of its item, which is positive.
+  // Request IDs. A publish uses the ID of its queue item, which is positive.
   static final long CONNECT = -1;
   static final long PING = -2;
   private static final long NONE = 0;
@@ -13,7 +15,7 @@ final class AnswerTimer {
   private final LineSpeed speed;
   private final ConnectionActivity line;
 
-  // guarded by this
+  // Guarded by this.
   private long timed = NONE;
   private int requestBytes;
   private long startMillis;
@@ -32,7 +34,7 @@ final class AnswerTimer {
   /**
    * Starts to time a request, unless another one is being timed.
    *
-   * @param bytesAhead of earlier requests that are still under way
+   * @param bytesAhead the size of earlier requests that are still in flight
    */
   synchronized void sent(long request, int bytes, long bytesAhead) {
     if (timed == NONE) {

@@ -13,10 +13,10 @@ import java.util.function.ObjIntConsumer;
  * returns within its time limit.
  */
 interface BrokerConnection {
-  /** The timeout for CONNACK and SUBACK on a fast line. */
+  /** The timeout for CONNACK and SUBACK on a fast link. */
   long ANSWER_MILLIS_MAX = 10_000;
 
-  /** Wait until the final DISCONNECT has gone out. */
+  /** Timeout for sending the final DISCONNECT. */
   long GOODBYE_MILLIS_MAX = 1_000;
 
   /**
@@ -40,7 +40,10 @@ interface BrokerConnection {
   /** Subscribes and waits. Returns one reason code for each filter, in order. */
   List<Integer> subscribe(List<Filter> filters) throws ConnectException;
 
-  /** Like {@link #subscribe}, but retries needed filters that exceed a limit for a few seconds. */
+  /**
+   * Subscribes like {@link #subscribe}, but retries for a few seconds if a broker limit rejects a
+   * required filter.
+   */
   default List<Integer> subscribeWithRetries(List<Filter> filters, Pause pause)
       throws ConnectException, InterruptedException {
     List<Integer> codes = new ArrayList<>(subscribe(filters));
@@ -61,12 +64,12 @@ interface BrokerConnection {
     void pause(long millis) throws InterruptedException;
   }
 
-  /** Ends subscriptions and waits until the broker has confirmed that. */
+  /** Unsubscribes and waits for the broker's confirmation. */
   void unsubscribe(List<Filter> filters) throws ConnectException;
 
   /**
-   * Ends subscriptions and then begins others, without waiting; either list may be empty. Paho's
-   * thread passes the reason code of each added one to {@code answers}.
+   * Unsubscribes from some filters and subscribes to others, without waiting; either list may be
+   * empty. Paho's thread passes the reason code of each added one to {@code answers}.
    */
   void resubscribe(List<Filter> ended, List<Filter> added, ObjIntConsumer<Filter> answers)
       throws ConnectException;
@@ -112,7 +115,7 @@ interface BrokerConnection {
       int keepAliveSeconds,
       boolean ownPings,
       Optional<Will> will) {
-    /** Returns the same with a keep-alive of at least this time. */
+    /** Returns a copy whose keep-alive is at least {@code millis}. */
     Hello withKeepAliveOfAtLeast(long millis) {
       int seconds = Math.max(keepAliveSeconds, (int) (millis / 1_000));
       return new Hello(clientId, userName, password, seconds, ownPings, will);
@@ -120,9 +123,9 @@ interface BrokerConnection {
   }
 
   /**
-   * What the broker publishes if this client vanishes.
+   * The MQTT last will, which the broker publishes if this client disconnects unexpectedly.
    *
-   * @param json UTF-8
+   * @param json the payload, as JSON in UTF-8
    * @param qos 0 or 1
    */
   record Will(String topic, Bytes json, boolean retained, int qos) {}
@@ -132,7 +135,7 @@ interface BrokerConnection {
    *
    * @param noLocal asks the broker not to return the link's own messages, if it supports that
    * @param needed whether the link is useless without it
-   * @param qos highest one of the messages, 0 or 1
+   * @param qos the maximum QoS of delivered messages, 0 or 1
    */
   record Filter(String topic, boolean noLocal, boolean needed, int qos) {
     /**

@@ -2,13 +2,13 @@ package io.echofield.swarmkit.link.mqtt;
 
 /**
  * Decides whether a broker still answers. One that hangs, or is behind a dead network, sends
- * nothing at all, while a slow one sends something. Any thread; times are monotonic milliseconds.
+ * nothing at all, while a slow one sends something. Thread-safe; times are monotonic milliseconds.
  *
- * <p>Paho notices the same only at the ping after the unanswered one: 20 to 30 s after the last
- * answer, with a keep-alive of 10 s.
+ * <p>Paho itself detects a dead broker only at the ping after the unanswered one: 20 to 30 s after
+ * the last answer, with a keep-alive of 10 s.
  */
 final class BrokerLiveness {
-  /** A link of 9,600 bit/s sends this much. */
+  /** Assumed minimum throughput, that of a 9,600 bit/s link. */
   private static final int BYTES_PER_MILLI = 1;
 
   /**
@@ -18,8 +18,8 @@ final class BrokerLiveness {
   private static final int SLOWEST_TIMES = 4;
 
   /**
-   * Longest wait counted for one check. If the node itself hung for longer, it could not hear the
-   * broker.
+   * Maximum waiting time that one check may add. A longer gap means that the node itself was
+   * stalled and could not receive.
    */
   private static final long LOOK_MILLIS_MAX = 2_000;
 

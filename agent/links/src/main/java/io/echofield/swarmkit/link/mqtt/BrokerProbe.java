@@ -28,22 +28,22 @@ import java.util.stream.Collectors;
  * the topics that nodes use, under a name that no node has. Leaves nothing behind.
  */
 public final class BrokerProbe {
-  /** Longest wait for a message to return, on a fast line. */
+  /** Timeout for a test message to come back, on a fast link. */
   private static final long RETURN_MILLIS_MAX = 5_000;
 
-  /** A server that takes longer does not close the connection because of the version. */
+  /** Maximum time within which a closed connection is attributed to an unsupported MQTT version. */
   private static final long CLOSE_MILLIS_MAX = 3_000;
 
   /** Pause before a message that exceeded a rate limit is sent again. */
   private static final long PAUSE_MILLIS = 1_000;
 
-  /** After so much time in such pauses, the broker's quota counts as used up. */
+  /** Maximum total pause for rate limits. After it, the broker's quota is considered exhausted. */
   private static final long PAUSED_MILLIS_MAX = 20_000;
 
-  /** No message of a node begins like this. */
+  /** Prefix of test messages. No message of a node begins with it. */
   private static final Bytes TEST = payload(16);
 
-  // fixed
+  // Set at construction.
   private final MqttLinkSettings settings;
   private final NodeId self;
   private final Topics topics;
@@ -51,7 +51,7 @@ public final class BrokerProbe {
   /** Whether to pause before each message, because the broker disconnects faster clients. */
   private final boolean paced;
 
-  // while it runs
+  // State of the running test.
   private final List<Finding> findings = new ArrayList<>();
   private final LineSpeed speed = new LineSpeed();
   private Admitted<Mailbox> in;
@@ -71,16 +71,16 @@ public final class BrokerProbe {
   /** What a finding means for a swarm. */
   public enum Verdict {
     GOOD,
-    /** It works, with less comfort or speed. */
+    /** The swarm works, but more slowly or with fewer features. */
     LIMITED,
     BAD
   }
 
   /**
-   * One result.
+   * The result of one test.
    *
-   * @param subject in a few words
-   * @param next what may help; empty if nothing is needed
+   * @param subject a short name for what was tested
+   * @param next advice for the operator; empty if none is needed
    */
   public record Finding(String subject, String found, Verdict verdict, String next) {}
 
@@ -114,7 +114,7 @@ public final class BrokerProbe {
       try {
         in = negotiator.enter(connection -> new Mailbox());
       } catch (RefusedException e) {
-        // A slow line may need a second attempt, which waits longer.
+        // A slow link may need a second attempt, which waits longer.
         boolean timedOut = attempt == 1 && speed.hasTimedOut();
         if (!e.again()
             && !timedOut
@@ -132,7 +132,8 @@ public final class BrokerProbe {
       }
     } catch (ConnectException e) {
       if (!in.connection().isOpen()) {
-        int unused = in.listener().answer(0); // Paho reports the reason of a close last
+        // Wait for the disconnect reason, which Paho reports last.
+        int unused = in.listener().answer(0);
       }
       if (atLimit || in.listener().closedAtLimit) {
         add("rate limit", MqttFault.ofRateLimit("refuses messages", negotiator.parties()));
@@ -251,14 +252,16 @@ public final class BrokerProbe {
         Optional.of(topics.packets(self, self)),
         parties);
     optional("metered links", filter(feed), Optional.of(feed), parties);
-    // These make as many as a node needs. Other programs read health, so nothing is sent there.
+    // These bring the number of subscriptions up to what a node needs. Nothing is published to
+    // health topics, because other programs read them.
     optional("subscriptions", topics.own("health/+"), Optional.empty(), parties);
     optional("subscriptions", topics.topic(Channel.BEACON, 0, self), Optional.empty(), parties);
     if (findings.size() == rows && in.connection().isOpen()) {
       findings.set(row, new Finding("exchange", "every topic works, " + speed, Verdict.GOOD, ""));
     }
     if (in.connection().isOpen()) {
-      large(topics.topic(Channel.DELTA, 0, self)); // last: some brokers close at one too large
+      // Test this last, because some brokers disconnect after an oversized message.
+      large(topics.topic(Channel.DELTA, 0, self));
     }
   }
 
@@ -269,7 +272,7 @@ public final class BrokerProbe {
       String subject, String filter, Optional<String> topic, MqttFault.Parties parties)
       throws ConnectException, InterruptedException {
     if (!in.connection().isOpen()) {
-      return; // an earlier finding has the reason
+      return; // An earlier finding already explains the disconnect.
     }
     String next = "allow " + topics.own("#") + " for writing and reading";
     int code;
@@ -317,7 +320,8 @@ public final class BrokerProbe {
     if (limits.retains() && returns(topic, payload(65), true)) {
       byName = delivers(topic, topic);
       byWildcard = byName && delivers(filter(topic), topic);
-      in.listener().failed = false; // what did not come back was no message that was sent live
+      // A missing retained message does not mean that live delivery has failed.
+      in.listener().failed = false;
       publish(topic, Bytes.EMPTY, true);
     }
     if (byWildcard) {
@@ -396,7 +400,7 @@ public final class BrokerProbe {
         .collect(Collectors.joining("/"));
   }
 
-  /** Whether a message belongs to such a test, by any client, so that nodes ignore it. */
+  /** Whether a message belongs to any client's broker test. Nodes ignore such messages. */
   static boolean isTest(Bytes payload) {
     return payload.startsWith(TEST);
   }
@@ -415,7 +419,7 @@ public final class BrokerProbe {
     add(subject, fault.reason(), usable ? Verdict.LIMITED : Verdict.BAD, fault.next());
   }
 
-  /** Receives the messages that return. */
+  /** Collects the test messages and acknowledgements from the broker. */
   private final class Mailbox implements Listener {
     private record Letter(String topic, Bytes payload, boolean retained) {}
 
@@ -432,7 +436,7 @@ public final class BrokerProbe {
 
     @Override
     public void arrived(String topic, byte[] payload, boolean retained) {
-      // The messages of a busy swarm would fill the queue.
+      // Keep only test messages, because those of a busy swarm would fill the queue.
       Bytes bytes = Bytes.copyOf(payload);
       boolean unused = isTest(bytes) && arrived.offer(new Letter(topic, bytes, retained));
     }

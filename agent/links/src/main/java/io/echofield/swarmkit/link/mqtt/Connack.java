@@ -13,11 +13,11 @@ import java.util.Optional;
  *
  * @param code 0 if accepted; otherwise the reason as in section 3.2.2.2 of MQTT 5 or 3.2.2.3 of
  *     3.1.1
- * @param receiveMaximum publishes that the broker accepts before it has answered the first one
+ * @param receiveMaximum maximum number of unacknowledged publishes
  * @param packetBytesMax largest packet that it accepts; {@link Integer#MAX_VALUE} if it gives none
- * @param qosMax 0 or more
+ * @param qosMax the highest QoS that the broker supports
  * @param retains whether it stores retained messages
- * @param reason in the broker's words; may be empty
+ * @param reason the broker's reason string; may be empty
  * @param otherServer address that the broker gives instead of its own; may be empty
  * @param gateways whether members may publish the health of other nodes ({@link GatewayRight})
  * @param keepAliveSeconds the broker closes the connection if it receives nothing for 1.5 times as
@@ -33,12 +33,12 @@ record Connack(
     String otherServer,
     boolean gateways,
     int keepAliveSeconds) {
-  /** Longer answers are read up to this length; properties beyond it are ignored. */
+  /** Maximum number of bytes parsed from a CONNACK. Properties beyond it are ignored. */
   static final int BYTES_MAX = 1_024;
 
   private static final int RECEIVE_MAXIMUM_DEFAULT = 65_535;
 
-  /** Longer texts for people are cut. */
+  /** Maximum length of a string from the broker. Longer ones are truncated. */
   private static final int TEXT_CHARACTERS_MAX = 200;
 
   private static final int REASON = 0x1f;
@@ -56,8 +56,8 @@ record Connack(
   }
 
   /**
-   * Reads the part of a CONNACK behind its length. Accepts any bytes: unreadable properties are
-   * ignored. Returns empty if the packet is too short.
+   * Parses a CONNACK after its fixed header. Accepts any bytes: unreadable properties are ignored.
+   * Returns empty if the packet is too short.
    */
   static Optional<Connack> read(Bytes body) {
     if (body.size() < 2) {
@@ -66,20 +66,20 @@ record Connack(
     ByteBuffer in = ByteBuffer.wrap(body.toArray(), 1, body.size() - 1);
     Reading reading = new Reading(in.get() & 0xff);
     try {
-      if (in.hasRemaining()) { // version 5
+      if (in.hasRemaining()) { // Only MQTT 5 has properties.
         int length = number(in);
         int end = Math.min(in.limit(), in.position() + length);
         while (in.position() < end && reading.take(in)) {
-          // take() reads one property
+          // The loop condition reads one property at a time.
         }
       }
     } catch (BufferUnderflowException e) {
-      // Cut off: keep the properties before it.
+      // The packet is truncated; keep the properties read so far.
     }
     return Optional.of(reading.answer());
   }
 
-  /** What was read until now; the rest is as usual. */
+  /** Collects the properties of a CONNACK. Absent ones keep their defaults. */
   private static final class Reading {
     private final int code;
     private int receiveMaximum = RECEIVE_MAXIMUM_DEFAULT;
@@ -154,9 +154,7 @@ record Connack(
     return value;
   }
 
-  /**
-   * Reads a text. It comes from a stranger, so control characters are removed before it is shown.
-   */
+  /** Reads a string. It is untrusted, so control characters are removed before it is shown. */
   private static String text(ByteBuffer in) {
     byte[] bytes = new byte[in.getShort() & 0xffff];
     in.get(bytes);

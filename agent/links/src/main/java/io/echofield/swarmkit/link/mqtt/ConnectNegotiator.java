@@ -16,13 +16,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens connections that the broker accepts: at an address that answers, with an MQTT version that
- * it supports, and without features that it refused before. One thread; {@link #abort} may be
- * called from any.
+ * it supports, and without features that it refused before. Not thread-safe, except for {@link
+ * #abort}.
  */
 final class ConnectNegotiator {
   private static final Logger log = LoggerFactory.getLogger(ConnectNegotiator.class);
 
-  // fixed
+  // Set at construction.
   private final String name;
   private final Dialler dialler;
   private final Guest guest;
@@ -48,10 +48,10 @@ final class ConnectNegotiator {
   /**
    * A connection that the broker accepted.
    *
-   * @param answer to CONNECT, if it could be read
+   * @param answer the broker's CONNACK, if it could be parsed
    * @param liveness tells whether the broker still answers
    * @param line measures for how long the connection is idle
-   * @param slowLine whether its keep-alive and timeouts are those of a slow line
+   * @param slowLine whether its keep-alive and timeouts are those of a slow link
    */
   record Admitted<L>(
       BrokerConnection connection,
@@ -88,7 +88,7 @@ final class ConnectNegotiator {
   /**
    * Creates a negotiator.
    *
-   * @param name of the link, for the log
+   * @param name the link's name, for logging
    * @param traffic counts the connections' bytes
    */
   ConnectNegotiator(
@@ -103,12 +103,12 @@ final class ConnectNegotiator {
     return concessions;
   }
 
-  /** Calls {@link Dialler#avoid}. */
+  /** Moves on to the broker's next address; see {@link Dialler#avoid}. */
   boolean avoid() {
     return dialler.avoid();
   }
 
-  /** Reports that the connection is useful. */
+  /** Records that the broker serves this node over the current connection. */
   void worked() {
     dialler.worked();
   }
@@ -127,7 +127,7 @@ final class ConnectNegotiator {
     return reached;
   }
 
-  /** Ends the current attempt and all later ones. Any thread. */
+  /** Ends the current attempt and all later ones. Thread-safe. */
   void abort() {
     aborted = true;
     dialler.abort();
@@ -161,7 +161,7 @@ final class ConnectNegotiator {
         if (aborted) {
           throw new IOException("stopped");
         }
-        // CONNECT fixes the keep-alive. If the guess about the line was wrong, connect once more.
+        // The keep-alive is fixed by CONNECT, so reconnect once if the link speed was misjudged.
         boolean slowLine = measured ? speed.isSlow() : speed.seemsSlow();
         Hello hello =
             guest
@@ -172,7 +172,7 @@ final class ConnectNegotiator {
         boolean misjudged = !measured && slowLine != speed.isSlow();
         measured = true;
         if (!protocol.connected() || misjudged) {
-          connection.leave(); // with DISCONNECT, so that the broker publishes no will
+          connection.leave(); // Send DISCONNECT, so that the broker does not publish the will.
           close(connection);
           continue;
         }
@@ -188,10 +188,11 @@ final class ConnectNegotiator {
             listener);
       } catch (IOException e) {
         throw refused(connection, MqttFault.ofDial(e, parties()).on(speed), false);
-      } catch (UncheckedIOException e) { // the password file; it is read at each attempt
+        // The password file, which is read for each attempt, is unreadable.
+      } catch (UncheckedIOException e) {
         throw refused(
             connection, MqttFault.lasting(e.getMessage(), "make the file readable"), false);
-      } catch (RuntimeException e) { // Paho throws these at some broken brokers
+      } catch (RuntimeException e) { // Paho throws unchecked exceptions with some broken brokers.
         log.warn("link={} failure=\"{}\"", name, e.toString(), e);
         throw refused(connection, MqttFault.passing("the MQTT client failed: " + e, ""), false);
       } catch (ConnectException e) {
@@ -222,7 +223,10 @@ final class ConnectNegotiator {
     speed.judge(timer.lastMillis(), ping, LinkThread.monoMillis());
   }
 
-  /** Reports the code of a failed CONNECT or first SUBSCRIBE; a timeout prolongs the next one. */
+  /**
+   * Records the code of a failed CONNECT or first SUBSCRIBE. After a timeout, the next attempt
+   * waits longer.
+   */
   void failed(int code) {
     if (code == MqttFault.NO_ANSWER) {
       speed.timedOut();

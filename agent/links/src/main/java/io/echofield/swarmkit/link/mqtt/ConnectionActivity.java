@@ -11,13 +11,13 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts one connection's traffic, above TLS and below WebSocket, and measures for how long it was
- * idle: nothing was sent or received. Any thread; times are monotonic milliseconds.
+ * idle: nothing was sent or received. Thread-safe; times are monotonic milliseconds.
  */
 final class ConnectionActivity {
   private final Traffic traffic;
   private final AtomicLong bytes = new AtomicLong();
 
-  // guarded by this
+  // Guarded by this.
   private long movedMillis;
   private long sentMillis;
   private boolean asked;
@@ -64,8 +64,8 @@ final class ConnectionActivity {
   }
 
   /**
-   * Returns the longest idle time since something arrived. The wait for an answer does not count:
-   * the connection was in use before it.
+   * Returns the longest idle period since data was last received, which the connection is not yet
+   * known to have survived. Time spent waiting for a response is excluded.
    */
   synchronized long unprovenMillis(long monoMillis) {
     return asked ? unprovenMillis : monoMillis - movedMillis;
@@ -106,7 +106,7 @@ final class ConnectionActivity {
 
       @Override
       public void write(byte[] source, int offset, int length) throws IOException {
-        // First, so that a response is never timed before its request.
+        // Record the write before making it, so that a response is never timed before its request.
         sent(LinkThread.monoMillis());
         traffic.written(length);
         bytes.addAndGet(length);

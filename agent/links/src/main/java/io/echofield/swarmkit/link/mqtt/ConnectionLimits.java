@@ -4,9 +4,9 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import java.util.Optional;
 
 /**
- * The limits of one connection. Pure.
+ * The negotiated limits of one MQTT connection.
  *
- * @param window most publishes in flight
+ * @param window maximum number of publishes in flight
  * @param frameBytesMax largest payload
  * @param retains whether the broker stores retained messages
  * @param qosMax 0 or 1
@@ -15,8 +15,8 @@ import java.util.Optional;
 record ConnectionLimits(
     int window, int frameBytesMax, boolean retains, int qosMax, boolean gateways) {
   /**
-   * Most publishes in flight. More gain nothing on a LAN and would fill a slow link with payloads
-   * that may be stale by then.
+   * Maximum number of publishes in flight. More gain nothing on a LAN and would fill a slow link
+   * with payloads that may be stale by then.
    */
   static final int WINDOW_FRAMES_MAX = 64;
 

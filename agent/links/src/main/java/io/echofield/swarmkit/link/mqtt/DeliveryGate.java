@@ -8,7 +8,7 @@ import java.util.Deque;
  *
  * <p>A broker sends retained payloads while the link is still subscribing. They wait here until the
  * link is up: at most {@value #EARLY_FRAMES_MAX} payloads and {@value #EARLY_BYTES_MAX} bytes.
- * Further ones are dropped; peers resend them after they compared digests. Any thread.
+ * Further ones are dropped; peers resend them after they compared digests. Thread-safe.
  */
 final class DeliveryGate {
   static final int EARLY_FRAMES_MAX = 4_096;
@@ -26,7 +26,7 @@ final class DeliveryGate {
 
   /**
    * Runs the delivery now, or when the gate opens, but never after it has closed. Returns false if
-   * there is no room to wait.
+   * the buffer is full.
    */
   synchronized boolean pass(Runnable delivery, int bytes) {
     switch (state) {
@@ -39,7 +39,7 @@ final class DeliveryGate {
         earlyBytes += bytes;
       }
       case CLOSED -> {
-        // The node knows that the link is down.
+        // Drop the delivery, because the node was told that the link is down.
       }
     }
     return true;

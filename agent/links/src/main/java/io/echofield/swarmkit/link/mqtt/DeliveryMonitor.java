@@ -3,13 +3,15 @@ package io.echofield.swarmkit.link.mqtt;
 import io.echofield.swarmkit.link.LinkStatus.State;
 
 /**
- * Decides whether a connection is useful. A broker may accept a client and then refuse all its
- * messages, or accept them and deliver none. Any thread; times are monotonic milliseconds.
+ * Decides whether a connection actually carries messages. A broker may accept a client and then
+ * refuse all its messages, or accept them and deliver none. Thread-safe; times are monotonic
+ * milliseconds.
  */
 final class DeliveryMonitor {
   /**
-   * A broker returns this node's own beacon immediately. A broker that is busy with a backlog has
-   * delivered something else by then.
+   * Timeout for the first delivery after this node's beacon was accepted. A broker returns this
+   * node's own beacon immediately. A broker that is busy with a backlog has delivered something
+   * else by then.
    */
   static final long RETURN_MILLIS_MAX = 10_000;
 
@@ -19,10 +21,10 @@ final class DeliveryMonitor {
    */
   private static final long ANSWER_MILLIS_MAX = 20_000;
 
-  /** The same while messages keep arriving. */
+  /** Timeout for a publish acknowledgement while a backlog of messages is arriving. */
   private static final long BACKLOG_MILLIS_MAX = 120_000;
 
-  /** The same on a slow line: a burst of 256 KiB at 1,200 bit/s. */
+  /** Timeout for a publish acknowledgement on a slow link: enough for 256 KiB at 1,200 bit/s. */
   private static final long SLOW_BACKLOG_MILLIS_MAX = 1_800_000;
 
   /** A backlog has ended when no message has arrived for this long. */
@@ -34,7 +36,7 @@ final class DeliveryMonitor {
   private long heardMillis;
   private long beaconMillis = Long.MAX_VALUE;
 
-  /** Allows for a slow line with this timeout. */
+  /** Extends the timeouts for a slow link. */
   synchronized void allow(long timeoutMillis) {
     slowTimeoutMillis = timeoutMillis;
   }
@@ -64,7 +66,7 @@ final class DeliveryMonitor {
    */
   synchronized boolean isStalled(long sinceMillis, long monoMillis) {
     if (slowTimeoutMillis > 0) {
-      // One large message takes minutes here. BrokerLiveness notices if no bytes arrive.
+      // One large message takes minutes on a slow link. BrokerLiveness notices if no bytes arrive.
       return monoMillis - sinceMillis > SLOW_BACKLOG_MILLIS_MAX;
     }
     boolean backlog = heard && monoMillis - heardMillis < BACKLOG_GAP_MILLIS;
@@ -72,7 +74,7 @@ final class DeliveryMonitor {
   }
 
   /**
-   * Returns the state to show.
+   * Returns the link state to display.
    *
    * @param denied whether the broker refused a topic that has not worked since
    */

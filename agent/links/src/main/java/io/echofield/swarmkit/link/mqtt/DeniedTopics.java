@@ -14,9 +14,9 @@ import java.util.function.Function;
  *
  * <p>Some brokers close the connection after a denied publish, which would cause an endless loop of
  * reconnect, publish and close. So a topic is blocked for {@value #DEAD_MILLIS} ms if the broker
- * denied it {@value #DENIALS_MAX} times in a row, or closed {@value #SUSPICIONS_MAX} young
+ * denied it {@value #DENIALS_MAX} times in a row, or closed {@value #SUSPICIONS_MAX} new
  * connections while it was the oldest in flight. The link then counts and shows payloads for this
- * topic but does not send them; other topics continue. Any thread.
+ * topic but does not send them; other topics continue. Thread-safe.
  */
 final class DeniedTopics {
   static final int DENIALS_MAX = 3;
@@ -31,10 +31,10 @@ final class DeniedTopics {
     long bytes;
   }
 
-  // At most the topics this node writes: 6 kinds, the slots of the tail, and those that its
-  // configuration names for notices.
+  // Bounded by the topics that this node writes: 6 kinds, the tail slots, and the configured alert
+  // topics.
   private final Map<String, Tally> records = new HashMap<>();
-  private String newest; // null: none is shown
+  private String newest; // Null if no topic is currently denied.
 
   /** Reports that the broker denied a publish. Returns whether the topic is blocked from now on. */
   synchronized boolean denied(String topic, long monoMillis) {

@@ -38,10 +38,12 @@ import javax.net.ssl.SSLSocket;
  * never sends first, and Paho writes CONNECT only when all its threads run.
  */
 final class DialledSocket extends Socket {
-  /** Wait for a server that does not answer a SYN, on a fast line. */
+  /** TCP connect timeout on a fast link. */
   static final int DIAL_MILLIS_MAX = 5_000;
 
-  /** Longest wait for Paho's threads, which never start if the process may have no more. */
+  /**
+   * Timeout for Paho's threads to start. They never do if the process has reached its thread limit.
+   */
   private static final long CLIENT_START_MILLIS_MAX = 60_000;
 
   private final Socket socket;
@@ -66,10 +68,10 @@ final class DialledSocket extends Socket {
   }
 
   /**
-   * The way to a server.
+   * A server address, and how to connect to it.
    *
-   * @param proxy stands between this node and the server, and resolves the server's name
-   * @param tls for use behind a proxy
+   * @param proxy the proxy to connect through, which also resolves the server's name
+   * @param tls the TLS settings for the tunnel through a proxy
    * @param webSocket host and path to request; empty without WebSocket
    */
   record Endpoint(
@@ -83,10 +85,10 @@ final class DialledSocket extends Socket {
    *
    * @param raw an unconnected socket, plain for a proxy; closing it from another thread ends this
    *     call
-   * @param address of the server or its proxy, resolved
+   * @param address the resolved address of the server or its proxy
    * @param dialMillis the timeout for the connection
-   * @param handshakeMillis the timeout for each handshake, unless the connection shows a slow line
-   * @param traffic counts the connection and all that it moves
+   * @param handshakeMillis the timeout for each handshake, unless the connection shows a slow link
+   * @param traffic counts the connection and its bytes
    * @throws ProxyException if the proxy does not connect this node to the server
    */
   static DialledSocket dial(
@@ -98,8 +100,8 @@ final class DialledSocket extends Socket {
       Traffic traffic,
       LineSpeed speed)
       throws IOException {
-    // Rule 4: without it each small packet waits for the acknowledgement of the one before (9.4 s
-    // instead of 1.2 s for 10,000 retained).
+    // Rule 4: without TCP_NODELAY, each small packet waits for the previous one to be acknowledged
+    // (9.4 s instead of 1.2 s for 10,000 retained messages).
     raw.setTcpNoDelay(true);
     speed.dialling();
     long startMillis = LinkThread.monoMillis();
@@ -130,7 +132,10 @@ final class DialledSocket extends Socket {
     return new DialledSocket(socket, streams.input(), streams.output(), line, speed);
   }
 
-  /** Returns the connection to the server, with TLS before its handshake if that is used. */
+  /**
+   * Opens a tunnel through the proxy and layers TLS on it if configured, without starting the
+   * handshake.
+   */
   private static Socket throughProxy(Socket raw, int millisMax, Endpoint endpoint)
       throws IOException {
     ProxyServer proxy = endpoint.proxy().orElseThrow();
@@ -160,7 +165,7 @@ final class DialledSocket extends Socket {
     Daemons.await(clientSpoke, CLIENT_START_MILLIS_MAX);
   }
 
-  /** Tells whether the broker still answers. */
+  /** Returns the detector for an unresponsive broker. */
   BrokerLiveness liveness() {
     return liveness;
   }
@@ -169,7 +174,7 @@ final class DialledSocket extends Socket {
     return timer;
   }
 
-  /** Measures for how long the connection is idle. */
+  /** Returns the tracker of the connection's traffic and idle time. */
   ConnectionActivity line() {
     return line;
   }
@@ -278,8 +283,8 @@ final class DialledSocket extends Socket {
   }
 
   /**
-   * Delivers nothing, not even the end of the stream, before the client has sent something. Tells
-   * the pulse what it hears.
+   * Blocks reads, even of the end of the stream, until the client has sent something. Reports each
+   * read to {@link BrokerLiveness}.
    */
   private final class HearingInput extends FilterInputStream {
     HearingInput(InputStream input) {
@@ -338,7 +343,7 @@ final class DialledSocket extends Socket {
       try {
         out.write(source, offset, length);
       } finally {
-        // Also after a failure, so that the reader sees the end of the stream.
+        // Release the reader even if the write failed, so that it sees the end of the stream.
         clientSpoke.countDown();
       }
     }

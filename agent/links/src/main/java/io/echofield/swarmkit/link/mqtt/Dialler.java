@@ -28,36 +28,40 @@ import java.util.stream.Stream;
  * Finds an address at which a broker answers. Tries the configured addresses in order, and for each
  * name all IP addresses that it resolves to.
  *
- * <p>If a proxy stands between this node and a broker, the proxy resolves the broker's name. One
- * that only the environment names may refuse: then the node tries without it.
+ * <p>A proxy, if used, resolves the broker's name. If a proxy from the environment refuses the
+ * connection, the node tries a direct one.
  *
  * <p>The next search starts with the address that answered last, or after one that was reported to
- * {@link #avoid}. While there are other addresses to try, each gets only a short time; a slow line
- * gets its longer time after all of them have failed. One thread; {@link #abort} and {@link
- * #worked} may be called from any.
+ * {@link #avoid}. While there are other addresses to try, each gets only a short time; a slow link
+ * gets its longer time after all of them have failed. Not thread-safe, except for {@link #abort}
+ * and {@link #worked}.
  */
 final class Dialler {
   /**
-   * Time for each of several addresses; a single one gets {@link DialledSocket#DIAL_MILLIS_MAX}.
+   * Connect timeout for each of several addresses; a single one gets {@link
+   * DialledSocket#DIAL_MILLIS_MAX}.
    */
   private static final int ONE_OF_MANY_MILLIS_MAX = 2_000;
 
   /**
-   * Wait for CONNACK at one of several addresses. A broker that hangs still accepts connections,
+   * Timeout for CONNACK at one of several addresses. A broker that hangs still accepts connections,
    * because its kernel does.
    */
   private static final long ONE_OF_MANY_ANSWER_MILLIS_MAX = 4_000;
 
   /**
-   * IP addresses tried for one name; a name with more belongs to a service in which any of them
-   * answers.
+   * Maximum number of IP addresses tried for one name; a name with more belongs to a service in
+   * which any of them answers.
    */
   private static final int ADDRESSES_OF_NAME_MAX = 8;
 
-  /** Older ones are forgotten, because a name may resolve to other machines every day. */
+  /**
+   * Maximum number of failed IP addresses to remember. A name may resolve to different machines
+   * every day.
+   */
   private static final int AVOIDED_MAX = 64;
 
-  // fixed
+  // Set at construction.
   private final MqttLinkSettings.Broker broker;
   private final Traffic traffic;
   private final LineSpeed speed;
@@ -71,7 +75,7 @@ final class Dialler {
   private volatile Socket socket;
   private volatile boolean aborted;
 
-  /** {@code traffic}: counts the connections. */
+  /** Creates a dialler that counts its connections in {@code traffic}. */
   Dialler(MqttLinkSettings.Broker broker, Traffic traffic, LineSpeed speed) {
     this.speed = speed;
     this.broker = broker;
@@ -146,7 +150,8 @@ final class Dialler {
     if (avoided.size() >= AVOIDED_MAX) {
       avoided.clear();
     }
-    avoided.remove(answering); // so that the latest is last
+    // Remove and re-add the address, so that the latest failure sorts last.
+    avoided.remove(answering);
     avoided.add(answering);
     int count = broker.addresses().size();
     first = (first + 1) % count;
@@ -180,7 +185,7 @@ final class Dialler {
       if (aborted || e.isOnlyWay()) {
         throw e;
       }
-      // The variables are for web addresses, and the broker may be in this network.
+      // Proxy variables are meant for web traffic, and the broker may be local, so try it directly.
       try {
         return dial(address, Optional.empty());
       } catch (IOException direct) {
@@ -212,7 +217,8 @@ final class Dialler {
       Socket raw = proxy.isPresent() ? new Socket() : broker.socket();
       socket = raw;
       try {
-        if (!aborted) { // abort() closes either this socket or the one before
+        // Check again, because abort() may have closed the previous socket instead of this one.
+        if (!aborted) {
           DialledSocket dialled =
               DialledSocket.dial(
                   raw,
@@ -230,7 +236,7 @@ final class Dialler {
       }
       Sockets.close(raw);
       if (reason instanceof ProxyException refused && refused.isLasting()) {
-        break; // asked with a wrong password again and again, some proxies lock the account
+        break; // Do not retry: some proxies lock an account after repeated wrong passwords.
       }
     }
     throw reason == null ? new IOException("stopped") : reason;
@@ -261,7 +267,7 @@ final class Dialler {
   }
 
   /**
-   * Treats a missing TLS answer as a timeout if the line is slow, or if TLS worked at this address
+   * Treats a missing TLS answer as a timeout if the link is slow, or if TLS worked at this address
    * before: then the broker hangs.
    */
   private IOException explained(Address address, IOException e) {

@@ -1,8 +1,9 @@
 package io.echofield.swarmkit.link.mqtt;
 
 /**
- * Remembers what the broker refused and the link does without, until the link ends; a limit that it
- * only guessed, for a day. The link's thread reads it; any thread may report.
+ * The MQTT features that the broker rejected and the link no longer uses. They stay disabled until
+ * the link stops; a guessed size limit expires after a day. Read by the link's thread; any thread
+ * may report.
  */
 final class DisabledFeatures {
   /** An implementation specific error, with which Azure Event Grid refuses a last will. */
@@ -13,13 +14,15 @@ final class DisabledFeatures {
   static final int RETAIN_REFUSED = 154;
   static final int QOS_REFUSED = 155;
 
-  /** Connections in a row that the broker closed while a large packet was the oldest in flight. */
+  /**
+   * Number of consecutive disconnects during a large publish after which a size limit is assumed.
+   */
   static final int CLOSES_MAX = 2;
 
-  /** Smaller packets are not suspected. */
+  /** Packet size up to which a disconnect is never attributed to a size limit. */
   static final int SUSPECT_BYTES_MIN = 1_024;
 
-  /** A bad network also closes connections, so a guessed limit is tried again after this time. */
+  /** Lifetime of a guessed size limit. It expires because a bad network also closes connections. */
   static final long GUESS_MILLIS = 86_400_000;
 
   private static final long NOT_YET = Long.MAX_VALUE;
@@ -43,7 +46,7 @@ final class DisabledFeatures {
     return retains;
   }
 
-  /** 0 or 1. */
+  /** Returns the highest QoS to use, 0 or 1. */
   int qosMax() {
     return qosMax;
   }
@@ -52,7 +55,7 @@ final class DisabledFeatures {
     return Math.min(packetBytesMax, guessedBytesMax);
   }
 
-  /** Reports that the link makes a new connection, for which an old guess no longer applies. */
+  /** Called before each new connection, to expire an old guessed size limit. */
   void reconnects(long monoMillis) {
     if (monoMillis >= guessEndMillis) {
       guessedBytesMax = Integer.MAX_VALUE;
@@ -68,7 +71,8 @@ final class DisabledFeatures {
    */
   boolean refused(int code) {
     if (code == RULE_OF_ITS_OWN || code == PAYLOAD_FORMAT_REFUSED) {
-      wills = !wills; // refused without one too: there was another reason
+      // Toggle: if CONNECT is also refused without a will, the will was not the cause.
+      wills = !wills;
       return !wills;
     }
     if (code == RETAIN_REFUSED && retains) {

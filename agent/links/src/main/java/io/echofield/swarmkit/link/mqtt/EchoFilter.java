@@ -6,13 +6,16 @@ import java.util.Set;
 
 /**
  * Remembers recently published payloads, to recognise them when the broker returns them. Another
- * node with the same name may write to the same topics. Any thread.
+ * node with the same name may write to the same topics. Thread-safe.
  */
 final class EchoFilter {
-  /** Older ones are forgotten; the node recognises its own frames too. */
+  /**
+   * Number of recent payloads to remember. Forgetting older ones is safe, because the node also
+   * recognises its own frames.
+   */
   static final int PAYLOADS_MAX = 1_024;
 
-  // guarded by this; hash codes: a rare collision costs one frame, which peers resend
+  // Guarded by this. Holds only hash codes: a rare collision drops one frame, which peers resend.
   private final Set<Integer> sent = BoundedMap.recent(PAYLOADS_MAX);
 
   synchronized void sent(Bytes payload) {

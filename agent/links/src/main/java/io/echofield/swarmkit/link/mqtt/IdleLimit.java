@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Learns how long a line keeps an idle connection, so that a link sends as few pings as possible.
- * Mobile networks forget such connections after 1 to 30 minutes and tell neither side.
+ * Learns how long the network keeps an idle connection, so that a link sends as few pings as
+ * possible. Cellular networks silently drop such connections after 1 to 30 minutes.
  *
- * <p>Begins with an idle time that most lines allow and tries the next longer one after each
+ * <p>Begins with an idle time that most networks allow and tries the next longer one after each
  * success. If a connection was dead after a longer time, the link returns to the shorter one and
  * tries nothing longer for a day. It gives up a time that worked before only if two connections in
- * a row die, because they also end for other reasons. Remembers all this over reconnects. One
- * thread; times are monotonic milliseconds.
+ * a row die, because they also end for other reasons. The state is kept across reconnects. Not
+ * thread-safe; times are monotonic milliseconds.
  */
 final class IdleLimit {
-  /** The longest wait for an answer, before the connection counts as dead. */
+  /** Response timeout after which the connection is considered dead. */
   private static final long ANSWER_MILLIS_MAX = 20_000;
 
   private static final long FORGET_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /**
-   * Slightly below whole minutes, because networks use such limits. Longer times would save little
-   * more and delay the will of a vanished node.
+   * The idle times to try: just below whole minutes, which are common network timeouts. Longer ones
+   * would save little and delay the last will of a vanished node.
    */
   private static final List<Long> USUAL_MILLIS =
       List.of(25_000L, 55_000L, 115_000L, 175_000L, 235_000L, 290_000L);
@@ -32,7 +32,7 @@ final class IdleLimit {
   private static final int DEATHS_MIN = 2;
   private static final int NONE = -1;
 
-  // fixed
+  // Set at construction.
   private final List<Long> steps;
   private final int first;
   private final long answerMillisMax;
@@ -44,7 +44,7 @@ final class IdleLimit {
 
   /**
    * @param steps the idle times to try, ascending
-   * @param first index of the one to begin with
+   * @param first the index of the initial idle time
    */
   IdleLimit(List<Long> steps, int first, long answerMillisMax) {
     this.steps = List.copyOf(steps);
@@ -57,7 +57,7 @@ final class IdleLimit {
     return new IdleLimit(USUAL_MILLIS, USUAL_FIRST, ANSWER_MILLIS_MAX);
   }
 
-  /** Returns after which idle time to send a ping. */
+  /** Returns the idle time after which a ping is sent. */
   long millis() {
     return steps.get(step);
   }
@@ -94,14 +94,14 @@ final class IdleLimit {
   /** Reports that a connection was dead after this idle time. */
   void died(long idleMillis, long monoMillis) {
     if (idleMillis < steps.get(0)) {
-      return; // no line forgets a connection so soon
+      return; // No network drops an idle connection this soon, so the cause was something else.
     }
     boolean tried = step > proven && idleMillis >= millis();
     deaths++;
     if (!tried && deaths < DEATHS_MIN) {
       return;
     }
-    // If a proven time does not work any more, this may be another network.
+    // If an idle time that worked before now fails, the node may be on another network.
     step = Math.max(0, tried ? step - 1 : Math.min(step - 1, first));
     proven = tried ? proven : NONE;
     deaths = 0;

@@ -28,7 +28,7 @@ import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 final class Mqtt3Connection implements BrokerConnection {
   private static final int PAHO_IN_FLIGHT_MAX = 1_000;
 
-  // null until opened, and again when closed
+  // Null unless the connection is open.
   private MqttAsyncClient client;
   private Pinger pinger;
   private Listener listener;
@@ -41,7 +41,7 @@ final class Mqtt3Connection implements BrokerConnection {
     listener = told;
     timeoutMillis = Math.max(ANSWER_MILLIS_MAX, answerMillisMax);
     try {
-      // Rule 6: a fresh asynchronous client with nothing remembered for each connection.
+      // Rule 6: use a new asynchronous client without stored state for each connection.
       pinger = new Pinger(!hello.ownPings());
       client = new MqttAsyncClient(Paho.NOWHERE, hello.clientId(), new MemoryPersistence(), pinger);
       client.setCallback(new Callback(listener, socket));
@@ -58,9 +58,10 @@ final class Mqtt3Connection implements BrokerConnection {
     MqttConnectOptions options = new MqttConnectOptions();
     options.setMqttVersion(MqttConnectOptions.MQTT_VERSION_3_1_1);
     options.setSocketFactory(socket.asFactory());
-    options.setAutomaticReconnect(false); // rule 6: the link reconnects
-    options.setCleanSession(true); // rule 6: and owns what is unsent
-    options.setMaxInflight(PAHO_IN_FLIGHT_MAX); // rule 2: the link's own window is far below
+    options.setAutomaticReconnect(false); // Rule 6: the link reconnects, not Paho.
+    options.setCleanSession(true); // Rule 6: the link keeps unsent messages, not the session.
+    // Rule 2: keep Paho's limit far above the link's own window.
+    options.setMaxInflight(PAHO_IN_FLIGHT_MAX);
     options.setKeepAliveInterval(hello.keepAliveSeconds());
     hello.userName().ifPresent(options::setUserName);
     hello.password().ifPresent(options::setPassword);
@@ -79,7 +80,7 @@ final class Mqtt3Connection implements BrokerConnection {
     try {
       IMqttToken token = client.subscribe(topics, levels);
       token.waitForCompletion(timeoutMillis);
-      // Rule 5: a refused subscription is no exception here, it is granted level 128.
+      // Rule 5: Paho reports a refused subscription as granted QoS 128, not as an exception.
       return Arrays.stream(token.getGrantedQos()).boxed().toList();
     } catch (MqttException e) {
       throw Paho.failure(e.getReasonCode(), e);
@@ -117,7 +118,8 @@ final class Mqtt3Connection implements BrokerConnection {
   /**
    * {@inheritDoc}
    *
-   * <p>Always true: this version has no such limit, and Paho's own is far above the link's window.
+   * <p>Always true: MQTT 3.1.1 has no receive maximum, and Paho's own is far above the link's
+   * window.
    */
   @Override
   public boolean hasRoom() {
@@ -147,14 +149,16 @@ final class Mqtt3Connection implements BrokerConnection {
   @Override
   public void abandon() {
     MqttAsyncClient closing = client;
-    client = null; // called twice, Paho would throw at its own emptied fields
+    client = null; // Closing a Paho client twice would throw, because it clears its fields.
     if (closing != null) {
-      // Rule 6: both, in this order, or threads and timers stay.
+      // Rule 6: disconnect, then close; otherwise Paho leaks threads and timers.
       Paho.runAll(() -> closing.disconnectForcibly(0, 0, false), () -> closing.close(true));
     }
   }
 
-  /** Sends a ping when it is told to. Paho's timer knows only one interval, so it may be off. */
+  /**
+   * Sends pings on demand. Paho's ping timer supports only a fixed interval, so it can be disabled.
+   */
   private static final class Pinger extends TimerPingSender {
     private final boolean timed;
     private volatile ClientComms comms;
@@ -186,7 +190,7 @@ final class Mqtt3Connection implements BrokerConnection {
   private record Ack(IntConsumer answer) implements IMqttActionListener {
     @Override
     public void onSuccess(IMqttToken token) {
-      int[] codes = token.getGrantedQos(); // empty for a publish
+      int[] codes = token.getGrantedQos(); // The array is empty for a publish.
       answer.accept(codes.length == 0 ? 0 : codes[0]);
     }
 
@@ -196,7 +200,7 @@ final class Mqtt3Connection implements BrokerConnection {
     }
   }
 
-  /** Rule 6: callbacks only pass events on. */
+  /** Forwards Paho's events to the listener, and does nothing else (rule 6). */
   private record Callback(Listener listener, DialledSocket socket) implements MqttCallback {
     @Override
     public void connectionLost(Throwable cause) {

@@ -28,19 +28,19 @@ import org.eclipse.paho.mqttv5.common.packet.MqttReturnCode;
 
 /** An MQTT 5 connection through Paho. The numbered rules avoid known bugs of that client. */
 final class Mqtt5Connection implements BrokerConnection {
-  /** The broker deletes the health JSON of a node that does not return after this time. */
+  /** Expiry of retained health JSON, after which the broker deletes that of an absent node. */
   static final long HEALTH_EXPIRY_SECONDS = 86_400;
 
   private static final int RETAIN_HANDLING_ALWAYS = 0;
 
-  // null until opened, and again when closed
+  // Null unless the connection is open.
   private MqttAsyncClient client;
   private Pinger pinger;
   private Listener listener;
   private long timeoutMillis;
   private int receiveMaximum;
 
-  // set by Paho's thread
+  // Whether the broker has reported a rate limit. Set by Paho's thread.
   private volatile boolean limited;
 
   @Override
@@ -50,7 +50,7 @@ final class Mqtt5Connection implements BrokerConnection {
     listener = told;
     timeoutMillis = Math.max(ANSWER_MILLIS_MAX, answerMillisMax);
     try {
-      // Rule 6: a fresh asynchronous client with nothing remembered for each connection.
+      // Rule 6: use a new asynchronous client without stored state for each connection.
       pinger = new Pinger(!hello.ownPings());
       client =
           new MqttAsyncClient(
@@ -69,9 +69,10 @@ final class Mqtt5Connection implements BrokerConnection {
   private static MqttConnectionOptions options(DialledSocket socket, Hello hello) {
     MqttConnectionOptions options = new MqttConnectionOptions();
     options.setSocketFactory(socket.asFactory());
-    options.setAutomaticReconnect(false); // rule 6: the link reconnects
-    options.setCleanStart(true); // rule 6: and owns what is unsent
-    // Rule 3: topicAliasMaximum stays unset, or messages arrive with empty topics.
+    options.setAutomaticReconnect(false); // Rule 6: the link reconnects, not Paho.
+    // Rule 6: the link keeps unsent messages, not the session. Rule 3: topicAliasMaximum stays
+    // unset, or messages arrive with empty topics.
+    options.setCleanStart(true);
     options.setKeepAliveInterval(hello.keepAliveSeconds());
     hello.userName().ifPresent(options::setUserName);
     hello.password().ifPresent(password -> options.setPassword(utf8(password)));
@@ -93,7 +94,7 @@ final class Mqtt5Connection implements BrokerConnection {
     try {
       IMqttToken token = client.subscribe(subscriptions, null, null, new MqttProperties());
       token.waitForCompletion(timeoutMillis);
-      // Rule 5: a refused subscription is no exception here, only a code.
+      // Rule 5: Paho reports a refused subscription only as a reason code, not as an exception.
       return Arrays.stream(token.getReasonCodes()).mapToObj(ReasonCodes::ofSuback).toList();
     } catch (MqttException e) {
       throw Paho.failure(e.getReasonCode(), e);
@@ -130,8 +131,9 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   /**
-   * Leaves retain-as-published off. The retain flag then means "stored by the broker, may be
-   * stale", as in MQTT 3.1.1, and not that the sender asked for it, which the topic shows anyway.
+   * Creates a subscription with retain-as-published off. The retain flag then means "stored by the
+   * broker, may be stale", as in MQTT 3.1.1, and not that the sender asked for it, which the topic
+   * shows anyway.
    */
   private static MqttSubscription subscription(Filter filter) {
     MqttSubscription subscription = new MqttSubscription(filter.topic(), filter.qos());
@@ -173,8 +175,9 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   /**
-   * Makes Paho send whole topics, for which it has no option. A broker may have dropped the message
-   * that defined an alias, and would close the connection when the alias is used.
+   * Disables topic aliases by reflection, since Paho has no option for it. A broker may have
+   * dropped the message that defined an alias, and would close the connection when the alias is
+   * used.
    */
   private void stopTopicAliases() {
     try {
@@ -204,9 +207,9 @@ final class Mqtt5Connection implements BrokerConnection {
   @Override
   public void abandon() {
     MqttAsyncClient closing = client;
-    client = null; // called twice, Paho would throw at its own emptied fields
+    client = null; // Closing a Paho client twice would throw, because it clears its fields.
     if (closing != null) {
-      // Rule 6: both, in this order, or threads and timers stay.
+      // Rule 6: disconnect, then close; otherwise Paho leaks threads and timers.
       Paho.runAll(() -> closing.disconnectForcibly(0, 0, false), () -> closing.close(true));
     }
   }
@@ -223,7 +226,7 @@ final class Mqtt5Connection implements BrokerConnection {
     return properties;
   }
 
-  /** MQTT 5 passwords are bytes; UTF-8 by custom. */
+  /** Encodes a password. MQTT 5 passwords are bytes, conventionally UTF-8. */
   private static byte[] utf8(char[] password) {
     ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(password));
     byte[] bytes = new byte[encoded.remaining()];
@@ -231,7 +234,9 @@ final class Mqtt5Connection implements BrokerConnection {
     return bytes;
   }
 
-  /** Sends a ping when it is told to. Paho's timer knows only one interval, so it may be off. */
+  /**
+   * Sends pings on demand. Paho's ping timer supports only a fixed interval, so it can be disabled.
+   */
   private static final class Pinger extends TimerPingSender {
     private final boolean timed;
     private volatile ClientComms comms;
@@ -261,7 +266,10 @@ final class Mqtt5Connection implements BrokerConnection {
     }
   }
 
-  /** Rule 5: Paho reports a denied publish as a success; only the reason code shows it. */
+  /**
+   * Forwards the reason code of an acknowledgement. Rule 5: Paho reports a denied publish as a
+   * success; only the reason code shows it.
+   */
   private record Ack(IntConsumer answer) implements MqttActionListener {
     @Override
     public void onSuccess(IMqttToken token) {
@@ -275,7 +283,7 @@ final class Mqtt5Connection implements BrokerConnection {
     }
   }
 
-  /** Rule 6: callbacks only pass events on. */
+  /** Forwards Paho's events to the listener, and does nothing else (rule 6). */
   private record Callback(Listener listener, DialledSocket socket) implements MqttCallback {
     @Override
     public void messageArrived(String topic, MqttMessage message) {

@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 /**
- * Why there is no working connection, in words for an operator. Pure.
+ * The reason why an MQTT link has no working connection, with advice for the operator.
  *
- * @param next what may help; empty if waiting is enough
+ * @param next advice for the operator; empty if waiting is enough
  * @param slow whether a quick retry is pointless because someone has to change something first
  * @param denial see {@code Link.denial}
  */
@@ -52,17 +52,17 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     this(reason, next, slow, Optional.empty());
   }
 
-  /** Someone has to change something first, so a quick retry is pointless. */
+  /** Returns a persistent failure: it needs intervention, so a quick retry is pointless. */
   static MqttFault lasting(String reason, String next) {
     return new MqttFault(reason, next, true);
   }
 
-  /** A quick retry may succeed. */
+  /** Returns a temporary failure, after which a quick retry may succeed. */
   static MqttFault passing(String reason, String next) {
     return new MqttFault(reason, next, false);
   }
 
-  /** Returns the reason and what may help, in one line. */
+  /** Returns the reason and the advice in one line. */
   String text() {
     return next.isEmpty() ? reason : reason + "; " + next;
   }
@@ -80,10 +80,10 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   }
 
   /**
-   * Adds a hint to a fault without one: a broker closes the older of two connections with the same
-   * client ID, mostly without a reason.
+   * Suggests a duplicate client ID if there is no other advice: a broker closes the older of two
+   * connections with the same client ID, mostly without a reason.
    *
-   * @param clientId if an operator chose it
+   * @param clientId the configured client ID, if any
    */
   MqttFault orSharedClientId(Optional<String> clientId) {
     return next.isEmpty() && clientId.isPresent()
@@ -94,7 +94,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
         : this;
   }
 
-  /** Names a slow line as the likely cause of a failed attempt, unless the cause is known. */
+  /** Names a slow link as the likely cause of a failed attempt, unless the cause is known. */
   MqttFault on(LineSpeed speed) {
     Optional<RoundTrip> trip = speed.slowRoundTrip();
     if (slow || trip.isEmpty()) {
@@ -108,18 +108,18 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   /** How a link logs in. */
   enum Login {
     NOBODY,
-    /** With a user name and a password file. */
+    /** Logs in with a user name and a password file. */
     USER,
-    /** With the account that the swarm's keys give. */
+    /** Logs in with credentials derived from the swarm's keys. */
     MEMBER,
-    /** As {@link #USER}, and the password begins or ends with a blank. */
+    /** Like {@link #USER}, but the password has leading or trailing whitespace. */
     USER_WITH_BLANKS
   }
 
   /**
    * The client and the broker, for use in messages.
    *
-   * @param client returns what the link presented by TLS; absent: the link does not use TLS
+   * @param client supplies the link's TLS client details; empty without TLS
    */
   record Parties(
       String address,
@@ -151,7 +151,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     }
   }
 
-  /** Returns the fault if the connection failed below MQTT. */
+  /** Describes a failure in a layer below MQTT: TCP, proxy, TLS or WebSocket. */
   static MqttFault ofDial(IOException e, Parties parties) {
     if (e instanceof ProxyException refused) {
       return new MqttFault(refused.getMessage(), refused.next(), refused.isLasting());
@@ -170,14 +170,15 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       return none.fault(address, parties.tls());
     }
     Optional<TlsClient> client = parties.client().map(Supplier::get);
-    // It has answered before, if it asked for a certificate or closed while this node wrote.
+    // The server does speak TLS if it requested a certificate, or closed while this node was
+    // writing.
     boolean answered =
         client.filter(TlsClient::asked).isPresent() || BROKEN_PIPE.equals(e.getMessage());
     if (e instanceof NoTlsException && answered && client.isPresent()) {
       return lasting(TlsFault.ofBreak(parties.broker(), client.get()));
     }
     if (e instanceof NoTlsException) {
-      // Behind a proxy, a slow line looks like a silent server. The next attempt waits longer.
+      // Behind a proxy, a slow link looks like a silent server. The next attempt waits longer.
       return new MqttFault(
           address + " does not answer with TLS",
           "check the address and the port; this port may require mqtt://"
@@ -215,7 +216,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   }
 
   /**
-   * Like {@link #ofConnect}, for an address where a broker has answered before, so the port cannot
+   * Describes a failure at an address where a broker has answered before, so that the port cannot
    * be wrong.
    */
   static MqttFault ofReturn(
@@ -234,8 +235,8 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   /**
    * Returns the fault if CONNECT was refused or not answered.
    *
-   * @param code of the broker, if it gave one
-   * @param answer to CONNECT
+   * @param code the broker's reason code if it sent one, otherwise Paho's
+   * @param answer the broker's CONNACK, if any
    */
   static MqttFault ofConnect(
       int code, BrokerConnection.ConnectException e, Optional<Connack> answer, Parties parties) {
@@ -254,7 +255,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   }
 
   /**
-   * Returns the fault if the server ended the connection by an alert of TLS. With TLS 1.3 a server
+   * Returns the fault if the server ended the connection with a TLS alert. With TLS 1.3 a server
    * checks the client's certificate after the handshake.
    */
   private static Optional<MqttFault> ofAlert(BrokerConnection.ConnectException e, Parties parties) {
@@ -278,14 +279,16 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
                     passing(
                         fault.reason(),
                         (parties.hasCertificate() ? credentials(parties) : fault.next())
-                            + otherWay(parties))); // it may only want another version of MQTT
+                            // The failure is temporary, because the broker may just require another
+                            // MQTT version.
+                            + otherWay(parties)));
   }
 
   private static MqttFault lasting(TlsFault fault) {
     return lasting(fault.reason(), fault.next());
   }
 
-  /** Returns what the port may want instead; empty if that is unlikely. */
+  /** Returns a hint about another scheme that the port may require; empty if none is likely. */
   private static String otherWay(Parties parties) {
     if (!parties.tls()) {
       return "; this port may require mqtts://";
@@ -295,7 +298,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
         : "";
   }
 
-  /** The broker accepts only packets that are too small for this swarm. */
+  /** Describes a broker whose maximum packet size is too small for this swarm. */
   static MqttFault ofSmallPackets(Topics topics, Parties parties) {
     int bytesNeeded =
         LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
@@ -304,13 +307,13 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
         "raise its maximum packet size");
   }
 
-  /** The broker accepts messages but delivers none, not even this node's own. */
+  /** Describes a broker that accepts messages but delivers none, not even this node's own. */
   static MqttFault ofSilence(Parties parties) {
     return lasting(
         parties.broker() + " accepts this node's messages but delivers none to it", rights());
   }
 
-  /** A working connection ended. */
+  /** Describes the loss of an established connection. */
   static MqttFault ofLoss(int code, String why, Parties parties) {
     if (ReasonCodes.isLimit(code)) {
       return ofRateLimit("closed the connection (reason " + code + ")", parties);
@@ -327,7 +330,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     return passing("connection to " + parties.address() + " lost: " + detail, "");
   }
 
-  /** The broker asked this node to slow down; {@code effect} says what the broker does. */
+  /** Describes a rate limit or quota; {@code effect} says what the broker does about it. */
   static MqttFault ofRateLimit(String effect, Parties parties) {
     return passing(
         parties.broker() + " is at a rate limit or quota and " + effect,
@@ -357,7 +360,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
         Optional.of(""));
   }
 
-  /** A member tried to publish a notice on a topic that the swarm's own broker does not accept. */
+  /** Describes an alert topic that the swarm's own broker does not accept. */
   static MqttFault ofForeignNotice(String topic) {
     return lasting(
         "the swarm's own broker accepts no notices on " + topic,

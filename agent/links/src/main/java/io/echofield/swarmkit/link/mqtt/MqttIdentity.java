@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /** Client ID, account and will with which a link introduces its node to a broker. */
 final class MqttIdentity implements ConnectNegotiator.Guest {
-  /** The broker module allows this many characters behind {@code <node>~}. */
+  /** Maximum length of a client ID after {@code <node>~}, as allowed by the embedded broker. */
   private static final int PURPOSE_CHARACTERS_MAX = 31;
 
   private final MqttLinkSettings settings;
@@ -21,8 +21,8 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
   private volatile boolean blanks;
 
   /**
-   * @param node asked for each connection
-   * @param idleLimit of the line, used if the link is metered
+   * @param node supplies the node's identity for each connection
+   * @param idleLimit the network's idle limit, used if the link is metered
    */
   MqttIdentity(
       MqttLinkSettings settings, Topics topics, Supplier<LinkHello> node, IdleLimit idleLimit) {
@@ -52,7 +52,7 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
   private Will will(DisabledFeatures made) {
     LinkHello self = node.get();
     String topic = topics.topic(Channel.HEALTH, 0, self.node());
-    // Without documents nothing would replace a retained will.
+    // Retain the will only if health documents are enabled, because nothing else would replace it.
     return new Will(topic, self.will(), made.retains() && settings.documents(), made.qosMax());
   }
 
@@ -88,7 +88,7 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
     String purpose = tag + topics.root() + "-";
     String link = settings.name().text();
     int room = PURPOSE_CHARACTERS_MAX - purpose.length();
-    // The end of a long name, because generated names differ there.
+    // Keep the end of a long link name, because generated names differ there.
     return node.get().node() + "~" + purpose + link.substring(Math.max(0, link.length() - room));
   }
 }

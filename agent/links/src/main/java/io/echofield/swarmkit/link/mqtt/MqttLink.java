@@ -42,19 +42,21 @@ import org.slf4j.LoggerFactory;
 public final class MqttLink extends RecordingLink {
   private static final Logger log = LoggerFactory.getLogger(MqttLink.class);
 
-  /** An eighth of the send queue, five times a second. */
+  /** Size of one burst: an eighth of the send queue. There are five bursts a second. */
   static final int BURST_BYTES = SendQueue.BYTES_MAX / 8;
 
-  /** A connection that lived this long ends a series of failures. */
+  /** Minimum lifetime of a connection for the backoff to be reset. */
   static final long STABLE_MILLIS = 10_000;
 
-  /** How often a suspended link looks whether it may resume, in case it missed the wake-up. */
+  /** How often a suspended link checks whether it may resume, in case it missed the wake-up. */
   private static final long SUSPENDED_LOOK_MILLIS = 1_000;
 
-  /** After so many short connections in a row, another client may be using the same client ID. */
+  /**
+   * Number of consecutive short connections that suggests another client with the same client ID.
+   */
   private static final int THROWN_OUT_MIN = 3;
 
-  /** How much longer the link waits after a broker refused it than after one did not answer. */
+  /** Factor by which the reconnect delay after a refusal exceeds the normal maximum. */
   private static final int SLOWER = 3;
 
   // On a metered link, an attempt that no server answers costs some 0.1 kB, any other one 4 kB and
@@ -67,20 +69,20 @@ public final class MqttLink extends RecordingLink {
   private static final long RETRY_MILLIS_MAX = 8_000;
 
   /**
-   * Most payloads that wait for one topic behind a rate limit. The link declines further ones, so
-   * that beacons are not late and the node resends its entries in fewer, larger frames.
+   * Maximum number of payloads queued per topic while rate-limited. The link declines further ones,
+   * so that beacons are not late and the node resends its entries in fewer, larger frames.
    */
   static final int LIMITED_BACKLOG_MAX = 16;
 
   private static final long STOP_MARGIN_MILLIS =
       BrokerConnection.GOODBYE_MILLIS_MAX + PahoThreads.END_MILLIS_MAX + 500;
 
-  // fixed
+  // Set at construction.
   private final MqttLinkSettings settings;
   private final RandomGenerator random;
   private final IdleLimit idleLimit;
 
-  // fixed, and shared with the sessions
+  // Final fields that are shared with the sessions.
   final Topics topics;
   final SendQueue queue = new SendQueue();
   final PeerHealthQueue peerDocuments = new PeerHealthQueue(queue);
@@ -92,11 +94,11 @@ public final class MqttLink extends RecordingLink {
   final LineMode line;
   final ConnectNegotiator negotiator;
 
-  // set by start
+  // Set by start().
   private volatile LinkHello hello;
   private volatile LinkEvents events;
 
-  // while it runs
+  // Mutable state that is shared between threads.
   private volatile boolean up;
   private volatile boolean abandoned;
   private volatile boolean suspended;
@@ -113,7 +115,7 @@ public final class MqttLink extends RecordingLink {
     this(settings, random, IdleLimit.defaults());
   }
 
-  /** {@code idleLimit}: what a metered link knows about its line. */
+  /** Creates a link with a custom idle limit, which schedules the pings of a metered link. */
   MqttLink(MqttLinkSettings settings, RandomGenerator random, IdleLimit idleLimit) {
 
     super(new LinkStatusRecorder(settings.name(), "mqtt", address(settings.broker())));
@@ -174,7 +176,7 @@ public final class MqttLink extends RecordingLink {
   public boolean offer(Outgoing outgoing) {
     boolean radio = settings.radio().isPresent();
     if ((radio || !settings.documents()) && outgoing.channel() == Channel.HEALTH) {
-      return true; // for people, who do not read radio frames
+      return true; // Health documents are for external tools; skip them on a radio or if disabled.
     }
     boolean retained = outgoing.channel().retained() && !radio;
     if (thread.isStopping() || hello == null || !(retained || up)) {
@@ -191,7 +193,8 @@ public final class MqttLink extends RecordingLink {
     if (denials.isDead(topic, LinkThread.monoMillis())) {
       recorder.refused(1);
       denials.setAside(topic, outgoing.payload().size());
-      return true; // offering it again would not help
+      // Report the payload as accepted, because retrying a blocked topic would not help.
+      return true;
     }
     if (!retained && outgoing.channel() != Channel.PULSE && isBacklogged(topic)) {
       return false;
@@ -208,10 +211,10 @@ public final class MqttLink extends RecordingLink {
 
   /**
    * Publishes JSON for people and other programs on a topic outside the swarm's own: once, not
-   * retained. Any thread; never blocks.
+   * retained. Thread-safe; never blocks.
    *
    * @return completes empty when the broker has accepted the message, otherwise with the reason and
-   *     what to do. It may never complete: wait with a bound
+   *     what to do. It may never complete: wait with a timeout
    */
   public Future<Optional<String>> publish(String topic, Bytes json) {
     CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
@@ -239,7 +242,7 @@ public final class MqttLink extends RecordingLink {
 
   /**
    * Publishes a change of a task for other programs: once, not retained, and only while the link is
-   * up. Not by radio, on a metered link or on a slow line. Any thread; never blocks.
+   * up. Does nothing on radio, metered or slow links. Thread-safe; never blocks.
    */
   public void tellTask(Bytes json) {
     if (up && !thread.isStopping() && carriesFurtherDocuments()) {
@@ -260,7 +263,7 @@ public final class MqttLink extends RecordingLink {
     return settings.tariff().isPresent();
   }
 
-  /** Whether the link saves traffic by reading the feed: it is metered, or its line is slow. */
+  /** Whether the link saves traffic by reading the feed: it is metered or slow. */
   boolean readsFeed() {
     return isMetered() || (line.isSlow() && settings.radio().isEmpty());
   }
@@ -272,8 +275,8 @@ public final class MqttLink extends RecordingLink {
   /**
    * {@inheritDoc}
    *
-   * <p>Publishes on the swarm's own broker only if that broker reported the right to: earlier ones
-   * close the connection. Publishes nothing on a metered link.
+   * <p>Publishes on the swarm's own broker only if that broker announced the permission, because
+   * those of earlier releases close the connection. Publishes nothing on a metered link.
    */
   @Override
   public void show(NodeId other, Bytes json) {
@@ -319,7 +322,7 @@ public final class MqttLink extends RecordingLink {
   /**
    * {@inheritDoc}
    *
-   * <p>Packets leave half of the queue to the ledger.
+   * <p>Transfer packets use at most half of the queue, leaving the rest for the ledger.
    */
   @Override
   public boolean offerPacket(NodeId to, Bytes packet) {
@@ -376,7 +379,8 @@ public final class MqttLink extends RecordingLink {
     long graceMillis = up ? line.graceMillis(fastGraceMillis) : fastGraceMillis;
     thread.requestStop(graceMillis);
     if (!up) {
-      negotiator.abort(); // ends an attempt; Paho must not be called while it connects (rule 4)
+      // Abort by closing the socket, because Paho must not be called while it connects (rule 4).
+      negotiator.abort();
     }
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
     recorder.stopped();
@@ -484,7 +488,7 @@ public final class MqttLink extends RecordingLink {
     }
   }
 
-  // The rest is for the current session.
+  // The methods below are called by the current MqttSession.
 
   long retryMillisMax() {
     return isMetered() ? METERED_REACHED_CAP_MILLIS : RETRY_MILLIS_MAX;
@@ -533,7 +537,7 @@ public final class MqttLink extends RecordingLink {
     }
     int ofBroker = in.answer().map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
     int seconds = Math.min(in.hello().keepAliveSeconds(), ofBroker);
-    // On a slow line the ping may need a whole timeout, and the broker waits for 1.5 keep-alives.
+    // On a slow link the ping may need a whole timeout, and the broker waits for 1.5 keep-alives.
     return Optional.of(
         new PingSchedule(
             idleLimit, in.line(), in.slowLine() && !isMetered() ? (seconds + 1) / 2 : seconds));
@@ -544,7 +548,7 @@ public final class MqttLink extends RecordingLink {
    * Topics#meteredSubscriptions}.
    */
   List<Filter> feedSubscriptions(Listening wish, boolean own, boolean enrolment) {
-    // A slow line that costs nothing reads single tails on demand.
+    // A slow but unmetered link reads individual tails on demand instead of all of them.
     return topics.meteredSubscriptions(hello.node(), wish, own, enrolment, isMetered());
   }
 

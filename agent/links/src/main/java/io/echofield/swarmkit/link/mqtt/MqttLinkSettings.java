@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 /**
  * The configuration of one MQTT link.
  *
- * @param account absent: connect without a user name
- * @param radio present: the broker leads to a slow radio
- * @param tariff present: each byte costs money; never together with a radio
+ * @param account the broker login; empty to connect anonymously
+ * @param radio present if the broker is a bridge to a slow radio
+ * @param tariff present if the link is metered; never combined with a radio
  * @param documents whether the link publishes readable JSON for other tools
  */
 public record MqttLinkSettings(
@@ -33,15 +33,21 @@ public record MqttLinkSettings(
     Optional<Tariff> tariff,
     boolean documents) {
 
-  /** The link notices a vanished broker within 20 s, at the price of one 2-byte ping every 10 s. */
+  /**
+   * The default keep-alive interval. The link notices a vanished broker within 20 s, at the price
+   * of one 2-byte ping every 10 s.
+   */
   public static final long KEEP_ALIVE_MILLIS = 10_000;
 
-  /** Sets another keep-alive, for a benchmark whose agents must wait minutes for a CPU. */
+  /**
+   * System property that overrides the keep-alive, for benchmarks whose agents wait minutes for a
+   * CPU.
+   */
   public static final String KEEP_ALIVE_PROPERTY = "echofield.mqtt.keep-alive-ms";
 
   public static final long BACKOFF_BASE_MILLIS = 500;
 
-  /** The link finds a broker that returns within this time. */
+  /** Maximum reconnect delay, which bounds the time to notice that a broker is back. */
   public static final long BACKOFF_CAP_MILLIS = 10_000;
 
   public static final String CELL = "all";
@@ -49,10 +55,11 @@ public record MqttLinkSettings(
   /**
    * Addresses of the broker.
    *
-   * @param addresses of one broker or one cluster, tried in this order
-   * @param webSocketPath starts with a slash; absent: MQTT without WebSocket
-   * @param tls absent: plain TCP
-   * @param proxies may stand between this node and the broker
+   * @param addresses the addresses of one broker or cluster, tried in this order
+   * @param webSocketPath the WebSocket path, starting with a slash; empty for MQTT without
+   *     WebSocket
+   * @param tls the TLS settings; empty for plain TCP
+   * @param proxies the proxies that may be used to reach the broker
    */
   public record Broker(
       List<Address> addresses, Optional<String> webSocketPath, Optional<Tls> tls, Proxies proxies) {
@@ -63,7 +70,7 @@ public record MqttLinkSettings(
       }
     }
 
-    /** Without a proxy. */
+    /** Creates broker settings without a proxy. */
     public Broker(List<Address> addresses, Optional<String> webSocketPath, Optional<Tls> tls) {
       this(addresses, webSocketPath, tls, Proxies.NONE);
     }
@@ -100,7 +107,7 @@ public record MqttLinkSettings(
       }
     }
 
-    /** {@code host:port}, an IPv6 address in brackets. */
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
     String text() {
       return HttpText.hostPort(host, port);
     }
@@ -115,7 +122,7 @@ public record MqttLinkSettings(
    * @param cell last level of the sync topic, {@code [a-z0-9-]{1,32}}
    * @param clientTag distinguishes this node's connections from those of another node with the same
    *     name, {@code [a-z0-9-]{0,8}}
-   * @param clientId absent: built from the node's name, the tag and the link
+   * @param clientId if empty, it is built from the node's name, the tag and the link
    */
   public record Naming(
       String topicPrefix,
@@ -182,7 +189,7 @@ public record MqttLinkSettings(
    */
   public record Radio(int frameBytes, int bytesPerSecond, int bitsPerSecond) {}
 
-  /** Without a user name, in the cell {@value #CELL}, over plain TCP, with the default times. */
+  /** Returns default settings: anonymous, in the cell {@value #CELL}, over plain TCP. */
   public static MqttLinkSettings of(LinkName name, String host, int port, String topicRoot) {
     return new MqttLinkSettings(
         name,
@@ -211,7 +218,7 @@ public record MqttLinkSettings(
         name, broker, naming, account, times, Optional.of(changed), tariff, documents);
   }
 
-  /** With a line on which each byte costs money. */
+  /** Returns a copy for a metered link with this tariff. */
   public MqttLinkSettings with(Tariff changed) {
     return new MqttLinkSettings(
         name, broker, naming, account, times, radio, Optional.of(changed), documents);
@@ -226,7 +233,7 @@ public record MqttLinkSettings(
     return new MqttLinkSettings(name, broker, naming, account, times, radio, tariff, on);
   }
 
-  /** With an account that an operator gave. */
+  /** Returns a copy that logs in with a user name and password. */
   public MqttLinkSettings withUser(String userName, Supplier<char[]> password) {
     return withAccount(new Account(userName, password, false));
   }

@@ -26,19 +26,22 @@ final class MqttSession implements BrokerConnection.Listener {
   /** How often the session checks the connection when nothing happens. */
   private static final long LOOK_MILLIS = 1_000;
 
-  /** Paho has room again a moment after it reported an answer. */
+  /**
+   * Polling interval while Paho's in-flight window is full. It frees a slot just after reporting an
+   * acknowledgement.
+   */
   private static final long ROOM_MILLIS = 1;
 
   /**
-   * Longest wait for the own retained beacon before a metered link reports that it is up. Brokers
-   * send it immediately after their answer to the subscription.
+   * Longest wait for this node's retained beacon before a metered link reports that it is up.
+   * Brokers send it immediately after their answer to the subscription.
    */
   private static final long OWN_MILLIS_MAX = 500;
 
   /** Longest wait for the reason of a closed connection, which Paho reports last. */
   private static final long REASON_MILLIS_MAX = 500;
 
-  /** Stands for a reason code: the broker did not close the connection but stopped answering. */
+  /** Pseudo reason code for a broker that stopped responding without closing the connection. */
   private static final int SILENT = -2;
 
   /**
@@ -56,7 +59,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   private record Loss(int code, String why) {}
 
-  // fixed
+  // Set at construction.
   private final MqttLink link;
   private final BrokerConnection connection;
   private final DeliveryGate gate = new DeliveryGate();
@@ -66,18 +69,21 @@ final class MqttSession implements BrokerConnection.Listener {
   private final RefusedSubscriptions missing = new RefusedSubscriptions();
   private final CountDownLatch reported = new CountDownLatch(1);
 
-  // from the broker's CONNACK
+  // Set once the broker's CONNACK has arrived.
   private ConnectionLimits limits = ConnectionLimits.defaults();
   private volatile AnswerTimer timer;
 
-  // on a metered link or a slow line
+  // Used only on metered or slow links.
   private volatile Optional<PingSchedule> pingSchedule = Optional.empty();
   private List<Filter> subscribed = List.of();
 
-  // on any link
+  // The current subscriptions to tails and transfer packets, on any kind of link.
   private List<Filter> onDemand = List.of();
 
-  /** Subscriptions by name that only fetch a retained message; wildcards bring the later ones. */
+  /**
+   * Exact-topic subscriptions that only fetch a retained message. They can be dropped, because
+   * wildcards deliver later messages.
+   */
   private final List<Filter> spare = new ArrayList<>();
 
   // set by Paho's threads
@@ -97,7 +103,7 @@ final class MqttSession implements BrokerConnection.Listener {
   /**
    * Uses the connection, which the broker has accepted, and returns when it has ended.
    *
-   * @param in this session's own
+   * @param in the accepted connection that this session listens to
    */
   Ending run(ConnectNegotiator.Admitted<MqttSession> in) throws InterruptedException {
     long upSinceMillis = Long.MAX_VALUE;
@@ -138,7 +144,8 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   /**
-   * Returns the limit if the broker closed the connection because of one, otherwise {@code fault}.
+   * Returns a rate-limit failure if the broker closed the connection because of one, otherwise
+   * {@code fault}.
    */
   private MqttFault limitOr(MqttFault fault) throws InterruptedException {
     if (!connection.isOpen() && !link.thread.isStopping()) {
@@ -160,7 +167,7 @@ final class MqttSession implements BrokerConnection.Listener {
       if (!link.readsFeed()) {
         String ownHead = link.topics.topic(Channel.HEAD, 0, link.node().node());
         spare.add(new Filter(ownHead, false, false));
-        // Last, since a provider may limit the subscriptions.
+        // Subscribe to these last, because a provider may limit the number of subscriptions.
         for (List<Filter> filters : link.peerBeacons.byName(link.node().node())) {
           Optional<MqttFault> unused = answers(filters, connection.subscribe(filters));
           spare.addAll(filters);
@@ -180,7 +187,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   /**
    * Waits for this node's own retained beacon, so that its subscription ends before the node sends
-   * the next one. The first connection to a broker waits in vain.
+   * the next one. On the first connection to a broker there is none, so the wait times out.
    */
   private void awaitOwn() throws InterruptedException {
     long endMillis = LinkThread.monoMillis() + OWN_MILLIS_MAX;
@@ -206,7 +213,8 @@ final class MqttSession implements BrokerConnection.Listener {
     subscribed = wanted;
     try {
       if (link.line.isSlow()) {
-        connection.resubscribe(ended, added, this::subscribed); // each wait would take seconds
+        // Do not wait for acknowledgements, each of which takes seconds on a slow link.
+        connection.resubscribe(ended, added, this::subscribed);
         return;
       }
       if (!ended.isEmpty()) {
@@ -222,7 +230,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   /**
    * Subscribes to the tails and packets that the node needs now, and retries refused subscriptions.
-   * It does not wait, because on a slow line the broker's answer may come long after the segments
+   * It does not wait, because on a slow link the broker's answer may come long after the segments
    * of the previous subscription.
    *
    * @return false if the connection is lost
@@ -292,7 +300,7 @@ final class MqttSession implements BrokerConnection.Listener {
     link.events().up();
   }
 
-  /** Shows whether the connection is useful, and what it does not carry although it is up. */
+  /** Updates the link's status, including any topics that fail although the link is up. */
   private void show() {
     long now = LinkThread.monoMillis();
     Optional<MqttFault> denial =
@@ -353,7 +361,7 @@ final class MqttSession implements BrokerConnection.Listener {
       if (link.readsFeed()) {
         link.line.queued(link.queue.bytes(), link.events());
       }
-      // Before sending, so that the answer to a request finds its subscription.
+      // Subscribe before sending, so that the response to a request is not missed.
       if (pingSchedule.isPresent() && !subscribeAndPing(pingSchedule.get())) {
         continue;
       }
@@ -437,7 +445,7 @@ final class MqttSession implements BrokerConnection.Listener {
     link.releasePeerDocument();
     while (connection.hasRoom()) {
       long now = LinkThread.monoMillis();
-      // One at a time behind a rate limit, so that no payload overtakes a refused one.
+      // While rate-limited, send one payload at a time, so that none overtakes a refused one.
       Optional<SendQueue.Item> item =
           link.rate.isActive(now)
               ? link.queue.take(1, topic -> link.rate.allows(topic, now))
@@ -516,7 +524,7 @@ final class MqttSession implements BrokerConnection.Listener {
       item.sender().accept(Optional.of(MqttFault.ofDeniedPublish(item.topic(), link.parties())));
       if (item.clears()) {
         link.peerDocuments.refused(item.topic(), LinkThread.monoMillis());
-        return; // a broker that protects the topics of others clears them itself
+        return; // A broker that protects other nodes' topics clears them itself.
       }
       if (isHealthOfPeer(item.topic())) {
         if (link.peerHealth.open()) {
@@ -561,7 +569,7 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private boolean suspectOldest() {
     if (link.rate.isActive(LinkThread.monoMillis())) {
-      return false; // the limit explains it
+      return false; // The rate limit explains the disconnect.
     }
     boolean byBroker =
         loss != null && loss.code() != SILENT && !denied && !link.thread.isStopping();

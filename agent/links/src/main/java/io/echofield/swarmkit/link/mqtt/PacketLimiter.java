@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Cuts MQTT packets that are larger than any legal frame.
+ * Truncates MQTT packets that are larger than any legal frame.
  *
  * <p>Paho allocates whatever length a packet announces, up to 256 MiB, before the link can refuse
  * it. This stream cuts the payload of a PUBLISH longer than {@value #PACKET_BYTES_MAX} bytes to
@@ -28,8 +28,8 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class PacketLimiter extends InputStream {
   /**
-   * Frame limit of 64 KiB and room for topic, properties and packet id. The payload of a cut packet
-   * is still above the limit.
+   * Maximum packet size: the 64 KiB frame limit plus topic, properties and packet ID. The payload
+   * of a truncated packet still exceeds the frame limit.
    */
   static final int PACKET_BYTES_MAX = 68 * 1024;
 
@@ -38,7 +38,7 @@ final class PacketLimiter extends InputStream {
   private static final int PINGRESP = 13;
   private static final int BUFFER_BYTES = 8 * 1024;
 
-  /** Paho gets so much of a PUBLISH that is more than twice as long. */
+  /** Number of bytes that Paho receives of a PUBLISH more than twice this long. */
   private static final int BEGINNING_BYTES = 512;
 
   private static final int TICKET_BYTES = 64;
@@ -46,7 +46,10 @@ final class PacketLimiter extends InputStream {
   private final InputStream input;
   private final Runnable pingAnswered;
 
-  /** The rests of payloads that Paho has not delivered yet, by their random tickets. Any thread. */
+  /**
+   * The withheld remainders of payloads that Paho has not yet delivered, by random ticket.
+   * Thread-safe.
+   */
   private final Map<Bytes, byte[]> rests = new ConcurrentHashMap<>();
 
   // Position in the stream. A fixed header is collected completely before any of it is passed on.
@@ -57,7 +60,8 @@ final class PacketLimiter extends InputStream {
   private int bodyToPass;
   private long bodyToDrop;
 
-  // The end of what is passed, and what it stands for; the ticket is empty if there is no rest.
+  // The ticket that ends the current packet, and the remainder that it replaces. Both are empty if
+  // nothing is withheld.
   private byte[] ticket;
   private ByteBuffer rest;
 
@@ -66,7 +70,7 @@ final class PacketLimiter extends InputStream {
   private int propertiesLeft;
   private boolean propertiesKnown;
 
-  // the first packet answers CONNECT; null when it has passed
+  // Collects the first packet, which should be the CONNACK; null afterwards.
   private ByteArrayOutputStream answer = new ByteArrayOutputStream();
   private volatile Optional<Connack> connack = Optional.empty();
 
@@ -80,12 +84,15 @@ final class PacketLimiter extends InputStream {
     this.input = new BufferedInputStream(raw, BUFFER_BYTES);
   }
 
-  /** Returns the broker's answer to CONNECT, once it has been read completely. Any thread. */
+  /** Returns the broker's answer to CONNECT, once it has been read completely. Thread-safe. */
   Optional<Connack> connack() {
     return connack;
   }
 
-  /** Returns the whole payload of a message that Paho delivers; once for each. Any thread. */
+  /**
+   * Returns the whole payload of a message that Paho delivers. Call it only once per message.
+   * Thread-safe.
+   */
   byte[] restore(byte[] payload) {
     int end = payload.length - TICKET_BYTES;
     byte[] taken = end < 0 ? null : rests.remove(Bytes.copyOf(payload, end, payload.length));
@@ -132,8 +139,8 @@ final class PacketLimiter extends InputStream {
   }
 
   /**
-   * Passes one byte of the ticket for each share of the rest that has arrived. Paho would take a
-   * slow line for dead if it got nothing meanwhile.
+   * Passes one byte of the ticket for each share of the rest that has arrived. Otherwise Paho would
+   * receive nothing for long on a slow link, and time out.
    */
   private int passTicket(byte[] target, int offset) throws IOException {
     while (rest.remaining() > rest.capacity() / TICKET_BYTES * (bodyToPass - 1)) {
@@ -148,8 +155,8 @@ final class PacketLimiter extends InputStream {
   }
 
   /**
-   * Follows a PUBACK or SUBACK byte by byte. MQTT 3.1.1 has another layout, but none of its codes
-   * is replaced.
+   * Consumes the next byte of a PUBACK or SUBACK, and returns whether it is a reason code. MQTT
+   * 3.1.1 has another layout, but none of its codes is replaced.
    */
   private boolean isReasonCode(int type, int next) {
     int afterId = ackAt++ - 2;
@@ -180,7 +187,7 @@ final class PacketLimiter extends InputStream {
     return headerLength - headerPassed + Math.min(bodyToPass, input.available());
   }
 
-  /** Returns false if the stream ended. */
+  /** Reads the next packet's fixed header. Returns false if the stream ended. */
   private boolean nextHeader() throws IOException {
     while (bodyToDrop > 0) {
       int skipped = input.read(new byte[(int) Math.min(bodyToDrop, BUFFER_BYTES)]);
@@ -234,7 +241,7 @@ final class PacketLimiter extends InputStream {
   private boolean beginsPayloadEarly() throws IOException {
     input.mark(BEGINNING_BYTES);
     try {
-      // The first byte without the flag "retain", and the length of the topic.
+      // Check the first byte without its retain flag, then the topic length.
       return (header[0] & 0xfe) == PUBLISH << 4
           && input.read() == 0
           && input.readNBytes(Math.max(0, input.read())).length > 0

@@ -6,12 +6,14 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.eclipse.paho.mqttv5.common.MqttException;
 
-/** What the two Paho clients have in common. They share no type, not even their exception. */
+/**
+ * Helpers for both Paho clients, MQTT 3.1.1 and 5. They share no type, not even their exception.
+ */
 final class Paho {
-  /** Never dialled: the socket that Paho gets is connected already. */
+  /** Placeholder server URI. It is never dialled, because Paho gets a connected socket. */
   static final String NOWHERE = "tcp://127.0.0.1:1";
 
-  /** Kept here, because the JDK forgets the level of an unreferenced logger. */
+  /** Paho's logger, strongly referenced because the JDK would otherwise forget its level. */
   private static final Logger LOG = Logger.getLogger("org.eclipse.paho");
 
   private Paho() {}
@@ -41,7 +43,7 @@ final class Paho {
 
   /**
    * Makes all calls in order, even if some fail: those that close a client fail if the connection
-   * is gone already. Rethrows the first fault of the program at the end.
+   * is gone already. Rethrows the first runtime exception at the end.
    */
   static void runAll(Call... calls) {
     RuntimeException fault = null;

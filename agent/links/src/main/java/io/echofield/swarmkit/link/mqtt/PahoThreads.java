@@ -23,7 +23,9 @@ final class PahoThreads {
   private static final String SENDER_NAME = "MQTT Snd";
   private static final String CONNECTOR_NAME = "MQTT Con";
 
-  /** Slightly longer than Paho would sleep in total. */
+  /**
+   * How long Paho's connect thread keeps being woken: slightly longer than it would sleep in total.
+   */
   private static final long HURRY_MILLIS_MAX = 350;
 
   private static final long HURRY_EVERY_NANOS = 2_000_000;
@@ -95,7 +97,8 @@ final class PahoThreads {
 
   private static List<Thread> named(String beginning) {
     ThreadGroup group = Thread.currentThread().getThreadGroup();
-    Thread[] threads = new Thread[group.activeCount() * 2 + 8]; // an estimate, and more may start
+    // The count is only an estimate, and more threads may start.
+    Thread[] threads = new Thread[group.activeCount() * 2 + 8];
     int count = group.enumerate(threads, false);
     return Arrays.stream(threads, 0, count)
         .filter(thread -> thread.getName().startsWith(beginning))

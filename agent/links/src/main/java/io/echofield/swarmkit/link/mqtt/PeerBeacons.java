@@ -14,19 +14,22 @@ import java.util.Set;
  *
  * <p>RabbitMQ and AWS IoT Core deliver a retained message only to a subscription of its exact
  * topic. With wildcards alone a node would show the old state of a peer for minutes, because peers
- * count on the retained beacon. Any thread.
+ * count on the retained beacon. Thread-safe.
  */
 final class PeerBeacons {
-  /** Most topics to read by name; AWS IoT Core allows 50 subscriptions in all. */
+  /**
+   * Maximum number of beacon topics to subscribe to individually; AWS IoT Core allows 50
+   * subscriptions in all.
+   */
   static final int TOPICS_MAX = 32;
 
-  /** Most topics in one packet for AWS IoT Core. */
+  /** Maximum number of topics in one SUBSCRIBE, as limited by AWS IoT Core. */
   static final int PACKET_TOPICS_MAX = 8;
 
   private final String beacons;
   private final String ledger;
 
-  // the one that arrived last is last
+  // The beacon topics, least recently seen first.
   private final Set<String> topics = Collections.newSetFromMap(BoundedMap.lru(TOPICS_MAX));
   private boolean wildcardsSuffice;
 
@@ -36,8 +39,8 @@ final class PeerBeacons {
   }
 
   /**
-   * Notes a message. Nodes read beacons, tails and their own head by name too, so only other
-   * retained messages show that the broker supports wildcards for them.
+   * Records a received message. Nodes read beacons, tails and their own head by name too, so only
+   * other retained messages show that the broker supports wildcards for them.
    */
   synchronized void arrived(String topic, boolean retained) {
     if (wildcardsSuffice) {

@@ -1,12 +1,15 @@
 package io.echofield.swarmkit.link.mqtt;
 
 /**
- * Decides whether to publish the health of other nodes on this broker. These documents are only for
- * people, so the link gives up early, until the agent restarts: some brokers close the connection
- * instead of denying the topic. Any thread.
+ * Decides whether to publish the health of other nodes on this broker. These documents are only
+ * informational, so the link gives up early, until the agent restarts: some brokers close the
+ * connection instead of denying the topic. Thread-safe.
  */
 final class PeerHealthPermission {
-  /** Connections in a row that ended while such a document was the oldest in flight. */
+  /**
+   * Number of consecutive disconnects while publishing a peer's health after which the link stops
+   * publishing it.
+   */
   static final int SUSPICIONS_MAX = 3;
 
   private int suspicions;
@@ -16,12 +19,12 @@ final class PeerHealthPermission {
     suspicions = 0;
   }
 
-  /** Reports that the broker denied such a document. */
+  /** Reports that the broker denied a peer's health document. */
   synchronized void denied() {
     closed = true;
   }
 
-  /** Reports that the broker may have closed the connection because of such a document. */
+  /** Reports that the broker may have closed the connection because of a peer's health document. */
   synchronized void suspected() {
     closed |= ++suspicions >= SUSPICIONS_MAX;
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Holds back the health documents of other nodes, and passes them to the send queue one at a time.
- * So they never delay the ledger, and a broker that forbids them refuses only one. Any thread.
+ * So they never delay the ledger, and a broker that forbids them refuses only one. Thread-safe.
  */
 final class PeerHealthQueue {
   /** The pause after a document, as a multiple of the time until the broker accepted it. */
@@ -24,13 +24,13 @@ final class PeerHealthQueue {
 
   private record Retry(long delayMillis, long atMillis) {}
 
-  // fixed
+  // Set at construction.
   private final SendQueue queue;
 
-  // while the link runs
+  // Kept across connections.
   private final Map<String, Retry> refused = new HashMap<>();
 
-  // during one connection; at most one document for each peer
+  // State of the current connection, with at most one document per peer.
   private final Map<String, Bytes> waiting = new LinkedHashMap<>();
   private Optional<String> inFlight = Optional.empty();
   private long sentMillis;
@@ -65,7 +65,7 @@ final class PeerHealthQueue {
     }
   }
 
-  /** Returns the time until the next document is due; the greatest number if none is ready. */
+  /** Returns the time until the next document is due; {@link Long#MAX_VALUE} if none is ready. */
   synchronized long waitMillis(long nowMillis) {
     return next(nowMillis).isPresent()
         ? Math.max(nextMillis, nowMillis) - nowMillis

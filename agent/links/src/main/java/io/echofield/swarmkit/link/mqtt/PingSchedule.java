@@ -3,11 +3,11 @@ package io.echofield.swarmkit.link.mqtt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when one connection of a metered link or a slow line needs a ping. One thread; times are
+ * Decides when one connection of a metered or slow link needs a ping. Not thread-safe; times are
  * monotonic milliseconds.
  *
- * <p>There are two reasons for one. The line forgets a connection on which nothing moves in either
- * direction; {@link IdleLimit} learns how soon. And the broker closes a connection on which it
+ * <p>Pings are needed for two reasons. The network drops a connection that is idle in both
+ * directions; {@link IdleLimit} learns how soon. And the broker closes a connection on which it
  * receives nothing for 1.5 times the keep-alive.
  */
 final class PingSchedule {
@@ -17,7 +17,8 @@ final class PingSchedule {
   private final IdleLimit idleLimit;
   private final ConnectionActivity line;
   private final long unsentMillisMax;
-  private long waitUntilMillis = Long.MIN_VALUE / 2; // so that differences do not overflow
+  // Halved, so that subtracting from it cannot overflow.
+  private long waitUntilMillis = Long.MIN_VALUE / 2;
 
   /**
    * @param keepAliveSeconds the one announced in CONNECT, or the broker's own
@@ -29,7 +30,7 @@ final class PingSchedule {
     this.unsentMillisMax = keepAliveMillis - Math.min(EARLY_MILLIS_MAX, keepAliveMillis / 10);
   }
 
-  /** Returns in how many milliseconds to send a ping; 0 or less: now. */
+  /** Returns the milliseconds until the next ping is due; 0 or less if it is due now. */
   long pingInMillis(long monoMillis) {
     learn(monoMillis);
     long idle = idleLimit.millis() - line.idleMillis(monoMillis);
@@ -42,7 +43,7 @@ final class PingSchedule {
     waitUntilMillis = monoMillis + idleLimit.answerMillisMax();
   }
 
-  /** Reports that the connection ended, and not by the link's own will. */
+  /** Records that the connection was lost unexpectedly. */
   void lost(long monoMillis) {
     learn(monoMillis);
     idleLimit.died(line.unprovenMillis(monoMillis), monoMillis);

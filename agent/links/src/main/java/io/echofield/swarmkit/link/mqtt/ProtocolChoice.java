@@ -2,11 +2,11 @@ package io.echofield.swarmkit.link.mqtt;
 
 /**
  * Chooses the MQTT version for the next connection: 5 first, and 3.1.1 if the broker supports
- * nothing newer. One thread.
+ * nothing newer. Not thread-safe.
  *
  * <p>A closed connection is weak evidence: a port forwarder closes them too while its broker
  * starts. And a broker may be updated, or refuse in 3.1.1 what it would negotiate in 5, such as a
- * long keep-alive. So after a guess or a refusal, 3.1.1 counts only if 5 has failed just before.
+ * long keep-alive. So after a guess or a refusal, 3.1.1 is kept only if 5 has failed just before.
  */
 final class ProtocolChoice {
   /** The supported versions. */
@@ -22,8 +22,9 @@ final class ProtocolChoice {
   }
 
   /**
-   * Some old brokers close the connection without an answer. A broker that has just died does so
-   * too, but not twice in a row.
+   * Number of consecutive unanswered CONNECTs after which the other version is tried. Some old
+   * brokers close the connection without an answer. A broker that has just died does so too, but
+   * not twice in a row.
    */
   static final int SILENT_CLOSES_MAX = 2;
 
@@ -34,7 +35,7 @@ final class ProtocolChoice {
   static final int OLD_UNACCEPTABLE_VERSION = 1;
   static final int CONNECTION_LOST = 32_109;
 
-  /** The other refusals of MQTT 3.1.1 end here (section 3.2.2.3). */
+  /** Highest CONNACK refusal code of MQTT 3.1.1 (section 3.2.2.3). */
   private static final int OLD_REFUSAL_MAX = 5;
 
   private Version version = Version.V5;
@@ -43,7 +44,9 @@ final class ProtocolChoice {
   /** Whether 3.1.1 was chosen without an answer to version 5. */
   private boolean guessed;
 
-  /** Whether the broker's last answer was in 3.1.1, and version 5 gets one connection. */
+  /**
+   * Whether the next connection should retry MQTT 5, although the broker last answered in 3.1.1.
+   */
   private boolean doubted;
 
   /** Whether version 5 failed immediately before this connection. */
@@ -59,7 +62,7 @@ final class ProtocolChoice {
   }
 
   /**
-   * The broker accepted CONNECT.
+   * Records that the broker accepted CONNECT.
    *
    * @return whether to use this connection; if not, version 5 should be tried at once
    */
@@ -72,7 +75,7 @@ final class ProtocolChoice {
   }
 
   /**
-   * CONNECT failed with this code of Paho or MQTT.
+   * Records that CONNECT failed with this Paho or MQTT code.
    *
    * @return whether the other version should be tried at once
    */

@@ -9,13 +9,16 @@ import java.util.Map;
  *
  * <p>The gap between messages grows with a refusal and shrinks with each accepted message. A topic
  * that is refused repeatedly has a backoff of its own, so that a quota on it does not hold up the
- * others. Any thread; times are monotonic milliseconds.
+ * others. Thread-safe; times are monotonic milliseconds.
  */
 final class RateLimit {
   /** The link returns to full speed after this time without a refusal. */
   static final long HOLD_MILLIS = 10_000;
 
-  /** The same after a DISCONNECT, which makes a wrong guess more expensive. */
+  /**
+   * How long the link stays throttled after a DISCONNECT for a limit. It is longer, because another
+   * disconnect costs more than a refusal.
+   */
   static final long CLOSED_HOLD_MILLIS = 60_000;
 
   /** The link is shown as down if the broker has refused everything for this long. */
@@ -29,7 +32,7 @@ final class RateLimit {
 
   private final long backoffMillisMax;
 
-  // while the limit is active; at most the topics that this node writes
+  // Kept while the limit is active. Bounded by the topics that this node writes.
   private final Map<String, Retry> retries = new HashMap<>();
   private long endMillis = Long.MIN_VALUE;
   private long nextMillis = Long.MIN_VALUE;
@@ -73,7 +76,7 @@ final class RateLimit {
   synchronized void accepted(String topic) {
     retries.remove(topic);
     exhaustedMillis = Long.MAX_VALUE;
-    gapMillis *= 0.97; // undoes a refusal in 13 messages
+    gapMillis *= 0.97; // Thirteen accepted messages undo the slowdown from one refusal.
   }
 
   /** Reports a refused message. Those that were in flight together count as one. */

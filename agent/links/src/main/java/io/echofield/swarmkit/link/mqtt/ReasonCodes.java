@@ -4,17 +4,24 @@ import java.util.Set;
 
 /**
  * Classifies the reason codes of MQTT 5 (section 2.4), and replaces those at which Paho would close
- * the connection. It rejects even legal ones, such as "quota exceeded" in a SUBACK. Pure.
+ * the connection. It rejects even legal ones, such as "quota exceeded" in a SUBACK. Has no side
+ * effects.
  */
 final class ReasonCodes {
   static final int PUBACK = 4;
   static final int SUBACK = 9;
   static final int QUOTA_EXCEEDED = 151;
 
-  /** Server busy; receive maximum, message rate, quota or connection rate exceeded. */
+  /**
+   * The reason codes for limits: server busy, and receive maximum, message rate, quota or
+   * connection rate exceeded.
+   */
   private static final Set<Integer> LIMITS = Set.of(137, 147, 150, QUOTA_EXCEEDED, 159);
 
-  /** Carries a limit through Paho. It refuses shared subscriptions, which nodes never request. */
+  /**
+   * Substitute SUBACK code that carries a limit through Paho. It normally rejects shared
+   * subscriptions, which nodes never request.
+   */
   private static final int SUBACK_LIMIT = 158;
 
   private static final Set<Integer> PAHO_SUBACK = Set.of(131, 135, 143, 145);
@@ -36,7 +43,7 @@ final class ReasonCodes {
     return kept ? code : Math.min(code, BrokerConnection.REASON_REFUSED_MIN);
   }
 
-  /** Returns what a code that Paho reports from a SUBACK stands for. */
+  /** Translates a SUBACK code from Paho, undoing the substitution for limits. */
   static int ofSuback(int code) {
     return code == SUBACK_LIMIT ? QUOTA_EXCEEDED : code;
   }

@@ -37,7 +37,8 @@ final class Receiver {
       return;
     }
     boolean health = place.get().channel() == Channel.HEALTH;
-    if (payload.length == 0 && !health) { // a retained topic was cleared
+    // An empty payload means that a retained topic was cleared.
+    if (payload.length == 0 && !health) {
       return;
     }
     Bytes bytes = Bytes.copyOf(payload);
@@ -55,7 +56,7 @@ final class Receiver {
     if (place.get().channel() == Channel.SYNC
         && link.ignoresSync()
         && !EnrolWire.isEnrolment(bytes)) {
-      return; // answering the requests of others would cost money
+      return; // Ignore other nodes' sync requests, because answering them would cost traffic.
     }
     if (health) {
       link.peerDocuments.withdraw(topic);
@@ -85,8 +86,8 @@ final class Receiver {
   }
 
   /**
-   * Passes on a hint only if it is about the node of its topic, and never about this run of this
-   * node.
+   * Reports a node as offline if its own health topic says so, unless that refers to this node's
+   * current session.
    */
   private void hint(Topics.Place place, Bytes payload) {
     HealthJson.offlineHint(payload)

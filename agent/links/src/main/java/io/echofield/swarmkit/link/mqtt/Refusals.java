@@ -7,15 +7,15 @@ import io.echofield.swarmkit.link.mqtt.MqttFault.Parties;
 import java.util.Optional;
 
 /**
- * Explains the codes with which a broker refuses CONNECT, in words for an operator. Pure. Source of
- * the codes: MQTT 5 section 3.2.2.2, MQTT 3.1.1 section 3.2.2.3.
+ * Explains the codes with which a broker refuses CONNECT, in words for an operator. Has no side
+ * effects. Source of the codes: MQTT 5 section 3.2.2.2, MQTT 3.1.1 section 3.2.2.3.
  */
 final class Refusals {
   private static final String LOG = "see its log";
 
   private Refusals() {}
 
-  /** Returns empty if the code is not one that brokers send. */
+  /** Describes a CONNACK refusal code; empty if it is not one that brokers send. */
   static Optional<MqttFault> of(int code, Optional<Connack> answer, Parties parties) {
     String broker = parties.broker();
     MqttFault fault =

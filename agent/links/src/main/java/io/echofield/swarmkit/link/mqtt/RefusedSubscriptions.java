@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Remembers the subscriptions that one connection lacks, to show and retry them. It retries after
- * any code, because MQTT 3.1.1 has the same one for a limit and a denial. Any thread.
+ * Tracks the subscriptions that the broker refused on one connection, to report and retry them. It
+ * retries after any code, because MQTT 3.1.1 uses the same one for a limit and a denial.
+ * Thread-safe.
  */
 final class RefusedSubscriptions {
   private static final long BACKOFF_MILLIS_MIN = 1_000;
@@ -19,7 +20,7 @@ final class RefusedSubscriptions {
   private int attempts;
   private long attemptMillis;
 
-  /** Returns whether this refusal is new. */
+  /** Records a refused subscription. Returns whether it is new. */
   synchronized boolean add(Filter filter, MqttFault fault, long monoMillis) {
     boolean added = refused.put(filter, fault) == null;
     if (added && (attempts > 1 || refused.size() == 1)) {

@@ -16,14 +16,14 @@ import java.util.function.Predicate;
  * <p>They are sent in order, except that a retained payload replaces an older one for the same
  * topic that still waits: later readers see only the newest anyway. Holds at most {@value
  * #FRAMES_MAX} payloads and {@value #BYTES_MAX} bytes, including those in flight, and accepts no
- * more. Any thread.
+ * more. Thread-safe.
  */
 final class SendQueue {
   static final int FRAMES_MAX = 4_096;
   static final int BYTES_MAX = 2 * 1024 * 1024;
 
   /**
-   * One payload.
+   * A queued MQTT message.
    *
    * @param id unique until the link ends
    * @param sender called once with the result: empty if the broker accepted the payload. Never
@@ -42,7 +42,8 @@ final class SendQueue {
     }
   }
 
-  // Waiting, in order of sending. The key is the topic of a retained payload, or built from the ID.
+  // The unsent payloads, in order. The key is the topic of a retained payload, or built from the
+  // ID.
   private final Map<String, Item> waiting = new LinkedHashMap<>();
   private final Map<Long, Item> inFlight = new LinkedHashMap<>();
   private long lastId;
@@ -54,7 +55,7 @@ final class SendQueue {
   }
 
   /**
-   * Accepts a notice, which is JSON that is not retained. Returns false if it does not fit; then
+   * Queues an alert, which is JSON that is not retained. Returns false if it does not fit; then
    * {@code sender} is not called.
    */
   boolean offer(String topic, Bytes json, Consumer<Optional<MqttFault>> sender) {
@@ -104,8 +105,8 @@ final class SendQueue {
   }
 
   /**
-   * Lets a payload in flight wait again, before the later ones of its topic. A retained one is
-   * dropped if there is a newer one.
+   * Requeues an in-flight payload ahead of later ones for its topic. A retained one is dropped if
+   * there is a newer one.
    *
    * @param refused receives the topic before the payload can be taken again
    */
@@ -158,8 +159,8 @@ final class SendQueue {
   }
 
   /**
-   * Reports that the connection ended. Retained payloads wait again, those in flight first, unless
-   * a newer one waits. The others are dropped: their entries are in the ledger, and the node
+   * Reports that the connection ended. Retained payloads are requeued, those in flight first,
+   * unless a newer one waits. The others are dropped: their entries are in the ledger, and the node
    * resends what no peer has confirmed.
    *
    * @return how many were dropped
@@ -221,7 +222,10 @@ final class SendQueue {
     return item.retained() ? item.topic() : keyOf(item.id());
   }
 
-  /** No topic starts with a space, so the two kinds of key never meet. */
+  /**
+   * Returns the key of a non-retained payload. It starts with a space, so it cannot collide with a
+   * topic.
+   */
   private static String keyOf(long id) {
     return " " + id;
   }

@@ -33,16 +33,18 @@ import org.slf4j.LoggerFactory;
 public final class SideConnection implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SideConnection.class);
 
-  /** Arrived messages that may wait; with more, the connection starts again. */
+  /**
+   * Maximum number of received messages that may be queued. An overflow restarts the connection.
+   */
   private static final int ARRIVED_MAX = 16_384;
 
   private static final long LOOK_MILLIS = 1_000;
   private static final long ROOM_MILLIS = 1;
 
-  /** Most messages a second that are resent after a rate limit refused them. */
+  /** Maximum number of messages per second that are resent after a rate limit refused them. */
   private static final int RETRIES_MAX = 5;
 
-  // fixed
+  // Set at construction.
   private final String name;
   private final MqttLinkSettings settings;
   private final Talk talk;
@@ -52,17 +54,19 @@ public final class SideConnection implements AutoCloseable {
 
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  /** Null before the first connection. */
+  /** The listener of the latest connection; null before the first. */
   private volatile Inbox inbox;
 
-  // the connection's thread
+  // Confined to the connection's thread.
 
-  /** The reason in the log for having no connection; empty once a connection lasted. */
+  /** The last logged reason for being disconnected; empty once a connection is stable. */
   private String logged = "";
 
   private long lastItem;
 
-  /** What to do on the connection. Its thread calls all methods. */
+  /**
+   * The application logic of a side connection. All methods are called on the connection's thread.
+   */
   public interface Talk {
     /** Returns the topic filters to subscribe to. */
     List<String> filters();
@@ -83,8 +87,9 @@ public final class SideConnection implements AutoCloseable {
   /**
    * Starts to connect in the background.
    *
-   * @param settings of the link; its account and broker are used, its topics are not
-   * @param clientId that no other client uses
+   * @param settings the link's settings, of which the account and broker are used, but not the
+   *     topics
+   * @param clientId a client ID that no other client uses
    */
   public static SideConnection start(
       MqttLinkSettings settings, String clientId, Talk talk, RandomGenerator random) {
@@ -111,11 +116,11 @@ public final class SideConnection implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /** Returns when the connection has ended. */
+  /** Closes the connection and waits for its thread to end. */
   @Override
   public void close() {
     closing.countDown();
-    negotiator.abort(); // and no interrupt: Paho may be at work
+    negotiator.abort(); // Do not interrupt the thread, because it may be inside Paho.
     Inbox last = inbox;
     if (last != null) {
       last.wake();
@@ -229,7 +234,7 @@ public final class SideConnection implements AutoCloseable {
     in.listener().unanswered.values().removeIf(older -> older.topic().equals(said.topic()));
     in.listener().limited.retainAll(in.listener().unanswered.keySet());
     in.listener().unanswered.put(lastItem, said);
-    // Not marked as JSON, because such messages expire.
+    // Do not mark the message as JSON, because retained JSON gets an expiry time.
     SendQueue.Item item =
         new SendQueue.Item(lastItem, said.topic(), true, false, said.payload(), unheard -> {});
     in.connection().publish(item, limits.retains(), limits.qosMax());
@@ -237,7 +242,7 @@ public final class SideConnection implements AutoCloseable {
 
   private record Arrived(String topic, Bytes payload) {}
 
-  /** Wakes the thread; no real topic is empty. */
+  /** Sentinel message that wakes the thread. No real topic is empty. */
   private static final Arrived WAKE = new Arrived("", Bytes.EMPTY);
 
   /** Receives events from Paho's threads. */
@@ -247,7 +252,7 @@ public final class SideConnection implements AutoCloseable {
     /** The newest publish of each topic until its final answer, by item ID. */
     final Map<Long, Retained> unanswered = new ConcurrentHashMap<>();
 
-    /** The IDs of those that a rate limit refused. */
+    /** The IDs of publishes that a rate limit refused. */
     final Queue<Long> limited = new ConcurrentLinkedQueue<>();
 
     private boolean denied;
@@ -274,7 +279,7 @@ public final class SideConnection implements AutoCloseable {
       }
       Retained said = unanswered.remove(itemId);
       if (said != null && reasonCode >= BrokerConnection.REASON_REFUSED_MIN && !denied) {
-        denied = true; // log only the first one
+        denied = true; // Log only the first denial.
         MqttFault fault = MqttFault.ofDeniedPublish(said.topic(), negotiator.parties());
         log.warn("link={} beside=denied reason=\"{}\"", name, fault.text());
       }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Maps the channels of one swarm to topics and back. Pure.
+ * Maps the channels of one swarm to topics and back. Has no side effects.
  *
  * <p>A topic has at most {@value #TOPIC_BYTES_MAX} bytes and 7 slashes, which is what the narrowest
  * known MQTT proxy of a radio accepts. A prefix required by a shared broker is not included.
@@ -34,18 +34,20 @@ import java.util.Optional;
 record Topics(String prefix, String root, String cell) {
   static final int TOPIC_BYTES_MAX = 59;
 
-  /** A topic of packets has a second name, and so may be this much longer. */
+  /** Extra length allowed for a transfer topic, which contains a second node name. */
   static final int PACKET_TOPIC_EXTRA_BYTES = 32;
 
-  /** Most subscriptions that a link needs at a time; EMQX Serverless allows no more. */
+  /**
+   * Maximum number of subscriptions that a link needs at a time; EMQX Serverless allows no more.
+   */
   static final int SUBSCRIPTIONS_MAX = 10;
 
   private static final String RADIO = "r";
   private static final String PACKETS = "ledger/file/";
 
   /**
-   * What a topic stands for. {@code writer} is absent on the shared sync topic; {@code slot} is 0
-   * except for the tail.
+   * The parts of a parsed topic. {@code writer} is absent on the shared sync topic; {@code slot} is
+   * 0 except for the tail.
    */
   record Place(Channel channel, Optional<NodeId> writer, int slot) {}
 
@@ -128,7 +130,7 @@ record Topics(String prefix, String root, String cell) {
             new Filter(own("ledger/head/+"), true, true),
             new Filter(own("ledger/delta/+"), true, true),
             new Filter(own("sync/" + cell), true, true),
-            // It only reports vanished nodes earlier; the link works without it.
+            // Health topics are optional: they only reveal vanished nodes sooner.
             new Filter(own("health/+"), true, false)));
   }
 
@@ -174,7 +176,7 @@ record Topics(String prefix, String root, String cell) {
     return List.of(List.of(new Filter(own(RADIO + "/+"), true, true, 1)));
   }
 
-  /** Whether people read on this topic the health of a node other than {@code self}. */
+  /** Whether this is the health topic of a node other than {@code self}. */
   boolean isHealthOfPeer(String topic, NodeId self) {
     return parse(topic)
         .filter(place -> place.channel() == Channel.HEALTH)
@@ -187,8 +189,7 @@ record Topics(String prefix, String root, String cell) {
   }
 
   /**
-   * Returns the place of a topic; empty for every topic that this swarm and cell do not use.
-   * Accepts any text.
+   * Parses a topic; empty for every topic that this swarm and cell do not use. Accepts any text.
    */
   Optional<Place> parse(String topic) {
     String before = before();
@@ -241,7 +242,8 @@ record Topics(String prefix, String root, String cell) {
   }
 
   /**
-   * Accepts only the form that {@link #topic} writes, so that no two topics mean the same place.
+   * Parses a slot number. Accepts only the form that {@link #topic} writes, so that each slot has
+   * exactly one topic.
    */
   private static Optional<Integer> slot(String text) {
     for (int slot = 0; slot < Channel.TAIL.slots(); slot++) {

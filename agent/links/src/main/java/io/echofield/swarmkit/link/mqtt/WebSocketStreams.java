@@ -25,10 +25,10 @@ import java.util.regex.Pattern;
  * link's control. It does not buffer frames: their content is read from the socket as it arrives.
  */
 record WebSocketStreams(InputStream input, OutputStream output) {
-  /** Longest answer of the server to the handshake. */
+  /** Maximum size of the server's handshake response. */
   private static final int ANSWER_BYTES_MAX = 8_192;
 
-  /** Longest part of a foreign answer that is shown. */
+  /** Maximum number of characters of an unexpected response that are shown. */
   private static final int SAID_MAX = 100;
 
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
@@ -45,7 +45,7 @@ record WebSocketStreams(InputStream input, OutputStream output) {
   /**
    * What to request from the server.
    *
-   * @param host with its port, as in an address
+   * @param host the host and port, for the Host header
    * @param path starts with a slash
    */
   record Resource(String host, String path) {}
@@ -59,7 +59,10 @@ record WebSocketStreams(InputStream input, OutputStream output) {
       this(answer, Optional.empty());
     }
 
-    /** {@code login}: the page that would explain the answer if there was no TLS. */
+    /**
+     * Creates the exception; {@code login} is a suspected captive portal, reported only for links
+     * without TLS.
+     */
     NoWebSocketException(String answer, Optional<LoginPage> login) {
       super(answer);
       this.login = login;
@@ -158,7 +161,7 @@ record WebSocketStreams(InputStream input, OutputStream output) {
     return Base64.getEncoder().encodeToString(digest);
   }
 
-  /** Sends each write as one frame. Any thread: the reader sends pongs. */
+  /** Sends each write as one frame. Thread-safe, because the reader sends pongs. */
   private static final class Output extends OutputStream {
     private final OutputStream output;
     private final SecureRandom random = new SecureRandom();
@@ -237,7 +240,9 @@ record WebSocketStreams(InputStream input, OutputStream output) {
       return (int) Math.min(left, input.available());
     }
 
-    /** Returns false if the stream ended. */
+    /**
+     * Reads the next frame header, and handles control frames. Returns false if the stream ended.
+     */
     private boolean nextFrame() throws IOException {
       if (!collect(2)) {
         return false;

@@ -12,17 +12,17 @@ import java.util.Optional;
  * One uninterrupted connection of an interface to a network. An adapter that resets may keep its
  * name and address, but has left its multicast groups or missed announcements.
  *
- * @param index of the interface; Linux assigns a new one each time an adapter appears
- * @param carrierChanges how often its link went up or down; empty if the system does not tell
+ * @param index the interface index; Linux assigns a new one each time an adapter appears
+ * @param carrierChanges how often its link went up or down; empty if the system does not report it
  */
 record Attachment(Network network, int index, String carrierChanges) {
-  /** Most interfaces that are used, because containers may create any number. */
+  /** Maximum number of interfaces to use. Containers may create any number of them. */
   private static final int INTERFACES_MAX = 4;
 
   /**
-   * Returns one for each interface that is up and supports multicast, with its IPv4 address if it
-   * has one. Real networks come first; bridges to containers and virtual machines on this machine
-   * use only the remaining places. Leaves out point-to-point lines such as modems.
+   * Returns an attachment for each interface that is up and supports multicast, with its IPv4
+   * address if it has one. Real networks come first; bridges to containers and virtual machines on
+   * this machine use only the remaining places. Leaves out point-to-point lines such as modems.
    */
   static List<Attachment> all() {
     return OwnNetworks.now().bestFirst().stream()

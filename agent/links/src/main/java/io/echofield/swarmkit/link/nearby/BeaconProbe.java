@@ -28,13 +28,13 @@ import javax.net.ssl.SSLSocket;
  * stranger can occupy one thread for a few seconds and nothing more.
  */
 public final class BeaconProbe {
-  /** Longest packet from the broker; beacons are far smaller. */
+  /** Maximum size of a packet from the broker; beacons are far smaller. */
   static final int PACKET_BYTES_MAX = 65_536;
 
   /** Packets after which the probe gives up. */
   static final int PACKETS_MAX = 512;
 
-  /** Long enough for a beacon that is not retained. */
+  /** Timeout for receiving a beacon, long enough for one that is not retained. */
   private static final long LISTEN_MILLIS_MAX = 12_000;
 
   private static final int CONNECT_MILLIS_MAX = 1_500;
@@ -46,13 +46,13 @@ public final class BeaconProbe {
 
   private BeaconProbe() {}
 
-  /** Whether something accepts connections there. */
+  /** Whether the address accepts TCP connections on this port. */
   public static boolean answers(String address, int port) {
     return Sockets.accepts(address, port, CONNECT_MILLIS_MAX);
   }
 
   /**
-   * Whether a broker with this key answers there, within 5 seconds.
+   * Whether the server at this address presents the pinned TLS key within 5 seconds.
    *
    * @param pin SHA-256 of the key
    */

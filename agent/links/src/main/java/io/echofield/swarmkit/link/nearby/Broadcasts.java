@@ -28,21 +28,21 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Sends datagrams to all machines on this one's local networks, and receives theirs: by IPv4
- * broadcast, and by IPv6 multicast on the link, which needs no address from anybody.
+ * Exchanges datagrams with all machines on the local networks, by IPv4 broadcast and by IPv6
+ * link-local multicast, which needs no assigned address.
  *
- * <p>One thread, except {@link #isNeighbour} and {@link #close}.
+ * <p>Not thread-safe, except for {@link #isNeighbour} and {@link #close}.
  */
 public final class Broadcasts implements AutoCloseable {
   public static final int PORT = 8480;
 
-  /** Longer datagrams are cut off. */
+  /** Maximum size of a received datagram. Longer ones are truncated. */
   private static final int BYTES_MAX = 512;
 
-  /** Most interfaces that are used, because containers may create any number. */
+  /** Maximum number of interfaces to use. Containers may create any number of them. */
   private static final int INTERFACES_MAX = 16;
 
-  /** A smaller IPv4 network has no broadcast address. */
+  /** Longest IPv4 prefix for which a network has a broadcast address. */
   private static final int PREFIX_BITS_MAX = 30;
 
   private static final String ALL_NODES = "ff02::1";
@@ -77,7 +77,7 @@ public final class Broadcasts implements AutoCloseable {
   }
 
   /**
-   * A datagram of a neighbour.
+   * A datagram received from another machine on a local network.
    *
    * @param network the name of the interface on which it came
    */
@@ -116,7 +116,7 @@ public final class Broadcasts implements AutoCloseable {
     places = now;
   }
 
-  /** If there are too many, leaves out those of containers first, however old they are. */
+  /** Limits the number of interfaces, dropping those of containers first, however old they are. */
   private static List<NetworkInterface> best(List<NetworkInterface> devices) {
     if (devices.size() <= INTERFACES_MAX) {
       return devices;
@@ -129,7 +129,10 @@ public final class Broadcasts implements AutoCloseable {
         .toList();
   }
 
-  /** Modems, VPNs and the ports of a bridge may look like Ethernet; only Linux tells them apart. */
+  /**
+   * Whether the interface is on a local network. Modems, VPNs and the ports of a bridge may look
+   * like Ethernet; only Linux tells them apart.
+   */
   static boolean isLocal(Path device) {
     return !DISTANT.matcher(KernelFiles.whole(device.resolve("uevent"))).find()
         && !Files.exists(device.resolve("tun_flags"))
@@ -140,11 +143,11 @@ public final class Broadcasts implements AutoCloseable {
     try {
       socket.joinGroup(new InetSocketAddress(ALL_NODES, PORT), device);
     } catch (IOException e) {
-      // It has joined before, or the interface is gone.
+      // The socket has already joined the group, or the interface is gone.
     }
   }
 
-  /** Returns the names of the interfaces in use. Any thread. */
+  /** Returns the names of the interfaces in use. Thread-safe. */
   public List<String> networks() {
     return places.stream().map(place -> place.device().getName()).distinct().toList();
   }
@@ -161,12 +164,15 @@ public final class Broadcasts implements AutoCloseable {
       try {
         socket.send(new DatagramPacket(bytes, bytes.length, place.everybody(), PORT));
       } catch (IOException e) {
-        // The network has just gone, or a firewall refuses; the others still get theirs.
+        // This network is gone or blocked by a firewall; continue with the others.
       }
     }
   }
 
-  /** Waits up to this time, 1 ms or more, for a datagram; empty if none of a neighbour came. */
+  /**
+   * Waits up to this time, 1 ms or more, for a datagram; empty if none arrived from a local
+   * network.
+   */
   public Optional<Heard> receive(int millisMax) throws IOException {
     DatagramPacket packet = new DatagramPacket(new byte[BYTES_MAX], BYTES_MAX);
     try {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A broker as it announces itself. Nothing of it is verified.
+ * A broker's unverified mDNS announcement.
  *
  * @param key distinguishes it from others on this network; any text
  * @param host its name on the local network, {@code [a-z0-9-]{1,32}}

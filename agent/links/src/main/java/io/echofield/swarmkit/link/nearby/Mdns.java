@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
  * network of this machine. One thread calls it; no call waits for other machines.
  */
 public final class Mdns implements AutoCloseable {
-  /** Most services that are remembered. If there are more, brokers of this swarm replace others. */
+  /**
+   * Maximum number of services that are remembered. If there are more, brokers of this swarm
+   * replace others.
+   */
   static final int SIGHTINGS_MAX = 64;
 
-  /**
-   * Most names that the library may remember. With more, it is restarted: a machine floods this
-   * network.
-   */
+  /** Maximum number of names in the JmDNS cache. More indicate a flood, and JmDNS is restarted. */
   static final int NAMES_MAX = 4_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Mdns.class);
@@ -39,17 +39,17 @@ public final class Mdns implements AutoCloseable {
   private static final String TLS_TYPE = "_secure-mqtt._tcp.local.";
   private static final int TLS_PORT = 8883;
 
-  // fixed
+  // Set at construction.
   private final NodeId node;
   private final BiPredicate<TxtRecord, Integer> vouched;
 
-  // the calling thread
+  // Confined to the calling thread.
   private final Map<Attachment, Speaker> speakers = new LinkedHashMap<>();
   private Optional<MdnsAdvertisement> announced = Optional.empty();
 
   /**
    * @param node names this machine on the network
-   * @param vouched whether a claim for this port is valid; any thread
+   * @param vouched tests whether a TXT record is valid for a port; must be thread-safe
    */
   public Mdns(NodeId node, BiPredicate<TxtRecord, Integer> vouched) {
     this.node = node;
@@ -71,7 +71,8 @@ public final class Mdns implements AutoCloseable {
       }
     }
     for (Attachment attachment : present) {
-      // Wait for the next look, or the withdrawal of the old announcement may cancel the new one.
+      // Wait for the next refresh, or the withdrawal of the old announcement may cancel the new
+      // one.
       boolean withdrawing = announced.isPresent() && closing.contains(attachment.network());
       if (!speakers.containsKey(attachment) && !withdrawing) {
         open(attachment);
@@ -165,7 +166,10 @@ public final class Mdns implements AutoCloseable {
       }
     }
 
-    /** The library gives up if it cannot reopen its socket after an error. */
+    /**
+     * Whether JmDNS must be restarted: its cache is flooded, or it gave up after failing to reopen
+     * its socket.
+     */
     boolean needsRestart() {
       return library instanceof JmDNSImpl known
           && (known.isCanceled()

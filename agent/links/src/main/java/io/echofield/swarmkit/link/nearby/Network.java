@@ -7,11 +7,14 @@ import java.net.InetAddress;
 /**
  * A local network that this machine is on.
  *
- * @param own address of this machine in it
- * @param prefixBits how many bits all addresses in it have in common
+ * @param own this machine's address in the network
+ * @param prefixBits the length of the network prefix
  */
 record Network(InetAddress own, int prefixBits) {
-  /** IPv6 addresses of one line need a zone, which no announcement has. */
+  /**
+   * Whether an address is usable without a zone. IPv6 link-local addresses need one, which
+   * announcements lack.
+   */
   static boolean isPlain(InetAddress address) {
     return address instanceof Inet4Address || !address.isLinkLocalAddress();
   }
@@ -38,7 +41,7 @@ record Network(InetAddress own, int prefixBits) {
     }
     BigInteger all = BigInteger.ONE.shiftLeft(hostBits).subtract(BigInteger.ONE);
     BigInteger host = other.and(all);
-    // The first and the last address of an IPv4 network are no machine's.
+    // The first and last addresses of an IPv4 network are not host addresses.
     boolean small = here.length == 4 && prefixBits <= 30;
     return !small || !(host.signum() == 0 || host.equals(all));
   }

@@ -26,7 +26,7 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
   private static final String VERSION = "1";
   private static final int HASH_BYTES = 32;
 
-  /** 32 bytes in URL-safe Base64, each value in one form only. */
+  /** Matches the canonical URL-safe Base64 encoding of 32 bytes. */
   private static final Pattern HASH = Pattern.compile("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]");
 
   /** Creates a record with a proof by {@code key}, the key for the swarm's frames. */
@@ -62,7 +62,10 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
     return text;
   }
 
-  /** Returns empty unless all strings are present and legal. {@code text} may return anything. */
+  /**
+   * Parses a TXT record; empty unless all required strings are present and valid. The values of
+   * {@code text} are untrusted.
+   */
   static Optional<TxtRecord> read(Function<String, String> text) {
     String node = text.apply("node");
     String pin = text.apply("pin");

@@ -1,2 +1,2 @@
-/** Brokers that announce themselves on the local network: found, announced and examined. */
+/** Discovers, announces and probes brokers on the local network. */
 package io.echofield.swarmkit.link.nearby;
