@@ -1,11 +1,12 @@
 package io.echofield.swarmkit.broker;
 
 /**
- * The topics for notices to people, which members may use on the swarm's own broker in addition to
- * the swarm's topics. Other topics could control devices, such as those of Home Assistant.
+ * The MQTT topics for alerts, which members may use on the embedded broker in addition to the
+ * swarm's topics. All other topics are denied because they could control devices, such as those of
+ * Home Assistant.
  */
 public final class AlertTopics {
-  /** Prefix of all these topics. */
+  /** Prefix of all alert topics. */
   public static final String BEGINNING = "alarms/";
 
   private AlertTopics() {}

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param open in an open swarm, any node name may log in with its {@link BrokerAccounts} password
  * @param invited machines that have an invitation to the swarm
  * @param tools accounts of programs that are not nodes
- * @param removed former members, which the broker tells that they are no longer members
+ * @param removed former members; the broker refuses them with {@link #REMOVED}
  */
 public record BrokerAccess(
     Bytes accountKey,
@@ -28,10 +28,10 @@ public record BrokerAccess(
     List<Invited> invited,
     List<ToolAccount> tools,
     List<Removed> removed) {
-  /** What the broker tells a former member. */
+  /** The reason that the broker sends when it refuses a former member. */
   public static final String REMOVED = "this machine was removed from the swarm";
 
-  /** A table without former members. */
+  /** Creates an access table without former members. */
   public BrokerAccess(
       Bytes accountKey,
       SortedMap<NodeId, Bytes> members,
@@ -60,16 +60,16 @@ public record BrokerAccess(
   public record Removed(NodeId node, Bytes publicKey) {}
 
   /**
-   * A machine that may log in to join the swarm, or one whose invitation is over. It uses its
-   * future node name and the {@link BrokerAccounts} password for that name.
+   * A machine that may log in to join the swarm, or one whose invitation is no longer valid. It
+   * uses its future node name and the {@link BrokerAccounts} password for that name.
    *
    * @param node its name; empty for any name that no member has
    * @param accountKey the secret of this invitation, never that of the swarm; if it is empty, any
-   *     password passes over TLS, for a node that does not know its swarm's members yet
-   * @param over why it may not log in any more, which the broker tells it; empty if it may
+   *     password is accepted over TLS, for a node that does not know its swarm's members yet
+   * @param over why the invitation is no longer valid, as sent to the machine; empty if it is valid
    */
   public record Invited(Optional<NodeId> node, Bytes accountKey, String over) {
-    /** A machine that may log in. */
+    /** Creates the account for a valid invitation. */
     public Invited(Optional<NodeId> node, Bytes accountKey) {
       this(node, accountKey, "");
     }

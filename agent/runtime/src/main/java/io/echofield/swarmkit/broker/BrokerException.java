@@ -6,7 +6,7 @@ public final class BrokerException extends Exception {
 
   /** The cause, as far as a caller can react to it. */
   public enum Reason {
-    /** The package with the broker is missing; the node works without it. */
+    /** The broker package is not installed; the node works without it. */
     NOT_INSTALLED,
     PORT_IN_USE,
     FOLDER_NOT_WRITABLE,

@@ -28,9 +28,9 @@ public record BrokerSettings(
     BrokerAccess access) {
   /** What a client without a user name may do on the loopback listener. */
   public enum Anonymous {
-    /** Subscribe to {@code <root>/health/#}, and nothing else. */
+    /** Anonymous clients may only subscribe to {@code <root>/health/#}. */
     HEALTH,
-    /** Nothing: it cannot connect. */
+    /** Anonymous clients cannot connect. */
     NONE
   }
 

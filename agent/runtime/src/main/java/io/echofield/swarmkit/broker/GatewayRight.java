@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.broker;
 
 /**
- * Marks a CONNACK of the swarm's own broker to say that the member may publish the health of nodes
- * that are not connected there (K-15 in PROTOCOL.md). Earlier brokers close the connection of a
+ * A CONNACK property by which the embedded broker allows a member to publish the health of nodes
+ * that are not connected to it (K-15 in PROTOCOL.md). Brokers of earlier releases disconnect a
  * member that tries.
  */
 public final class GatewayRight {

@@ -21,7 +21,7 @@ public record TlsListener(String bind, int port, Path keyStore, String password)
     }
   }
 
-  /** Leaves out the password. */
+  /** Returns a description without the password. */
   @Override
   public String toString() {
     return "TLS on " + bind + ":" + port + " with " + keyStore;

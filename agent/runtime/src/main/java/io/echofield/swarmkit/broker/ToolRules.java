@@ -3,12 +3,12 @@ package io.echofield.swarmkit.broker;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Checks the accounts of other programs. Stateless. */
+/** Validates the broker accounts of programs that are not nodes. Stateless. */
 public final class ToolRules {
-  /** Longest topic filter; the broker closes connections that use longer topics. */
+  /** Maximum length of a topic filter; the broker closes connections that use longer topics. */
   public static final int FILTER_CHARACTERS_MAX = 128;
 
-  /** Most filters that one account may have for reading, and again for writing. */
+  /** Maximum number of read filters per account, and likewise of write filters. */
   public static final int FILTERS_MAX = 32;
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");

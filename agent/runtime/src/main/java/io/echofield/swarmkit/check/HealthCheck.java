@@ -13,7 +13,7 @@ import java.util.List;
  */
 public interface HealthCheck {
   /**
-   * Measures now.
+   * Runs the check.
    *
    * @param deadlineNanos the {@link System#nanoTime} by which the method must return
    * @return the readings; empty if this machine does not have what the check measures, such as a
@@ -24,7 +24,7 @@ public interface HealthCheck {
   List<Reading> run(long deadlineNanos) throws CheckException;
 
   /**
-   * Measures now and may add details that only this node uses. The node calls this method; by
+   * Runs the check and may add details that only this node uses. The node calls this method; by
    * default it returns the readings of {@link #run}.
    */
   default Findings look(long deadlineNanos) throws CheckException {

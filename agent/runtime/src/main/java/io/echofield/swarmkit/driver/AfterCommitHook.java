@@ -10,15 +10,15 @@ import java.util.function.BiConsumer;
  */
 public interface AfterCommitHook {
   /**
-   * Called on the node's thread. May read the node, never blocks, and calls only methods of the
-   * driver that return immediately. Not called while the store cannot be read.
+   * Runs the hook. Called on the driver thread. May read the node, never blocks, and calls only
+   * methods of the driver that return immediately. Not called while the store cannot be read.
    *
    * @return the monotonic time in milliseconds at which to call again, even if nothing happens
    *     until then; {@link Long#MAX_VALUE} if that is not needed
    */
   long attend(NodeDriver driver, SwarmNode node, Now now);
 
-  /** Returns a hook that never asks to be called at a time. */
+  /** Returns a hook that runs the callback after each batch and never requests a timed call. */
   static AfterCommitHook following(BiConsumer<SwarmNode, Now> look) {
     return (driver, node, now) -> {
       look.accept(node, now);

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Collects the outcomes until the next commit, and what went wrong meanwhile. The node's thread.
+ * Collects the outcomes of events, and any failures, until the next commit. Confined to the driver
+ * thread.
  */
 final class Batch {
   /** Number of writes that causes a commit, even if more events wait. */
@@ -21,16 +22,16 @@ final class Batch {
   /** Bytes of writes that cause a commit, even if more events wait. */
   static final long BYTES_MAX = 1 << 20;
 
-  // to be done when the writes are durable
+  // pending writes, and the effects that follow once they are durable
   private final List<Write> writes = new ArrayList<>();
   private long bytes;
   private Optional<Continuity> kept = Optional.empty();
   private final List<Send> sends = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
   private final List<Job> jobs = new ArrayList<>();
-  // to be done even if the writes fail
+  // callbacks that run even if the commit fails
   private final List<Runnable> lasts = new ArrayList<>();
-  // why the core must be rebuilt
+  // failures that require a rebuild of the core
   private Optional<UncheckedIOException> unread = Optional.empty();
   private long refusedBytes;
 
@@ -47,7 +48,10 @@ final class Batch {
     lasts.add(last);
   }
 
-  /** Call when the disk failed while the core was reading; no further outcome counts. */
+  /**
+   * Aborts the batch because the disk failed while the core was reading. Later outcomes are
+   * ignored.
+   */
   void breakOff(UncheckedIOException cause) {
     unread = unread.or(() -> Optional.of(cause));
   }
@@ -57,7 +61,10 @@ final class Batch {
     return unread;
   }
 
-  /** Call when an event caused more than the store takes in one commit; earlier events count. */
+  /**
+   * Records that an event caused more writes than fit into one commit. Earlier events are still
+   * committed.
+   */
   void refuse(long outcomeBytes) {
     refusedBytes = outcomeBytes;
   }
@@ -80,13 +87,13 @@ final class Batch {
     return writes;
   }
 
-  /** Call when the writes are durable. */
+  /** Clears the pending writes. Call when they are durable. */
   void written() {
     writes.clear();
     bytes = 0;
   }
 
-  /** Returns the newest continuity record, once. */
+  /** Removes and returns the newest continuity record. */
   Optional<Continuity> takeKept() {
     Optional<Continuity> taken = kept;
     kept = Optional.empty();
@@ -115,7 +122,7 @@ final class Batch {
     return taken;
   }
 
-  /** Drops everything except {@link #last}. */
+  /** Discards everything except the callbacks added with {@link #last}. */
   void rollBack() {
     written();
     kept = Optional.empty();

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Reads the machine's clocks for the time of events. Any thread.
+ * Supplies the wall-clock and monotonic time of events. Thread-safe.
  *
  * <p>Java's monotonic clock stops while the machine sleeps ({@code CLOCK_MONOTONIC}, {@code
  * clock_gettime(2)}). The time asleep is added here; otherwise a wake-up would look as if the wall
@@ -20,14 +20,14 @@ public final class Clocks implements Supplier<Now> {
   /** Shortest sleep that is recognised; the kernel's uptime has a resolution of 10 ms. */
   private static final long SLEEP_MILLIS_MIN = 1_000;
 
-  // fixed
+  // Set at construction.
   private final LongSupplier wallMillis;
   private final LongSupplier awakeMillis;
   private final LongSupplier uptimeMillis;
   private final long startAwake;
   private final long startUptime;
 
-  // guarded by this
+  // Guarded by this.
   private long lastDifference;
   private long asleepMillis;
 
@@ -35,13 +35,13 @@ public final class Clocks implements Supplier<Now> {
     this(System::currentTimeMillis);
   }
 
-  /** Uses another wall clock. */
+  /** Creates an instance with a custom wall clock. */
   public Clocks(LongSupplier wallMillis) {
     this(wallMillis, () -> System.nanoTime() / 1_000_000L, Clocks::uptimeMillis);
   }
 
   /**
-   * Uses other clocks.
+   * Creates an instance with custom time sources.
    *
    * @param uptimeMillis since the machine's start, including sleep; negative if unknown
    */

@@ -37,27 +37,34 @@ import org.slf4j.LoggerFactory;
  * Applies a batch of events to the core, commits it once, and only then sends, replies and starts
  * jobs.
  *
- * <p>If a commit or a read fails, the whole batch is void: its commands are refused, and the core
- * is rebuilt from what is durable. {@link StoreGuard} decides when the store works again. Until
- * then the core runs read-only, or not at all while the store cannot be read. The node's thread.
+ * <p>If a commit or a read fails, the whole batch is discarded: its commands are refused, and the
+ * core is rebuilt from what is durable. {@link StoreGuard} decides when the store works again.
+ * Until then the core runs read-only, or not at all while the store cannot be read. Confined to the
+ * driver thread.
  */
 final class CommitLoop {
-  /** Most bytes of writes that one event may cause; an event that causes more is refused. */
+  /** Maximum size of the writes that one event may cause; an event that causes more is refused. */
   static final long OUTCOME_BYTES_MAX = NodeStore.BATCH_BYTES_MAX - Batch.BYTES_MAX;
 
   private static final Logger LOG = LoggerFactory.getLogger(CommitLoop.class);
   private static final long SLEEP_MILLIS_MAX = 60_000;
 
-  /** How long a due timer of the core waits while there are items in the inbox. */
+  /** Maximum delay of a due core timer while the inbox has items. */
   private static final long LATE_MILLIS_MAX = 2_000;
 
-  /** A step takes no further item after this time. Those that it took share one fsync. */
+  /**
+   * Maximum time for which one step takes items from the inbox. All items of a step share one
+   * fsync.
+   */
   private static final long ITEMS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** During a burst in a large group, the frames of this time share one step and one fsync. */
+  /**
+   * How long frames are collected during a burst in a large group, so that they share one step and
+   * one fsync.
+   */
   private static final long GATHER_MILLIS = 100;
 
-  // fixed
+  // Set at construction.
   private final StoreGuard store;
   private final ContinuityStore keeper;
   private final NodeLinks links;
@@ -70,7 +77,7 @@ final class CommitLoop {
   private final List<Gauge> gauges = new ArrayList<>();
   private final RunningJobs runningJobs = new RunningJobs();
   private final SortedMap<Long, CompletableFuture<Reply.Result>> waiting = new TreeMap<>();
-  // until the settings change
+  // replaced when the settings are reloaded
   private NodeFactory factory;
   private Jobs jobs;
 
@@ -81,7 +88,7 @@ final class CommitLoop {
   private long companionMono = Long.MAX_VALUE;
   private long nextCommandId;
 
-  /** {@code companion}: see {@link AfterCommitHook#attend}. */
+  /** Creates the loop. For {@code hook}, see {@link AfterCommitHook#attend}. */
   CommitLoop(
       StoreGuard store,
       ContinuityStore keeper,
@@ -102,7 +109,7 @@ final class CommitLoop {
   }
 
   /**
-   * Opens the store and builds the core. Before the node's thread starts.
+   * Opens the store and builds the core. Call before the driver thread starts.
    *
    * @throws StoreException if the store cannot be opened or read; it is closed then
    */
@@ -122,7 +129,7 @@ final class CommitLoop {
   }
 
   /**
-   * Makes the new session durable, which links need. After {@link #open}.
+   * Makes the new session durable, as required before links start. Call after {@link #open}.
    *
    * @throws StoreException if that fails; the store is closed then
    */
@@ -153,13 +160,13 @@ final class CommitLoop {
     return Math.min(SLEEP_MILLIS_MAX, wake - mono());
   }
 
-  /** Returns for how long further frames may gather before the next step, in milliseconds. */
+  /** Returns how long to collect further frames before the next step, in milliseconds. */
   long gatherMillis() {
     return node.isBusy() ? GATHER_MILLIS : 0;
   }
 
   /**
-   * Does what the next items of the inbox ask for, and what is due.
+   * Runs the next inbox items and any due timers, and commits the result.
    *
    * @throws StoreException if the store is damaged, which ends the node
    */
@@ -171,7 +178,7 @@ final class CommitLoop {
     if (!store.isDown()) {
       runningJobs.due(store.readOnly().isEmpty()).forEach(this::apply);
     }
-    // Items first: a timer that is due because nothing came may be needless after them.
+    // Inbox items run before timers, because an item may make a due timeout unnecessary.
     if (!takesFrame() && mono() - (inbox.isEmpty() ? 0 : LATE_MILLIS_MAX) >= wakeMono) {
       apply(Event.Tick::new);
     }
@@ -227,7 +234,10 @@ final class CommitLoop {
     } while (System.nanoTime() - end < 0);
   }
 
-  /** Ticks make the core go on with a large frame; further frames wait for that. */
+  /**
+   * Returns the next item to run. While the core is part-way through a large frame, further frames
+   * wait and ticks advance the current one.
+   */
   private Optional<Inbox.Item> next() {
     return takesFrame()
         ? inbox.takeNotOfLinks().or(() -> Optional.of(loop -> loop.apply(Event.Tick::new)))
@@ -265,7 +275,9 @@ final class CommitLoop {
     }
   }
 
-  /** Runs this after the batch's commit, or after the core was rebuilt if the store failed. */
+  /**
+   * Runs the callback after the batch's commit, or after the core was rebuilt if the store failed.
+   */
   void afterwards(Runnable last) {
     batch.last(last);
   }
@@ -281,12 +293,14 @@ final class CommitLoop {
     apply(now -> new Event.CommandReceived(now, id, command));
   }
 
-  /** Answers a question after the batch's commit; see {@link NodeDriver#query}. */
+  /** Answers a query after the batch's commit; see {@link NodeDriver#query}. */
   <T> void query(Function<SwarmNode, T> question, CompletableFuture<T> answer) {
     afterwards(() -> answer(question, answer, false));
   }
 
-  /** {@code again}: whether the disk already failed on this question. */
+  /**
+   * Runs a query, and retries it once after a read failure. {@code again} is true for that retry.
+   */
   private <T> void answer(
       Function<SwarmNode, T> question, CompletableFuture<T> answer, boolean again) {
     if (store.isDown()) {
@@ -319,7 +333,7 @@ final class CommitLoop {
     } while (batch.isOver());
   }
 
-  /** Commits the batch and then does what follows from it. */
+  /** Commits the batch, rebuilds the core if that fails, and runs the batch's callbacks. */
   private void commit() throws StoreException {
     Optional<CoreReset> reset = settle();
     while (reset.isPresent()) {
@@ -329,7 +343,7 @@ final class CommitLoop {
     batch.takeLasts().forEach(Runnable::run);
   }
 
-  /** Commits the batch and hands its effects over; returns what went wrong, if anything. */
+  /** Commits the batch and dispatches its effects. Returns the failure, if any. */
   private Optional<CoreReset> settle() throws StoreException {
     if (store.isDown()) {
       return Optional.empty();
@@ -375,19 +389,19 @@ final class CommitLoop {
         event ->
             inbox.put(
                 loop -> {
-                  // What the checks of earlier settings found is void.
+                  // Ignore the results of health checks that were started before a reload.
                   if (runner == jobs || job instanceof Job.RunRemedy) {
                     runningJobs.ended(job, event);
                   }
                 }));
   }
 
-  /** Returns what runs the checks and actions now. */
+  /** Returns the current runner of health checks and actions. */
   Jobs jobs() {
     return jobs;
   }
 
-  /** Whether an action runs that is no script, or its end is not durable yet. */
+  /** Whether an action other than a script is running, or its result is not durable yet. */
   boolean acts() {
     return !runningJobs.running().stream().allMatch(Job.RunRemedy::isScript);
   }
@@ -397,7 +411,10 @@ final class CommitLoop {
     refits.add(() -> done.complete(refitNow(otherFactory, otherJobs)));
   }
 
-  /** Call when everything is committed. */
+  /**
+   * Rebuilds the core with new settings; returns false if that is not possible now. Call when
+   * everything is committed.
+   */
   private boolean refitNow(NodeFactory otherFactory, Jobs otherJobs) {
     if (acts() || takesFrame() || store.readOnly().isPresent()) {
       return false;
@@ -405,7 +422,7 @@ final class CommitLoop {
     SwarmNode next;
     try {
       next = otherFactory.create(store.restored(), store.reader(), keeper.look());
-      // Otherwise it would compute every task again.
+      // Reuse the cached task states, so that the new core need not recompute them.
       next.ledger().memory().takeOver(node.ledger());
     } catch (UncheckedIOException e) {
       batch.breakOff(e);
@@ -442,7 +459,7 @@ final class CommitLoop {
     }
   }
 
-  /** Refuses the commands of a void batch and rebuilds the core from what is durable. */
+  /** Refuses the commands of a discarded batch and rebuilds the core from what is durable. */
   private void fallBack(CoreReset reset) {
     if (reset.kept()) {
       handOver();
@@ -484,7 +501,7 @@ final class CommitLoop {
     }
     reported = now;
     if (store.isDown()) {
-      // The core cannot run, so its last health goes out with the fault added.
+      // The core cannot run, so publish its last health report with the store failure added.
       Reading fault = new Reading(now.orElseThrow().cause().reading(), 1_000, HealthState.CRITICAL);
       links.publish(node.session(), node.report().map(report -> report.and(fault)));
     } else {

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.store.StoreException;
 import java.util.Optional;
 
 /**
- * The store failed, so that the core must be rebuilt from what is durable.
+ * A store failure after which the core must be rebuilt from the durable state.
  *
  * @param restored the durable state; empty while the store cannot be read
  * @param kept whether the writes turned out to be durable nevertheless

@@ -8,35 +8,45 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Measures how much the store takes of the space that it can have: its own size and what is free on
- * its disk, without a reserve. From half of that on, the largest runs can no longer be merged.
+ * Measures the store's size as a share of the space available to it: its own size plus the free
+ * disk space, minus a reserve. Above 50 %, the largest sorted runs can no longer be merged.
  */
 public final class DiskGauge implements Gauge {
-  /** Left for repairs, alerts and starts: some runs and journal segments. */
+  /**
+   * Disk space reserved for repairs, alerts and restarts: enough for a few sorted runs and journal
+   * segments.
+   */
   static final long RESERVE_BYTES = 32_000_000;
 
-  /** A smaller store is not what fills a disk, and it may write until the disk is full. */
+  /**
+   * Minimum store size at which the limit applies. A smaller store is not the cause of a full disk,
+   * so it may write until the disk is full.
+   */
   static final long STORE_BYTES_MIN = 2 * RESERVE_BYTES;
 
-  /** A node writes less than the reserve in this time. */
+  /** Interval between measurements. A node writes less than the reserve in this time. */
   static final long LOOK_MILLIS = 1_000;
 
-  /** The store is listed when the free space has changed by so much. */
+  /** Change in free disk space that triggers a new scan of the store's folder. */
   private static final long CHANGE_BYTES_MIN = 1_000_000;
 
-  /** Longest time between two listings: another program may free what the store takes. */
+  /**
+   * Maximum interval between scans of the store's folder. Another program may free as much space as
+   * the store uses up, which would hide its growth.
+   */
   private static final long LIST_MILLIS = 600_000;
 
   /**
-   * Ending of a run that is being merged: its space, or that of its sources, is soon free again.
+   * File suffix of a sorted run that is being merged. Its space, or that of its sources, will soon
+   * be free again.
    */
   private static final String TEMPORARY = ".tmp";
 
-  // fixed
+  // Set at construction.
   private final File folder;
   private final LongSupplier freeBytes;
 
-  // as measured last
+  // results of the last measurement
   private Usage usage = Usage.low(Resource.DISK);
   private long storeBytes;
   private long temporaryBytes;
@@ -44,7 +54,10 @@ public final class DiskGauge implements Gauge {
   private long lookMono = Long.MIN_VALUE;
   private long listMono = Long.MIN_VALUE;
 
-  /** {@code store}: the store's folder; while it is missing or unreadable, the usage is low. */
+  /**
+   * Creates a gauge for the store's folder. It reports low usage while the folder is missing or
+   * unreadable.
+   */
   public DiskGauge(Path store) {
     this(store, store.toFile()::getUsableSpace);
   }

@@ -4,8 +4,9 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.Incoming;
 
 /**
- * Port: examines frames that wait for the node's thread, to take what is not for the core. Any
- * thread; returns immediately and changes no result of the core.
+ * Port: inspects incoming frames before they are queued for the driver thread, and handles those
+ * that are not meant for the core. May be called from any thread; returns immediately and does not
+ * affect the core's results.
  */
 public interface FrameInterceptor {
   void coming(LinkName link, Incoming frame);

@@ -6,8 +6,8 @@ import io.echofield.swarmkit.core.health.Usage;
 @FunctionalInterface
 public interface Gauge {
   /**
-   * Returns the usage. Called on the node's thread before each step, at least every few seconds, so
-   * most calls must cost next to nothing.
+   * Returns the usage. Called on the driver thread before each step, at least every few seconds, so
+   * most calls must be very cheap.
    */
   Usage look(long nowMonoMillis);
 }

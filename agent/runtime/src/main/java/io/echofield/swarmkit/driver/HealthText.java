@@ -5,12 +5,14 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.event.RelayedNode;
 import java.util.Optional;
 
-/** Port: renders a node's health as JSON for operators and standard tools. Any thread. */
+/** Port: renders a node's health as JSON for operators and standard tools. Thread-safe. */
 public interface HealthText {
-  /** Returns a node's document; without a report that of a node which goes offline. */
+  /** Returns the node's health document, or its offline document if {@code report} is empty. */
   Bytes render(long session, Optional<HealthReport> report);
 
-  /** Returns the document that a gateway publishes about a far node; empty if it publishes none. */
+  /**
+   * Returns the document that a gateway publishes about a relayed node; empty if it publishes none.
+   */
   default Bytes renderFar(RelayedNode far) {
     return Bytes.EMPTY;
   }

@@ -7,48 +7,65 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the objects that last in the heap of a process that runs only an agent: the live ones
- * without the store's buffers, which come and go within the reserve.
+ * Measures the long-lived heap usage of a process that runs only an agent: all live objects except
+ * the store's buffers, which are temporary and fit into the reserve.
  *
- * <p>The used heap includes garbage, so it is only an upper bound. The gauge asks for a full
- * garbage collection if that bound is notable and has grown, and from time to time while the usage
- * is notable, to see it fall. A node with a small ledger never causes one. The management beans
- * would cost every node RAM, and are only as recent as the last full collection.
+ * <p>The used heap includes garbage, so it is only an upper bound. The gauge requests a full GC if
+ * that bound is high and has grown, and periodically while usage is high, to detect when it falls.
+ * A node with a small ledger never triggers one. The JMX beans would cost every node RAM, and are
+ * only as recent as the last full GC.
  */
 public final class HeapGauge implements Gauge {
   private static final long MEBIBYTE = 1 << 20;
 
-  /** The start script keeps a fifth of the heap for new objects, and at most this. */
+  /**
+   * Maximum size of the young generation. Below this, the start script sets it to a fifth of the
+   * heap.
+   */
   private static final long YOUNG_BYTES_MAX = 16 * MEBIBYTE;
 
-  /** The part of the rest that is the limit; the remainder is the reserve. */
+  /**
+   * The usage limit, as a percentage of the heap outside the young generation. The remainder is the
+   * reserve.
+   */
   private static final int LIMIT_PERCENT = 80;
 
-  /** The store takes much of this while it writes a run, however small the heap is. */
+  /**
+   * Minimum heap reserve. The store needs much of it to write a sorted run, however small the heap
+   * is.
+   */
   private static final long RESERVE_BYTES_MIN = 10 * MEBIBYTE;
 
-  /** Growth that is worth a collection, if it is a twentieth to a tenth of the limit. */
+  /** Heap growth that triggers a full GC; clamped to 5 to 10 % of the limit. */
   private static final long GROWTH_BYTES = 4 * MEBIBYTE;
 
-  /** Delay of the next collection after growth, which may have been a burst; doubled after each. */
+  /**
+   * Delay before the next GC after heap growth, which may have been a burst. Doubles after each GC.
+   */
   static final long PAUSE_MILLIS = 4_000;
 
   static final long PAUSE_MILLIS_MAX = 900_000;
 
-  /** The same at the limit, where people wait for the effect of cancelled tasks. */
+  /**
+   * Maximum GC interval while the heap is at its limit, when users are waiting for cancelled tasks
+   * to free memory.
+   */
   static final long FULL_PAUSE_MILLIS_MAX = 60_000;
 
-  /** A larger heap takes longer to collect, so the longest pause is at least 1 ms for this much. */
+  /**
+   * Live bytes per millisecond of the maximum GC interval. Extends that interval for large heaps,
+   * which take longer to collect.
+   */
   private static final long PAUSE_BYTES_A_MILLI = 2_000;
 
-  // fixed
+  // Set at construction.
   private final long maxBytes;
   private final long limitBytes;
   private final LongSupplier usedBytes;
   private final LongSupplier bufferBytes;
   private final Runnable collect;
 
-  // as measured last
+  // results of the last measurement
   private long seenBytes = Long.MAX_VALUE;
   private long liveBytes;
   private long lastingBytes;
@@ -65,8 +82,8 @@ public final class HeapGauge implements Gauge {
   }
 
   /**
-   * Returns the gauge of this process if it has {@code -Dechofield.own-heap=true}, as from the
-   * start script. A program that embeds an agent fills and collects its heap as it likes.
+   * Returns a gauge if this process runs with {@code -Dechofield.own-heap=true}, which the start
+   * script sets. A program that embeds an agent manages its own heap.
    */
   public static Optional<Gauge> ofThisProcess(NodeStore store) {
     Runtime java = Runtime.getRuntime();
@@ -83,7 +100,7 @@ public final class HeapGauge implements Gauge {
   @Override
   public Usage look(long nowMonoMillis) {
     long used = usedBytes.getAsLong();
-    // Just after a collection of young objects, the bound is close.
+    // Just after a young GC, the used heap is close to the live size.
     boolean close = used < seenBytes;
     seenBytes = used;
     liveBytes = Math.min(liveBytes, used);
@@ -102,7 +119,7 @@ public final class HeapGauge implements Gauge {
   private void measure(long nowMono, long nextMillis) {
     collect.run();
     liveBytes = usedBytes.getAsLong();
-    // Buffers that outgrow the reserve count.
+    // Exclude the store's buffers only as far as they fit into the reserve.
     lastingBytes = liveBytes - Math.min(bufferBytes.getAsLong(), limitBytes / 4);
     seenBytes = liveBytes;
     collectedMono = nowMono;
@@ -120,7 +137,8 @@ public final class HeapGauge implements Gauge {
   }
 
   private String detail() {
-    // Java reports its heap without one of two survivor spaces, each a tenth of the young part.
+    // Java reports its heap without one of two survivor spaces, each a tenth of the young
+    // generation.
     long heapBytes = maxBytes + Math.min(maxBytes / 49, YOUNG_BYTES_MAX / 10);
     return megabytes(lastingBytes)
         + " MB used; -Xmx"

@@ -8,26 +8,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The queue of the node's thread.
+ * The work queue of the driver thread.
  *
  * <p>It holds up to {@value #FRAMES_MAX} frames, in at most a sixteenth of the heap, and refuses
  * further ones; peers resend them. All other items (link states, results of jobs, commands) are
- * always few and never refused. Items leave in the order in which they came, except that what links
- * reported waits for the other items while it is much. Any thread puts, one takes.
+ * always few and never refused. Items are taken in FIFO order, except that other items overtake
+ * link events while the frame backlog is large. Supports many producers and one consumer.
  */
 final class Inbox {
   private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
-  /** Most waiting frames. */
+  /** Maximum number of queued frames. */
   static final int FRAMES_MAX = 4_096;
 
-  /** Most bytes of waiting frames; {@value #FRAMES_MAX} of the largest would take 256 MiB. */
+  /**
+   * Maximum total size of queued frames. {@value #FRAMES_MAX} frames of the largest size would take
+   * 256 MiB.
+   */
   static final long FRAME_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
 
-  /** Frames of so many bytes take the node some ten milliseconds; nobody waits for more. */
+  /**
+   * Size of the frame backlog above which other items overtake frames. Processing this much takes
+   * on the order of ten milliseconds.
+   */
   static final int PATIENCE_BYTES = 16_384;
 
-  /** Something to do on the node's thread. */
+  /** A unit of work for the driver thread. */
   interface Item {
     void run(CommitLoop loop);
   }
@@ -46,7 +52,7 @@ final class Inbox {
     add(others, item, false, 0);
   }
 
-  /** Puts an item that must not pass the frames before it, such as the state of a link. */
+  /** Queues an item that must not overtake earlier frames, such as a change of a link's state. */
   void putAfterFrames(Item item) {
     add(ofLinks, item, false, 0);
   }
@@ -78,9 +84,10 @@ final class Inbox {
 
   /**
    * Waits until there is an item, or the time has passed. An interrupt ends the wait and is ignored
-   * otherwise: it can only be a library's mistake, which must not cost an item.
+   * otherwise: it can only come from a bug in a library, and must not lose an item.
    *
-   * @param gatherMillis how long to wait even if a few new items of links arrive
+   * @param gatherMillis how long to keep waiting while only a few link events arrive, so that they
+   *     form one batch
    */
   synchronized void await(long millis, long gatherMillis) {
     gathering = gatherMillis > 0 && isEmpty();
@@ -126,7 +133,7 @@ final class Inbox {
     return Optional.of(next.item());
   }
 
-  /** Takes the next item that may pass frames; empty if there is none. */
+  /** Takes the next item that is not a link event; empty if there is none. */
   synchronized Optional<Item> takeNotOfLinks() {
     return Optional.ofNullable(others.pollFirst()).map(Waiting::item);
   }

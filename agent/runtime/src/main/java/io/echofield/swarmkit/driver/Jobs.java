@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Port: starts work that may block, and reports its end as an event. Called on the node's thread;
+ * Port: starts work that may block, and reports its end as an event. Called on the driver thread;
  * returns immediately.
  */
 public interface Jobs {

@@ -19,9 +19,9 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * Turns the events of a link into items of the inbox. Any thread.
+ * Turns the events of a link into items of the inbox. Thread-safe.
  *
- * @param linksUp the links that are up; the node's thread only
+ * @param linksUp the links that are up; confined to the driver thread
  */
 record LinkEventAdapter(
     Link link,
@@ -64,7 +64,7 @@ record LinkEventAdapter(
   public boolean received(Incoming incoming) {
     if (incoming.channel() == Channel.SYNC && EnrolWire.isEnrolment(incoming.payload())) {
       enrolment.received(link.name(), incoming.payload());
-      // Wakes the loop, so that the companion notices what the message changed.
+      // Wake the loop, so that the after-commit hooks see what the message changed.
       return inbox.offerFrame(loop -> {}, 0);
     }
     interceptor.coming(link.name(), incoming);
@@ -90,7 +90,8 @@ record LinkEventAdapter(
 
   @Override
   public void vanished(NodeId peer, long session) {
-    // Anyone can publish this, so it is bounded like frames. A refused one was only a hint.
+    // Anyone can publish a will, so this event is subject to the frame limit. Dropping it is
+    // harmless because it is only a hint.
     boolean unused = offer(now -> new Event.PeerVanished(now, link.name(), peer, session), 0);
   }
 

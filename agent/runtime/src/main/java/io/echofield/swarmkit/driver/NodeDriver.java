@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node: starts and stops its thread, and lets any thread give it something to do.
+ * Runs a node: starts and stops its thread, and lets any thread submit work to it.
  *
  * <p>One thread owns the core and the store, and {@link CommitLoop} runs on it. Callbacks of links,
  * jobs and commands only put an item into the inbox.
@@ -37,7 +37,7 @@ public final class NodeDriver {
   private static final long END_TIMEOUT_MILLIS = 30_000;
   private static final long STOP_GRACE_MILLIS = 1_000;
 
-  // fixed
+  // Set at construction.
   private final NodeId name;
   private final NodeStore store;
   private final Inbox inbox = new Inbox();
@@ -48,15 +48,15 @@ public final class NodeDriver {
   // set before the thread starts
   private Watchdog watchdog;
 
-  // owned by the node's thread
+  // owned by the driver thread
   private boolean stopping;
   private final List<AfterCommitHook> companions = new ArrayList<>();
 
   /**
    * Creates a node that does not run yet.
    *
-   * @param enrolment takes messages of machines that do not know the swarm's key
-   * @param hook is called after each batch; empty: none
+   * @param enrolment receives messages from machines that do not know the swarm's key
+   * @param hook called after each batch, if present
    */
   public NodeDriver(
       NodeId name,
@@ -87,28 +87,29 @@ public final class NodeDriver {
     return wakeMono;
   }
 
-  /** Adds something that is called after each batch. Any thread; returns immediately. */
+  /** Adds a hook that is called after each batch. Thread-safe; returns immediately. */
   public void addHook(AfterCommitHook hook) {
     inbox.put(l -> companions.add(hook));
   }
 
   /**
-   * Lets the node warn before a resource ends, and refuse new tasks at its limit. Before the start.
+   * Adds a gauge, so that the node warns before the resource runs out and refuses new tasks at its
+   * limit. Call before starting the node.
    */
   public void watch(Gauge gauge) {
     loop.watch(gauge);
   }
 
-  /** Completes with whether an action runs that is no script. */
+  /** Completes with whether an action other than a script is running. */
   public CompletableFuture<Boolean> acts() {
     return query(node -> loop.acts());
   }
 
   /**
-   * Rebuilds the core from the store with other settings, while the links stay up. The limits of
-   * repairs are in the store, so they continue. Completes with false, and changes nothing, while
-   * the node {@link #acts}, a frame is half taken or the store takes no writes. The caller stops
-   * the jobs that are no longer used.
+   * Rebuilds the core from the store with new settings, while the links stay up. The rate limits of
+   * repairs are stored, so they carry over. Completes with false, and changes nothing, while an
+   * action is running (see {@link #acts}), a frame is partly processed or the store is read-only.
+   * The caller stops the jobs that are no longer used.
    */
   public CompletableFuture<Boolean> reload(NodeFactory factory, Jobs jobs) {
     CompletableFuture<Boolean> done = promises.make();
@@ -116,12 +117,14 @@ public final class NodeDriver {
     return done;
   }
 
-  /** Returns what an operator should know about the store, oldest first. Any thread. */
+  /** Returns the store's notices for operators, oldest first. Thread-safe. */
   public List<String> storeNotices() {
     return store.notices();
   }
 
-  /** Makes the store as small as possible; may take long, writes continue meanwhile. Any thread. */
+  /**
+   * Makes the store as small as possible; may take long, writes continue meanwhile. Thread-safe.
+   */
   public NodeStore.Compacted compact() throws StoreException {
     return store.compact();
   }
@@ -141,7 +144,7 @@ public final class NodeDriver {
 
   /**
    * Opens the store and starts the thread of a node without links, for reading it. The node is
-   * read-only if the store takes no writes.
+   * read-only if the store cannot be written.
    *
    * @throws StoreException if the store cannot be opened or read; it is closed then
    */
@@ -162,35 +165,38 @@ public final class NodeDriver {
     thread.start();
   }
 
-  /** Adds a link to the running node and starts it. Any thread. */
+  /** Adds a link to the running node and starts it. Thread-safe. */
   public void addLink(Link link) {
     addLink(link, false);
   }
 
-  /** As {@link #addLink(Link)}; {@code spare}: see {@link Event.LinkAdded}. */
+  /** Like {@link #addLink(Link)}. For {@code spare}, see {@link Event.LinkAdded}. */
   public void addLink(Link link, boolean spare) {
     inbox.put(l -> l.apply(now -> new Event.LinkAdded(now, link.name(), spare)));
     inbox.put(l -> l.afterwards(() -> links.add(link, loop.session())));
   }
 
   /**
-   * Makes the pauses between periodic messages on a link so many times as long, 1 = as usual; for a
-   * budget that the link itself does not know. Any thread; returns immediately.
+   * Multiplies the intervals of periodic messages on a link by a factor (1 is normal), to meet a
+   * data budget that the link itself does not know. Thread-safe; returns immediately.
    */
   public void slow(LinkName link, int times) {
     inbox.put(l -> l.apply(now -> new Event.LinkSlowed(now, link, times)));
   }
 
-  /** Sets the members whose last reports the node passes on. Any thread; returns immediately. */
+  /**
+   * Sets the members whose latest health reports this node relays. Thread-safe; returns
+   * immediately.
+   */
   public void carry(List<Author> members) {
     inbox.put(l -> l.apply(now -> new Event.Carries(now, members)));
   }
 
   /**
-   * Stops a link that {@link #addLink(Link)} added, and forgets it. Any thread; returns
+   * Stops a link that {@link #addLink(Link)} added, and forgets it. Thread-safe; returns
    * immediately.
    *
-   * @return completes when another link may have its name
+   * @return a future that completes when the link's name can be reused
    */
   public CompletableFuture<Void> removeLink(LinkName link) {
     CompletableFuture<Void> gone = promises.make();
@@ -200,7 +206,7 @@ public final class NodeDriver {
 
   private void remove(LinkName link, CompletableFuture<Void> gone) {
     Optional<Link> removed = links.take(link);
-    // On another thread, because a shutdown notice may take a moment.
+    // Stop the link on another thread, because sending the shutdown notice may block.
     CompletableFuture<Void> unused =
         CompletableFuture.runAsync(() -> removed.ifPresent(one -> NodeLinks.stop(one, false)))
             .thenRun(
@@ -214,14 +220,17 @@ public final class NodeDriver {
   }
 
   /**
-   * Sends an enrolment message over this link. Any thread; returns immediately. The message is lost
-   * if the link does not exist or refuses it, so the sender repeats it until an answer comes.
+   * Sends an enrolment message over this link. Thread-safe; returns immediately. The message is
+   * lost if the link does not exist or refuses it, so the sender repeats it until an answer comes.
    */
   public void post(LinkName link, Bytes message) {
     inbox.put(l -> l.afterwards(() -> links.post(link, Channel.SYNC, message)));
   }
 
-  /** Sends frames that the core did not make; they may be lost like an enrolment message. */
+  /**
+   * Sends frames that do not come from the core. They are lost if the link does not exist or
+   * refuses them.
+   */
   public void post(LinkName link, Channel channel, List<Bytes> frames) {
     inbox.put(l -> l.afterwards(() -> frames.forEach(frame -> links.post(link, channel, frame))));
   }
@@ -231,20 +240,22 @@ public final class NodeDriver {
     inbox.put(l -> l.afterwards(() -> links.postAll(message)));
   }
 
-  /** Makes brokers forget what they retain of a removed node. Any thread; returns immediately. */
+  /**
+   * Deletes a removed node's retained messages from the brokers. Thread-safe; returns immediately.
+   */
   public void clear(NodeId gone) {
     inbox.put(l -> l.afterwards(() -> links.all().forEach(link -> link.clear(gone))));
   }
 
   /**
-   * Sends everything that links retain again and introduces the node to every peer, as after a
-   * reconnection. Any thread; returns immediately.
+   * Resends all retained messages and introduces the node to every peer, as after a reconnection.
+   * Thread-safe; returns immediately.
    */
   public void introduceAgain() {
     inbox.put(l -> links.introduce(l, Optional.of("introduced again")));
   }
 
-  /** Returns all links. Any thread. */
+  /** Returns all links. Thread-safe. */
   public List<Link> links() {
     return List.copyOf(links.all());
   }
@@ -255,8 +266,8 @@ public final class NodeDriver {
   }
 
   /**
-   * Gives the core a command. Completes when its writes are durable, or exceptionally with {@link
-   * StoreRefusedException} if the store failed.
+   * Submits a command to the core. Completes when its writes are durable, or exceptionally with
+   * {@link StoreRefusedException} if the store failed.
    */
   public CompletableFuture<Reply.Result> command(Command command) {
     CompletableFuture<Reply.Result> result = promises.make();
@@ -276,7 +287,7 @@ public final class NodeDriver {
 
   /**
    * Sends a shutdown notice on all links, flushes them, closes the store, and returns when that is
-   * done. Idempotent. A node that ended by a fault sends no notice.
+   * done. Idempotent. A node that has failed sends no notice.
    *
    * @param planned whether a person asked for it; otherwise its peers expect the node back
    */
@@ -313,7 +324,7 @@ public final class NodeDriver {
         timer.end();
       }
     } catch (Throwable e) {
-      // Errors too: a caller that waits for the end must learn of every unexpected one.
+      // Catch Errors too: callers waiting for the node to end must learn of every failure.
       LOG.error("node={} state=stopped reason=\"{}\"", name, e.getMessage(), e);
       cause = Optional.of(e);
     } finally {
@@ -328,7 +339,7 @@ public final class NodeDriver {
     quietly("store", store::close);
   }
 
-  /** Logs a failure, so that it does not keep the rest from being stopped. */
+  /** Runs a shutdown step and only logs its failure, so that the remaining steps still run. */
   private static void quietly(String what, Runnable step) {
     try {
       step.run();

@@ -24,13 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a node's links, sends over them and stops them. The node's thread, except {@link #all}.
+ * Starts a node's links, sends over them and stops them. Confined to the driver thread, except
+ * {@link #all}.
  */
 final class NodeLinks {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLinks.class);
   private static final long STOP_GRACE_MILLIS = 1_000;
 
-  // fixed
+  // Set at construction.
   private final NodeId node;
   private final Inbox inbox;
   private final HealthText healthText;
@@ -56,7 +57,7 @@ final class NodeLinks {
     this.interceptor = interceptor;
   }
 
-  /** Returns a live view. Any thread. */
+  /** Returns a live view of all links. Thread-safe. */
   List<Link> all() {
     return links;
   }
@@ -83,14 +84,14 @@ final class NodeLinks {
     link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, both));
   }
 
-  /** Takes a link out of the list, still running; empty if there is none of this name. */
+  /** Removes and returns the named link without stopping it; empty if there is none. */
   Optional<Link> take(LinkName name) {
     Optional<Link> link = find(name);
     link.ifPresent(links::remove);
     return link;
   }
 
-  /** Forgets that a removed link was up. */
+  /** Discards the state of a removed link. */
   void forget(LinkName name) {
     up.remove(name);
     sweeps.remove(name);
@@ -105,7 +106,7 @@ final class NodeLinks {
         });
   }
 
-  /** Sends a payload that the core did not make over one link, if it exists. */
+  /** Sends a payload that does not come from the core over one link, if it exists. */
   void post(LinkName name, Channel channel, Bytes message) {
     find(name).ifPresent(link -> post(link, channel, message));
   }
@@ -129,7 +130,8 @@ final class NodeLinks {
     if (send instanceof Send.OfFarNode far) {
       Bytes json =
           HealthJson.within(healthText.renderFar(far.node()), link.limits().frameBytesMax());
-      // Shortened too much, it would pass for the node's own document.
+      // Skip a document that lost its gateway field when shortened: it would look like the node's
+      // own.
       if (HealthJson.via(json).isPresent()) {
         link.show(far.node().node(), json);
       }
@@ -175,9 +177,9 @@ final class NodeLinks {
     return new Outgoing(Channel.HEALTH, 0, part);
   }
 
-  /** {@code byFault}: brokers then report the node as gone. */
+  /** Stops all links. If {@code byFault} is true, brokers report the node as gone. */
   void stopAll(boolean byFault) {
-    // Each slow line needs seconds for the shutdown notice, so they stop side by side.
+    // Each slow link needs seconds to send the shutdown notice, so stop them in parallel.
     List<Thread> slow = new ArrayList<>();
     for (Link link : links) {
       if (link.limits().slowLine().isPresent()) {
@@ -189,7 +191,7 @@ final class NodeLinks {
     slow.forEach(thread -> Daemons.awaitEnd(thread, SlowLine.DELAY_MILLIS));
   }
 
-  /** Logs a failure, so that it does not keep the rest from being stopped. Any thread. */
+  /** Stops a link and only logs a failure, so that the shutdown continues. Thread-safe. */
   static void stop(Link link, boolean byFault) {
     try {
       if (byFault) {

@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Futures for callers of the node; all of them complete at the latest when its thread ends. */
 final class PendingFutures {
-  // fixed
+  // Set at construction.
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final AtomicLong numbers = new AtomicLong();
-  // until they complete
+  // futures that have not completed yet
   private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
 
   /** Completes when the thread has ended: empty after a shutdown, else with the cause. */
@@ -19,7 +19,7 @@ final class PendingFutures {
     return ended;
   }
 
-  /** Creates a future that fails at the latest when the thread ends. Any thread. */
+  /** Creates a future that fails at the latest when the thread ends. Thread-safe. */
   <T> CompletableFuture<T> make() {
     CompletableFuture<T> future = new CompletableFuture<>();
     long number = numbers.incrementAndGet();
@@ -31,7 +31,7 @@ final class PendingFutures {
     return future;
   }
 
-  /** Call when the thread has ended. */
+  /** Fails all pending futures. Call when the driver thread has ended. */
   void end(Optional<Throwable> cause) {
     ended.complete(cause);
     breakAll(cause);

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Erases what a node left on one link in plain text, once it encrypts (F-22). It needs no record on
- * disk: a later process finds its own plain beacon there. Any thread.
+ * Erases the plaintext frames that a node left on a link, once the node starts to encrypt (F-22).
+ * Needs no state on disk: after a restart, the node finds its own plaintext beacon on the link.
+ * Thread-safe.
  */
 final class PlainTextSweep {
   private record Place(Channel channel, int slot) {}
@@ -21,7 +22,7 @@ final class PlainTextSweep {
   private final Link link;
   private final NodeId self;
 
-  // guarded by this
+  // Guarded by this.
   private final Set<Place> encrypted = new HashSet<>();
   private boolean plainLeft;
 
@@ -30,7 +31,7 @@ final class PlainTextSweep {
     this.self = self;
   }
 
-  /** Notes a frame before the link gets it. */
+  /** Records an outgoing frame. Call before offering it to the link. */
   synchronized void sending(Outgoing frame) {
     if (FrameCipher.isEncrypted(frame.payload())) {
       encrypted.add(new Place(frame.channel(), frame.slot()));
@@ -40,7 +41,7 @@ final class PlainTextSweep {
     sweep();
   }
 
-  /** Notes what the link received. */
+  /** Checks whether a received frame is retained plaintext from this node. */
   void received(Incoming frame) {
     if (frame.retained()
         && frame.channel().retained()

@@ -9,12 +9,12 @@ import java.util.function.Function;
 
 /**
  * Keeps the running actions, and the results of jobs until they are durable. Thus neither a full
- * disk nor a failure loses a result or causes a second run. The node's thread.
+ * disk nor a failure loses a result or causes a second run. Confined to the driver thread.
  */
 final class RunningJobs {
-  // until their ends are durable
+  // Actions stay in this list until their results are durable.
   private final List<Job.RunRemedy> running = new ArrayList<>();
-  // always few: the core starts one job in each lane and one health cycle at a time
+  // These lists stay short: the core runs one job per lane and one health cycle at a time.
   private final List<Ended> waiting = new ArrayList<>();
   private final List<Ended> applied = new ArrayList<>();
 
@@ -39,7 +39,10 @@ final class RunningJobs {
     return List.copyOf(running);
   }
 
-  /** Returns the results to apply now; that of an action waits while the store takes no writes. */
+  /**
+   * Returns the results to apply now. Results of actions are held back while the store is
+   * read-only.
+   */
   List<Function<Now, Event>> due(boolean writable) {
     List<Ended> due = waiting.stream().filter(end -> writable || !end.ofRemedy()).toList();
     waiting.removeAll(due);
@@ -52,13 +55,13 @@ final class RunningJobs {
     waiting.removeIf(end -> !end.ofRemedy());
   }
 
-  /** Call when the applied results are durable. */
+  /** Discards the applied results. Call when they are durable. */
   void committed() {
     applied.forEach(end -> running.removeIf(end.job()::equals));
     applied.clear();
   }
 
-  /** Call when the applied results are void; they are due again. */
+  /** Requeues the applied results. Call when their batch was rolled back. */
   void rolledBack() {
     waiting.addAll(0, applied);
     applied.clear();

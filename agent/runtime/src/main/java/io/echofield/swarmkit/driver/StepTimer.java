@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the steps of the node's thread that took much processor time, at the level debug. Otherwise
- * it does nothing and loads nothing. The node's thread.
+ * Logs steps of the driver thread that used much CPU time. Does nothing and loads no classes unless
+ * debug logging is enabled. Confined to the driver thread.
  */
 final class StepTimer {
   private static final Logger LOG = LoggerFactory.getLogger(StepTimer.class);

@@ -19,53 +19,53 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a store working on a disk that is full or fails.
  *
- * <p>While the disk takes no writes, the store is read-only. After a lack of space it becomes
- * writable when there is room for the refused writes. After any other failure the store is closed
- * and opened again. If failures follow each other, the guard waits before the next try: read-only
- * if only writing failed, down if reading or opening did. It gives up only on damaged data. The
- * node's thread; all times are monotonic milliseconds.
+ * <p>While the disk rejects writes, the store is read-only. After running out of space, it becomes
+ * writable when there is room for the refused writes. After any other failure, the store is
+ * reopened. After consecutive failures the guard backs off; meanwhile the store is read-only if
+ * only writing failed, and down if reading or opening failed. The guard gives up only on damaged
+ * data. Confined to the driver thread; all times are monotonic milliseconds.
  */
 final class StoreGuard {
-  /** Pause before the next check for free space, doubled after each ... */
+  /** Initial delay between checks for free space; doubles after each check. */
   static final long SPACE_PAUSE_MILLIS = 2_000;
 
-  /** ... up to this, so that writes resume within seconds when there is space. */
+  /** Maximum delay between checks for free space, so that writes resume within seconds. */
   static final long SPACE_PAUSE_MILLIS_MAX = 10_000;
 
-  /** Pause after the second failure in a row, doubled with each further one ... */
+  /** Retry delay after the second consecutive store failure; doubles with each further one. */
   static final long FAILED_PAUSE_MILLIS = 1_000;
 
-  /** ... up to this. */
+  /** Maximum retry delay after store failures. */
   static final long FAILED_PAUSE_MILLIS_MAX = 30_000;
 
   /**
-   * How often to check whether the file system still takes writes. Thus a node with nothing to
-   * write reports within seconds that its card became read-only. The check opens a file, which
-   * neither wears flash nor wakes a disk. A failure that the file system has not noticed shows at
-   * the next real write, at the latest after an hour, when the continuity record is renewed.
+   * How often to check whether the file system is still writable. Thus a node with nothing to write
+   * reports within seconds that its SD card became read-only. The check opens a file, which neither
+   * wears flash nor wakes a disk. A failure that the file system has not noticed shows at the next
+   * real write, at the latest after an hour, when the continuity record is renewed.
    */
   static final long LOOK_MILLIS = 5_000;
 
-  /** After this long without a failure, the next one counts as the first. */
+  /** Time without a failure after which the backoff is reset. */
   static final long STEADY_MILLIS = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreGuard.class);
   private static final long NEVER = Long.MAX_VALUE;
 
-  // fixed
+  // Set at construction.
   private final NodeStore store;
 
-  // while the store takes no writes
+  // state while the store is not writable
   private Optional<ReadOnly> readOnly = Optional.empty();
   private boolean down;
   private boolean readableOnly;
   private List<Write> refused = List.of();
   private long retryMono = NEVER;
 
-  // while it takes writes
+  // state while the store is writable
   private long lookMono;
 
-  // failures in a row
+  // consecutive failures, for the backoff
   private int spaceTries;
   private long spaceTriedMono = -STEADY_MILLIS;
   private int failures;
@@ -93,7 +93,7 @@ final class StoreGuard {
     store.close();
   }
 
-  /** Returns why the store takes no writes; empty if it does, as far as is known. */
+  /** Returns why the store is read-only; empty if it is believed to be writable. */
   Optional<ReadOnly> readOnly() {
     return readOnly;
   }
@@ -103,7 +103,7 @@ final class StoreGuard {
     return down;
   }
 
-  /** Returns when {@link #retry} has something to do. */
+  /** Returns the time at which {@link #retry} is next due. */
   long retryMono() {
     return readOnly.isEmpty() ? lookMono : retryMono;
   }
@@ -144,8 +144,8 @@ final class StoreGuard {
   }
 
   /**
-   * Call when reading failed. The store is opened again. This proves little about reading, so after
-   * the second failure in a row the guard waits first.
+   * Handles a read failure by reopening the store. A successful open does not prove that reads
+   * work, so from the second consecutive failure the guard backs off first.
    *
    * @throws StoreException as {@link #commit}
    */
@@ -209,7 +209,9 @@ final class StoreGuard {
     return reopen(nowMono);
   }
 
-  /** If the disk takes no writes, the store is read-only until it is opened again. */
+  /**
+   * Returns whether the disk is writable. If not, the store stays read-only until it is reopened.
+   */
   private boolean takesWrites(boolean byWriting, long nowMono) {
     try {
       store.checkDisk(byWriting);
@@ -266,8 +268,9 @@ final class StoreGuard {
   }
 
   /**
-   * Whether a batch is durable nevertheless, which its last entry shows, since batches are atomic.
-   * The arrival number alone proves nothing: salvaged entries get numbers, too.
+   * Whether a batch is durable although its commit failed. Batches are atomic, so checking the last
+   * entry is enough. The arrival number alone proves nothing, because salvaged entries are numbered
+   * too.
    */
   private boolean keeps(Restored restored, List<Write> writes) {
     Optional<StoredEntry> last = Optional.empty();
@@ -283,11 +286,11 @@ final class StoreGuard {
       return store.reader().arrivals(last.get().arrival() - 1, 1).stream()
           .anyMatch(last.get()::equals);
     } catch (UncheckedIOException e) {
-      return false; // refused, although it may be durable
+      return false; // Report the batch as refused, although it may be durable.
     }
   }
 
-  /** Returns empty if the store could not be opened; it is then tried again later. */
+  /** Reopens the store. If that fails, returns empty and schedules a retry. */
   private Optional<Restored> reopen(long nowMono) throws StoreException {
     try {
       // If the disk was unplugged, opening would create a new ledger below its mount point.

@@ -10,20 +10,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Suspends the links while the node's thread hangs, for example on a disk that no longer answers.
+ * Suspends the links while the driver thread hangs, for example on a disk that no longer answers.
  * Otherwise the links' own threads would keep the connections open, and peers would see the node's
  * last health for ever.
  */
 final class Watchdog {
   /**
-   * How many looks in a row must find the same work unfinished, which takes a minute. A worn card
-   * may need many seconds for one write, and Linux gives a disk 30 s for a command.
+   * Number of consecutive checks without progress (one minute) after which the thread is considered
+   * hung. A worn SD card may need many seconds for one write, and Linux gives a disk 30 s for a
+   * command.
    */
   static final int LOOKS_MAX = 12;
 
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
 
-  // fixed
+  // Set at construction.
   private final Thread watched;
   private final List<Link> links;
   private final Runnable afterwards;
@@ -34,7 +35,7 @@ final class Watchdog {
   private boolean hangs;
 
   /**
-   * @param links may change while it watches
+   * @param links a live view of the node's links
    * @param afterwards called when the thread continues and the links were resumed
    */
   Watchdog(Thread watched, List<Link> links, Runnable afterwards) {
@@ -43,7 +44,7 @@ final class Watchdog {
     this.afterwards = afterwards;
   }
 
-  /** Call on the watched thread when it starts or stops working. */
+  /** Marks the watched thread as busy or idle. Call on that thread. */
   void works(boolean now) {
     if (now) {
       silence.begin();

@@ -8,8 +8,8 @@ import io.echofield.swarmkit.core.node.event.Write;
 import java.util.List;
 
 /**
- * Estimates how many bytes writes take in a journal at most, without encoding them. WriteBytesTest
- * compares the estimate with the real encoding. Pure.
+ * Computes an upper bound for the size of writes in the journal, without encoding them.
+ * WriteBytesTest compares the estimate with the real encoding. Has no side effects.
  */
 final class WriteBytes implements Write.Visitor<Long> {
   private static final WriteBytes INSTANCE = new WriteBytes();

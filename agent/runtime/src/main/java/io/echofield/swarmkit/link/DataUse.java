@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a link moved on the wire, in both directions together, and what is left of its budget.
+ * The data usage of a link, in both directions together, and its remaining budget.
  *
  * @param todayBytes since midnight of the machine's time zone
  * @param monthBytes in this calendar month
- * @param paceMonthBytes what a whole month costs if the link continues like yesterday and today;
- *     empty while that is not known
- * @param tariff present if each byte costs money
- * @param slower how many times as long the node's pauses are to save bytes, 1 = as usual
+ * @param paceMonthBytes projected usage of a full month at the rate of yesterday and today; empty
+ *     if not known yet
+ * @param tariff present if the link is metered
+ * @param slower factor by which the node lengthens its intervals to save data; 1 is normal
  */
 public record DataUse(
     long todayBytes,

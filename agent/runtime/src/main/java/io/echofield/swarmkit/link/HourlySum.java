@@ -3,7 +3,7 @@ package io.echofield.swarmkit.link;
 import java.util.stream.LongStream;
 
 /**
- * Sums amounts over the last hour, with a resolution of one minute. Any thread; the given times
+ * Sums amounts over the last hour, with a resolution of one minute. Thread-safe; the given times
  * must not decrease.
  */
 final class HourlySum {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A payload that a link received.
  *
- * @param writer the node that the topic or file name gives, if it gives one. Not verified
+ * @param writer the sender according to the topic or file name, if any; not verified
  * @param retained whether the transport stored the payload, so it may be stale
  */
 public record Incoming(Channel channel, Optional<NodeId> writer, boolean retained, Bytes payload) {}

@@ -4,15 +4,15 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.SlowLine;
 
 /**
- * Whether a link treats the line of its current connection as slow. The keep-alive and the
- * subscriptions depend on that, so a link reconnects to change it. Any thread.
+ * Tracks whether a link's current connection is in slow mode. The keep-alive and the subscriptions
+ * depend on that, so a link reconnects to change it. Thread-safe.
  */
 public final class LineMode {
-  /** What an operator can do about a slow line. */
+  /** Advice for operators about a slow connection. */
   public static final String ADVICE =
       "the node keeps trying; if the other end runs EchoField 0.2.0 or earlier, upgrade it";
 
-  /** The time for a shutdown notice and its acknowledgement at 1,200 bit/s. */
+  /** Time needed to send a shutdown notice and its acknowledgement at 1,200 bit/s. */
   private static final long SLOW_GRACE_MILLIS = 15_000;
 
   private final LineSpeed speed;
@@ -23,7 +23,7 @@ public final class LineMode {
     this.speed = speed;
   }
 
-  /** Adds to the reason for a failed attempt that the line is slow. */
+  /** Prefixes the reason for a failed attempt with a note that the connection is slow. */
   public static String explain(String reason, RoundTrip trip) {
     return "the line is slow (round trip " + trip.text() + "), and " + reason;
   }
@@ -38,27 +38,32 @@ public final class LineMode {
     return slow;
   }
 
-  /** Whether the line has changed since the connection began. */
+  /** Whether the measured speed no longer matches the mode in which the connection was opened. */
   public boolean isOutdated() {
     return slow != speed.isSlow();
   }
 
-  /** Returns why an outdated connection ends. */
+  /** Returns the reason for reconnecting after the speed has changed. */
   public String change() {
     return slow ? "the line is fast again; reconnecting" : "the line has become slow; reconnecting";
   }
 
-  /** Returns how long a link that stops may still send, given that time on a fast line. */
+  /**
+   * Returns how long a stopping link may still send, given the grace period for a fast connection.
+   */
   public long graceMillis(long fastMillis) {
     return slow && fastMillis > 0 ? Math.max(fastMillis, SLOW_GRACE_MILLIS) : fastMillis;
   }
 
-  /** Returns the limits of the link, given those on a fast line. */
+  /** Returns the link's limits in the current mode, given those for a fast connection. */
   public LinkLimits apply(LinkLimits fast) {
     return slow ? fast.onSlowLine(congested) : fast;
   }
 
-  /** Tells the node when a slow line becomes congested, or has room again. The link's thread. */
+  /**
+   * Notifies the node when a slow connection becomes congested or recovers. Call on the link's
+   * thread.
+   */
   public void queued(long bytes, LinkEvents node) {
     if (slow && congested != (bytes >= SlowLine.CONGESTED_BYTES)) {
       congested = !congested;

@@ -7,49 +7,74 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Measures the line of an MQTT or HTTP link, decides whether it is slow, and derives the timeouts.
+ * Measures the round-trip time of an MQTT or HTTP link, decides whether the connection is slow, and
+ * derives the timeouts.
  *
  * <p>A late answer is weak evidence, because the other end may have been busy. So a line becomes
- * slow only after several. A quick answer proves that the line is fast. The measurements outlast a
- * connection. Any thread; times are monotonic milliseconds.
+ * slow only after several. A quick answer proves that the line is fast. The measurements are kept
+ * across reconnects. Thread-safe; times are monotonic milliseconds.
  */
 public final class LineSpeed {
-  /** A later answer is late. Claims allow 2 s for an entry on a fast link (C-16). */
+  /**
+   * Round-trip time from which a response is considered late. Claims allow 2 s for an entry on a
+   * fast link (C-16).
+   */
   public static final long LATE_MILLIS = 1_500;
 
-  /** The longest wait for a step of a login, unless the line is known to be slow. */
+  /** Maximum timeout for one login step, unless the connection is known to be slow. */
   public static final long LOGIN_MILLIS_MAX = 120_000;
 
-  /** The kernel repeats a SYN ever more rarely, so a longer wait would delay a reconnect. */
+  /**
+   * Maximum TCP connect timeout. The kernel resends a SYN with exponential backoff, so a longer
+   * timeout would delay a reconnect.
+   */
   private static final long DIAL_MILLIS_MAX = 20_000;
 
-  /** Timeouts after attempts that timed out. Short ones recur, since the server may only hang. */
+  /**
+   * Timeout multipliers, used in turn after attempts that timed out. Short timeouts recur because
+   * the server may simply be hung.
+   */
   private static final List<Integer> TIMEOUT_FACTORS = List.of(1, 4, 1, 12);
 
-  /** Round trips in a timeout. TCP needs about as many to resend a packet four times. */
+  /**
+   * Length of a timeout in round trips. TCP needs about this many to resend a packet four times.
+   */
   private static final int TIMEOUT_ROUND_TRIPS = 40;
 
-  /** One TLS record of 16 KiB takes this long at 1,200 bit/s, and arrives all at once. */
+  /**
+   * Minimum timeout on a slow connection. One TLS record of 16 KiB takes this long at 1,200 bit/s,
+   * and arrives all at once.
+   */
   private static final long SLOW_TIMEOUT_MILLIS_MIN = 120_000;
 
   private static final long SLOW_TIMEOUT_MILLIS_MAX = 300_000;
 
-  /** An empty packet and its answer take longer than this at 2,400 bit/s. */
+  /**
+   * Round-trip time below which a small request is considered fast. At 2,400 bit/s, even an empty
+   * packet and its response take longer.
+   */
   private static final long QUICK_MILLIS = 300;
 
-  /** Allows for a geostationary satellite, if the request has {@link #TELLING_BYTES}. */
+  /**
+   * Round-trip time below which a request of at least {@link #TELLING_BYTES} is considered fast.
+   * Allows for a geostationary satellite.
+   */
   private static final long TIMELY_MILLIS = 1_000;
 
   private static final int TELLING_BYTES = 256;
 
-  /** 16 kbit/s. A line that carries more is not narrow. */
+  /** Throughput (16 kbit/s) above which a connection is not considered narrowband. */
   private static final int WIDE_BYTES_PER_MILLI = 2;
 
-  // A line in use becomes slow after so many late answers in a row, over at least this time.
+  // An open connection becomes slow after this many consecutive late responses that span at least
+  // this time.
   private static final int LATE_ANSWERS = 3;
   private static final long LATE_SPAN_MILLIS = 20_000;
 
-  /** Timely answers must last this long to end the slow state, since each change reconnects. */
+  /**
+   * Time without late responses that is required to leave slow mode, since each change of mode
+   * causes a reconnect.
+   */
   private static final long HOLD_MILLIS = 600_000;
 
   private static final int PROBES = 2;
@@ -61,14 +86,14 @@ public final class LineSpeed {
   private long firstLateMono;
   private long lastLateMono;
 
-  // while connecting
+  // state of the connection attempts
   private long attempts;
   private int timeouts;
   private long dialMillis;
 
   /** Sends a small request and waits for the answer. */
   public interface Probe<E extends Exception> {
-    /** Returns how many milliseconds that took. */
+    /** Runs the probe and returns its round-trip time in milliseconds. */
     long run() throws E, InterruptedException;
   }
 
@@ -79,7 +104,10 @@ public final class LineSpeed {
         Math.min(SLOW_TIMEOUT_MILLIS_MAX, TIMEOUT_ROUND_TRIPS * roundTripMillis));
   }
 
-  /** Never treats the line as slow: late answers can only come from a busy machine. */
+  /**
+   * Disables slow mode, for a connection on which late responses can only be caused by a busy
+   * machine.
+   */
   public synchronized void assumeFast() {
     fixed = true;
   }
@@ -88,7 +116,9 @@ public final class LineSpeed {
     return slow && !fixed;
   }
 
-  /** Whether the line is slow, or the connection that is being made suggests it. */
+  /**
+   * Whether slow mode is on, or the current attempt's TCP connect time suggests a slow connection.
+   */
   public synchronized boolean seemsSlow() {
     return (slow || dialMillis >= LATE_MILLIS) && !fixed;
   }
@@ -108,7 +138,7 @@ public final class LineSpeed {
     return roundTrip().filter(RoundTrip::slow);
   }
 
-  /** Returns the timeout for a TCP connection, given that of a fast line. */
+  /** Returns the TCP connect timeout, given the value for a fast connection. */
   public synchronized int dialTimeoutMillis(long fastMillis) {
     return (int)
         (isSlow() ? DIAL_MILLIS_MAX : Math.min(DIAL_MILLIS_MAX, retryTimeoutMillis(fastMillis)));
@@ -119,7 +149,7 @@ public final class LineSpeed {
     return Math.min(LOGIN_MILLIS_MAX, fastMillis * TIMEOUT_FACTORS.get(timeouts));
   }
 
-  /** Returns the timeout for an answer, given that of a fast line. */
+  /** Returns the response timeout, given the value for a fast connection. */
   public synchronized long timeoutMillis(long fastMillis) {
     if (seemsSlow()) {
       return Math.max(fastMillis, slowTimeoutMillis(roundTrip().map(RoundTrip::millis).orElse(0L)));
@@ -129,12 +159,12 @@ public final class LineSpeed {
         : Math.max(fastMillis, TIMEOUT_ROUND_TRIPS * dialMillis);
   }
 
-  /** Returns how many attempts to connect have begun. */
+  /** Returns the number of connection attempts so far. */
   synchronized long attempts() {
     return attempts;
   }
 
-  /** Reports that an attempt to connect begins. */
+  /** Records the start of a connection attempt. */
   public synchronized void dialling() {
     attempts++;
     recentMillis.clear();
@@ -142,7 +172,7 @@ public final class LineSpeed {
     dialMillis = 0;
   }
 
-  /** Reports how long the TCP connection took. Through a proxy it is quick on any line. */
+  /** Records how long the TCP connect took. Through a proxy it is quick even on a slow network. */
   public synchronized void dialled(long millis) {
     dialMillis = millis;
   }
@@ -163,9 +193,9 @@ public final class LineSpeed {
   }
 
   /**
-   * Decides about a new connection, whose first answer took this long.
+   * Decides whether a new connection is slow, given the round-trip time of its first response.
    *
-   * @param probe runs only if a slow server may be the reason
+   * @param probe run only if the delay may be due to a busy server
    */
   public <E extends Exception> void judge(long firstMillis, Probe<E> probe, long monoMillis)
       throws E, InterruptedException {
@@ -187,15 +217,15 @@ public final class LineSpeed {
   }
 
   /**
-   * Reports an answer.
+   * Records the round-trip time of a response.
    *
    * @param requestBytes the size of its request
-   * @param carriedBytes all that the connection sent and received meanwhile
+   * @param carriedBytes total bytes sent and received while waiting for the response
    */
   public synchronized void answered(
       long millis, long requestBytes, long carriedBytes, long monoMillis) {
     if (millis >= LATE_MILLIS && carriedBytes > WIDE_BYTES_PER_MILLI * millis) {
-      return; // it waited behind a backlog or a file
+      return; // The response was queued behind a backlog or a file transfer.
     }
     recentMillis.addLast(millis);
     if (recentMillis.size() > LATE_ANSWERS) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  * node.
  */
 public interface Link {
-  /** Returns the name from the configuration, which is unique in this node. Any thread. */
+  /** Returns the name from the configuration, which is unique in this node. Thread-safe. */
   LinkName name();
 
   /**
@@ -32,7 +32,7 @@ public interface Link {
   LinkLimits limits();
 
   /**
-   * Starts to connect in the background and returns at once.
+   * Starts to connect in the background and returns immediately.
    *
    * @param hello identifies this node to the other side
    * @param events receives everything that the link reports to the node
@@ -48,9 +48,9 @@ public interface Link {
   boolean offer(Outgoing outgoing);
 
   /**
-   * Publishes the health of another node for people, where only this node can report it. Never
-   * blocks and never throws. Does nothing on a link that has no place for it, or where this node
-   * may not write there.
+   * Publishes the health document of another node that only this node can report on. Never blocks
+   * and never throws. Does nothing if the link does not support that, or this node lacks
+   * permission.
    *
    * @param json UTF-8; empty to delete the document
    */
@@ -63,20 +63,23 @@ public interface Link {
   default void listen(Listening listening) {}
 
   /**
-   * Sets which tails a link that is not metered needs; at first none. Each new filter brings the
-   * retained segments that match it. A link may deliver others too if that costs little. Never
-   * blocks.
+   * Sets the log tails to which an unmetered link subscribes; initially none. Each new filter
+   * delivers the retained segments that match it. A link may deliver others too if that costs
+   * little. Never blocks.
    */
   default void readTails(List<TailFilter> filters) {}
 
-  /** Returns the size of the largest packet of a transfer; 0 if it carries none. Any thread. */
+  /**
+   * Returns the maximum size of a transfer packet; 0 if the link does not support transfers.
+   * Thread-safe.
+   */
   default int packetBytesMax() {
     return 0;
   }
 
   /**
-   * Accepts a packet of a transfer for one node on this link, which receives it as a payload of
-   * {@link Channel#FEED}. Never blocks. Any thread.
+   * Accepts a transfer packet for one node on this link, which receives it as a payload of {@link
+   * Channel#FEED}. Never blocks. Thread-safe.
    *
    * @return false if the link is down or has no room now
    */
@@ -85,33 +88,32 @@ public interface Link {
   }
 
   /**
-   * Sets whether this node expects packets of transfers; at first it does not. A link may deliver
-   * them anyway if that costs nothing. Never blocks.
+   * Sets whether this node expects transfer packets; initially it does not. A link may deliver them
+   * anyway if that costs nothing. Never blocks.
    */
   default void expectPackets(boolean expected) {}
 
   /**
-   * Deletes what the transport retains of a node that is gone for good, if the transport does not
-   * do so itself. Never blocks.
+   * Deletes the retained messages of a permanently removed node, if the transport does not do so
+   * itself. Never blocks.
    */
   default void clear(NodeId gone) {}
 
   /**
-   * Deletes what the transport keeps of this node on a channel: the retained payload of this slot,
-   * or else all that it has stored. Never blocks. Does nothing on a link that keeps nothing. Any
-   * thread.
+   * Deletes this node's stored payloads on a channel: that of the given slot on a retained channel,
+   * otherwise all of them. Never blocks. Does nothing if the transport stores nothing. Thread-safe.
    */
   default void erase(Channel channel, int slot) {}
 
   /**
    * Sends accepted payloads for up to {@code graceMillis}, then closes the link. Blocks until it is
-   * closed. Any thread.
+   * closed. Thread-safe.
    */
   void stop(long graceMillis);
 
   /**
    * Closes the link after this node failed. Sends no shutdown notice, so that peers learn from the
-   * transport that the node is gone. Any thread.
+   * transport that the node is gone. Thread-safe.
    */
   default void abandon() {
     stop(0);
@@ -119,41 +121,43 @@ public interface Link {
 
   /**
    * Makes the transport report this node as gone until {@link #resume}, because the node hangs.
-   * Never blocks. Any thread.
+   * Never blocks. Thread-safe.
    */
   default void suspend() {}
 
   /**
    * Reconnects after {@link #suspend}. The node then sends its retained payloads again. Never
-   * blocks. Any thread.
+   * blocks. Thread-safe.
    */
   default void resume() {}
 
-  /** Returns the current state and counters. Never blocks. Any thread. */
+  /** Returns the current state and counters. Never blocks. Thread-safe. */
   LinkStatus status();
 
   /**
-   * Returns how much of a radio channel this node has used; empty for links without a radio. Any
-   * thread.
+   * Returns how much of a radio channel this node has used; empty for links without a radio.
+   * Thread-safe.
    */
   default Optional<Airtime> airtime() {
     return Optional.empty();
   }
 
-  /** Returns what the link's radio tells of itself, while it works. Any thread. */
+  /**
+   * Returns the state that the link's radio reports; empty without a working radio. Thread-safe.
+   */
   default Optional<RadioState> radio() {
     return Optional.empty();
   }
 
   /**
-   * Returns whether the link is down because the other side does not let this node in, with the
-   * words that it sent; they may be empty. Any thread.
+   * Returns the other side's message, possibly an empty string, if the link is down because this
+   * node was denied access. Thread-safe.
    */
   default Optional<String> denial() {
     return Optional.empty();
   }
 
-  /** Returns the payloads that the link could not send although it is up. Any thread. */
+  /** Returns the payloads that the link could not send although it is up. Thread-safe. */
   default List<SetAside> setAside() {
     return List.of();
   }

@@ -13,8 +13,8 @@ public interface LinkEvents {
   void up();
 
   /**
-   * Reports that a link which is up has a new share of its channel, or a new state of its slow
-   * line, in {@link Link#limits}.
+   * Reports that {@link Link#limits} changed while the link is up, because its channel share or the
+   * state of its slow connection changed.
    */
   default void paced() {}
 
@@ -26,7 +26,7 @@ public interface LinkEvents {
   void down(String reason);
 
   /**
-   * Passes a payload from another node on.
+   * Delivers a payload from another node.
    *
    * @return false if the node's inbox was full and the payload was dropped; peers resend it after
    *     they compared digests
@@ -35,7 +35,7 @@ public interface LinkEvents {
 
   /**
    * Returns whether the node waits for an enrolment message: a request to join, or an answer. A
-   * metered link receives them only then, and asks every second.
+   * metered link receives them only then, and polls this method every second.
    */
   default boolean awaitsEnrolment() {
     return false;
@@ -50,8 +50,7 @@ public interface LinkEvents {
   void vanished(NodeId node, long session);
 
   /**
-   * Passes on a health document that was published for people under a node's name. Anyone may have
-   * written it.
+   * Delivers a health document that was published under a node's name. Anyone may have written it.
    *
    * @param retained whether the transport stored it, so it may be stale
    * @param health the unchecked payload, normally JSON; empty if the document was deleted

@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param sinceWallMillis when the link entered this state
  * @param refusedFrames payloads that the link or the transport refused, in both directions
  * @param found whether the node discovered the link itself, so that no configuration names it
- * @param wireBytes estimate of everything that the link moved since it was made, see {@link
- *     Traffic}; 0: not known
+ * @param wireBytes estimated total traffic since the link was created (see {@link Traffic}); 0 if
+ *     unknown
  * @param roundTrip how long the other end takes to answer, if the link measures that
  */
 public record LinkStatus(
@@ -40,11 +40,11 @@ public record LinkStatus(
     UP,
     CONNECTING,
     DOWN,
-    /** No carried medium is present, which is normal most of the time. */
+    /** The removable drive is not plugged in, which is normal most of the time. */
     AWAY
   }
 
-  /** The status of a configured link. */
+  /** Creates the status of a configured link. */
   public LinkStatus(
       LinkName name,
       String kind,
@@ -74,7 +74,7 @@ public record LinkStatus(
         false);
   }
 
-  /** The status of a link that does not count its bytes on the wire. */
+  /** Creates the status of a link that does not count its bytes on the wire. */
   public LinkStatus(
       LinkName name,
       String kind,
@@ -106,7 +106,7 @@ public record LinkStatus(
         0);
   }
 
-  /** The status of a link that does not measure its round trip. */
+  /** Creates the status of a link that does not measure its round trip. */
   public LinkStatus(
       LinkName name,
       String kind,
@@ -140,7 +140,7 @@ public record LinkStatus(
         Optional.empty());
   }
 
-  /** Whether the other end answers, but over a slow line. */
+  /** Whether the other end responds, but the connection is slow. */
   public boolean isSlow() {
     return roundTrip.filter(RoundTrip::slow).isPresent();
   }

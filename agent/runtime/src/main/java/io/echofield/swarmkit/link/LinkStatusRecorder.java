@@ -6,13 +6,13 @@ import io.echofield.swarmkit.link.LinkStatus.State;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Collects the state and counters of one link for its {@link Link#status}. Any thread. */
+/** Collects the state and counters of one link for its {@link Link#status}. Thread-safe. */
 public final class LinkStatusRecorder {
-  // fixed
+  // Set at construction.
   private final LinkName name;
   private final String kind;
 
-  // since the link was made
+  // counters since the link was created
   private final LongAdder sentFrames = new LongAdder();
   private final LongAdder sentBytes = new LongAdder();
   private final HourlySum sentLately = new HourlySum();
@@ -22,7 +22,7 @@ public final class LinkStatusRecorder {
   private final Traffic traffic = new Traffic();
   private final LineSpeed speed = new LineSpeed();
 
-  // guarded by this
+  // Guarded by this.
   private String address;
   private State state = State.CONNECTING;
   private String reason = "not connected yet";
@@ -32,10 +32,7 @@ public final class LinkStatusRecorder {
   private boolean found;
   private Optional<String> denial = Optional.empty();
 
-  /**
-   * Returns when the state was entered. If the wall clock was set since then, counts back from the
-   * current time.
-   */
+  /** Wall-clock time at which the current state was entered. */
   private long sinceWallMillis = System.currentTimeMillis();
 
   private long sinceNanos = System.nanoTime();
@@ -77,8 +74,7 @@ public final class LinkStatusRecorder {
   /**
    * Enters {@link State#DOWN}.
    *
-   * @return whether that is news, so that the link should log it: it was not down yet, or for
-   *     another reason
+   * @return whether the state or the reason changed, in which case the link should log it
    */
   public synchronized boolean down(String why, String whatNext) {
     boolean news = state != State.DOWN || !reason.equals(why);
@@ -86,7 +82,7 @@ public final class LinkStatusRecorder {
     return news;
   }
 
-  /** As {@link #down(String, String)}; {@code denied}: see {@link Link#denial}. */
+  /** Like {@link #down(String, String)}. For {@code denied}, see {@link Link#denial}. */
   public synchronized boolean down(String why, String whatNext, Optional<String> denied) {
     boolean news = down(why, whatNext);
     denial = denied;
@@ -107,7 +103,7 @@ public final class LinkStatusRecorder {
     address = where;
   }
 
-  /** Marks a link that the node discovered itself, so that no configuration names it. */
+  /** Marks the link as discovered rather than configured. */
   public synchronized void markFound() {
     found = true;
   }
@@ -137,7 +133,7 @@ public final class LinkStatusRecorder {
     return traffic;
   }
 
-  /** Returns the measurements of the link's line. */
+  /** Returns the link's speed measurements. */
   public LineSpeed speed() {
     return speed;
   }
@@ -155,8 +151,8 @@ public final class LinkStatusRecorder {
 
   public synchronized LinkStatus status() {
     Optional<RoundTrip> roundTrip = speed.roundTrip();
-    // A login takes a minute on a slow line. The last attempt's timeout would mislead meanwhile,
-    // unless that attempt got as far.
+    // A login takes a minute on a slow connection. Showing the previous attempt's timeout meanwhile
+    // would mislead, unless that attempt also reached the server.
     boolean loggingIn =
         state == State.DOWN
             && !reachedOverSlowLine
@@ -180,7 +176,10 @@ public final class LinkStatusRecorder {
         roundTrip);
   }
 
-  /** If the wall clock was set since, the time is counted back from now. */
+  /**
+   * Returns when the current state was entered. If the wall clock was set since then, counts back
+   * from the current time.
+   */
   private long since() {
     long ageMillis = (System.nanoTime() - sinceNanos) / 1_000_000L;
     long counted = System.currentTimeMillis() - ageMillis;

@@ -15,14 +15,14 @@ public final class LinkThread {
   private volatile boolean stopping;
   private volatile long graceEndMillis;
 
-  /** What the thread does. */
+  /** The main loop of a link's thread. */
   public interface Work {
-    /** Returns soon after {@link #isStopping} turns true. */
+    /** Runs the link. Must return soon after {@link #isStopping} becomes true. */
     void run() throws InterruptedException;
   }
 
   /**
-   * @param recorder of the link, which shows it as stopped when the thread ends
+   * @param recorder the link's status recorder, which is set to stopped when the thread ends
    */
   public LinkThread(LinkStatusRecorder recorder) {
     this.recorder = recorder;
@@ -70,7 +70,7 @@ public final class LinkThread {
     }
   }
 
-  /** Ends the current or next {@link #sleep}. Any thread. */
+  /** Ends the current or next {@link #sleep}. Thread-safe. */
   public void wake() {
     wakes.release();
   }
@@ -97,7 +97,7 @@ public final class LinkThread {
     }
   }
 
-  /** Asks the thread to end; it may still send for {@code graceMillis}. Any thread. */
+  /** Asks the thread to end; it may still send for {@code graceMillis}. Thread-safe. */
   public void requestStop(long graceMillis) {
     graceEndMillis = monoMillis() + graceMillis;
     stopping = true;
@@ -126,7 +126,7 @@ public final class LinkThread {
     return stopping && monoMillis() >= graceEndMillis;
   }
 
-  /** Milliseconds of a clock that is never set. */
+  /** Returns the monotonic time in milliseconds. */
   public static long monoMillis() {
     return System.nanoTime() / 1_000_000;
   }

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 
 /** Where a radio is connected. */
 public sealed interface RadioAddress {
-  /** Returns the address as the configuration has it. */
+  /** Returns the address as written in the configuration. */
   String text();
 
-  /** The only radio on USB. */
+  /** The radio on USB, if exactly one is connected. */
   record Usb() implements RadioAddress {
     @Override
     public String text() {
@@ -23,7 +23,7 @@ public sealed interface RadioAddress {
     }
   }
 
-  /** A radio with Wi-Fi or Ethernet, or its firmware as a program. */
+  /** A radio reached over Wi-Fi or Ethernet, or its firmware running as a program. */
   record Network(String host, int port) implements RadioAddress {
     public static final int PORT_DEFAULT = 4403;
 

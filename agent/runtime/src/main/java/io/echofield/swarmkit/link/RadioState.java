@@ -1,20 +1,22 @@
 package io.echofield.swarmkit.link;
 
 /**
- * What a link knows of a radio that tells its settings and its load.
+ * The settings and channel load that a radio reports.
  *
  * @param device board and firmware
- * @param air region, preset, frequency, channel and a mark of its key: equal on all machines that
- *     can hear each other
- * @param channelIndex the radio's place for the channel
+ * @param air region, preset, frequency, channel and key fingerprint; equal on all machines that can
+ *     reach each other
+ * @param channelIndex index of the channel in the radio's channel list
  * @param removal the command that removes the channel; empty if the link did not add it
- * @param busyPercent of the last minute in which anyone sent
- * @param sentPercent of the last hour in which the radio sent, for others too
- * @param allowedPercent of an hour in which its region lets it send
- * @param sharePercent of the channel that this node takes at present
- * @param framesPerHour whole frames that this share carries
- * @param skippedBytes log text and junk from the port, since the link was made
- * @param brokenReports messages of the radio that were cut off or damaged, since then
+ * @param busyPercent share of the last minute in which any radio was transmitting
+ * @param sentPercent share of the last hour in which this radio was transmitting, including relayed
+ *     packets
+ * @param allowedPercent hourly duty cycle limit of the radio's region
+ * @param sharePercent share of the channel that this node currently uses
+ * @param framesPerHour number of full frames per hour that fit into this node's share
+ * @param skippedBytes bytes of log text and noise read from the port since the link was created
+ * @param brokenReports number of truncated or damaged messages from the radio since the link was
+ *     created
  */
 public record RadioState(
     String device,

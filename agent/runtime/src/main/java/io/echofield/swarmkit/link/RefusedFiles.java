@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.link;
 
 /**
- * Decides when the refused files of a folder are worth a line in the log: when there are the first
- * ones, whenever their number has doubled, and when none is left. Not thread-safe.
+ * Decides when to log the refused files of a folder: when the first ones appear, whenever their
+ * number has doubled, and when none is left. Not thread-safe.
  */
 public final class RefusedFiles {
   private long logged;

@@ -5,10 +5,10 @@ import io.echofield.swarmkit.core.text.Texts;
 /**
  * How long the other end of a link takes to answer.
  *
- * @param slow whether the link treats its line as slow
+ * @param slow whether the link is in slow mode
  */
 public record RoundTrip(long millis, boolean slow) {
-  /** Returns the time for people, as in {@code 40 ms} or {@code 5.2 s}. */
+  /** Formats the time, as in {@code 40 ms} or {@code 5.2 s}. */
   public String text() {
     return millis < 1_000 ? millis + " ms" : Texts.format("%.1f s", millis / 1_000.0);
   }

@@ -12,39 +12,45 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures how long a thread has been waiting for one answer. Calls to a dead disk or network share
  * neither fail nor return.
  *
- * <p>A busy machine is no dead disk: a thread that used its processor or waited for one is not
- * silent. It counts calls of {@link #look} and reads no clock: while a machine sleeps, or a
- * debugger stops the process, nothing is counted. One thread calls {@link #look}; the watched
- * thread calls the other methods.
+ * <p>A thread that was running or waiting for a CPU is not stalled, so a busy machine is not
+ * mistaken for a dead disk. The timer counts calls of {@link #look} instead of reading a clock, so
+ * no time passes while the machine sleeps or a debugger stops the process. One thread calls {@link
+ * #look}; the watched thread calls the other methods.
  */
 public final class StallTimer {
   /** Interval at which {@link #look} must be called. */
   public static final long LOOK_MILLIS = 5_000;
 
   /**
-   * A disk or share that does not answer for longer counts as gone. A sleeping disk needs about 10
-   * s to spin up, and Linux itself gives a disk 30 s for a command.
+   * Time without a response after which a disk or network share is considered dead. A sleeping disk
+   * needs about 10 s to spin up, and Linux itself gives a disk 30 s for a command.
    */
   public static final long SILENT_MILLIS_MAX = 30_000;
 
-  /** A thread that works less between two calls waits for something else than a processor. */
+  /**
+   * Minimum time spent running or waiting for a CPU between two checks. A thread with less is
+   * blocked on something else.
+   */
   private static final long WORK_NANOS_MIN = LOOK_MILLIS * 10_000;
 
   /** Odd while the watched thread is waiting; changes with each answer. */
   private final AtomicLong steps = new AtomicLong();
 
-  // used only by look()
+  // used only by the checking thread
   private long seen;
   private int looks;
   private long workNanos;
 
-  /** Set by the watched thread: no other one can find out where the kernel counts its work. */
+  /**
+   * The watched thread. It sets this field itself, because no other thread can find its {@code
+   * schedstat} file.
+   */
   private volatile Watched watched = new Watched(Optional.empty(), Optional.empty());
 
   /**
-   * A thread; empty before the first one.
+   * The watched thread, if there is one yet, and its scheduler statistics.
    *
-   * @param work the file with the kernel's count of its work; empty where there is none
+   * @param work the thread's {@code schedstat} file; empty if the system has none
    */
   private record Watched(Optional<Thread> thread, Optional<Path> work) {
     private static final Path PROC = Path.of("/proc");
@@ -52,15 +58,16 @@ public final class StallTimer {
     static Watched ofThisThread() {
       Optional<Path> work = Optional.empty();
       try {
-        Path own = Files.readSymbolicLink(PROC.resolve("thread-self")); // PROCESS/task/THREAD
+        // The link's target is PID/task/TID.
+        Path own = Files.readSymbolicLink(PROC.resolve("thread-self"));
         work = Optional.of(PROC.resolve(own).resolve("schedstat")).filter(Files::isReadable);
       } catch (IOException e) {
-        // Not Linux.
+        // Only Linux has /proc/thread-self.
       }
       return new Watched(Optional.of(Thread.currentThread()), work);
     }
 
-    /** Returns the time that it worked and waited for a processor; 0 if unknown. */
+    /** Returns the time that the thread spent running or waiting for a CPU; 0 if unknown. */
     long workNanos() {
       if (work.isEmpty()) {
         return 0;
@@ -69,12 +76,12 @@ public final class StallTimer {
         String[] times = Files.readString(work.get()).split(" ");
         return Long.parseLong(times[0]) + Long.parseLong(times[1]);
       } catch (IOException e) {
-        return 0; // it has ended
+        return 0; // The thread has ended.
       }
     }
   }
 
-  /** The watched thread starts to wait; no effect if it already does. */
+  /** Records that the calling thread starts to wait. Has no effect if it is already waiting. */
   public void begin() {
     if (!watched.thread().equals(Optional.of(Thread.currentThread()))) {
       watched = Watched.ofThisThread();
@@ -84,21 +91,21 @@ public final class StallTimer {
     }
   }
 
-  /** The watched thread no longer waits; no effect if it did not. */
+  /** Records that the watched thread has stopped waiting. Has no effect if it was not waiting. */
   public void end() {
     if (isOdd(steps.get())) {
       steps.incrementAndGet();
     }
   }
 
-  /** An answer arrived, and the watched thread waits for the next one. */
+  /** Records that a response arrived and the watched thread is waiting for the next one. */
   public void answered() {
     steps.addAndGet(2);
   }
 
   /**
-   * Returns for how many milliseconds at least no answer has arrived. Call it every {@link
-   * #LOOK_MILLIS}.
+   * Returns a lower bound for the duration of the current stall, in milliseconds. Call it every
+   * {@link #LOOK_MILLIS}.
    */
   public long look() {
     long now = steps.get();

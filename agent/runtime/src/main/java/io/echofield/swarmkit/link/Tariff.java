@@ -3,17 +3,17 @@ package io.echofield.swarmkit.link;
 import java.math.BigDecimal;
 
 /**
- * A link on which each byte costs money.
+ * The data plan of a metered link.
  *
- * @param monthBytesMax budget of a calendar month, both directions together; 0: none
+ * @param monthBytesMax data budget per calendar month, both directions together; 0 for no budget
  */
 public record Tariff(long monthBytesMax) {
-  /** Without a budget. */
+  /** The tariff of a metered link without a budget. */
   public static final Tariff OPEN = new Tariff(0);
 
   /**
-   * What a link moves in a month if the node is as sparing as it can be and has no tasks: a smaller
-   * budget cannot last.
+   * Monthly traffic of a node that has no tasks and saves as much data as it can. A smaller budget
+   * cannot last the month.
    */
   public static final long ALIVE_MONTH_BYTES = 6_000_000;
 
@@ -31,7 +31,7 @@ public record Tariff(long monthBytesMax) {
     return monthBytesMax > 0;
   }
 
-  /** Returns how the setting {@code metered} says it: {@code true} or {@code 50 MB a month}. */
+  /** Returns the value of the setting {@code metered}: {@code true} or {@code 50 MB a month}. */
   public String text() {
     if (!hasBudget()) {
       return "true";

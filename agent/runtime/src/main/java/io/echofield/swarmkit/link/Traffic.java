@@ -3,8 +3,8 @@ package io.echofield.swarmkit.link;
 import java.util.function.LongSupplier;
 
 /**
- * Estimates what one link moves on the wire, in both directions together, as the provider of a
- * mobile line counts it. Any thread.
+ * Estimates a link's traffic on the wire, in both directions together, as a cellular provider
+ * counts it. Thread-safe.
  *
  * <p>A program sees only what it writes to a connection and reads from it. To these bytes this
  * class adds, with the constants below,
@@ -20,59 +20,70 @@ import java.util.function.LongSupplier;
  *   <li>the packets that open and close a connection, and the handshake of TLS.
  * </ul>
  *
- * <p>It leaves out lost packets, attempts to connect that fail, and the look-up of names.
+ * <p>The estimate excludes lost packets, failed connection attempts and DNS lookups.
  */
 public final class Traffic {
   /** Headers of IPv4 (20) and TCP (20) with time stamps (12). IPv6 has 20 more. */
   static final int HEADER_BYTES = 52;
 
-  /** What fits into a packet of 1,500 bytes. */
+  /** TCP payload size of a 1,500-byte packet. */
   static final int PACKET_BYTES = 1_448;
 
-  /** TLS 1.3: header 5, type 1, checksum 16, and the 16 zeros that Java appends. */
+  /**
+   * Overhead of a sent TLS 1.3 record: header 5, type 1, checksum 16, and the 16 zeros that Java
+   * appends.
+   */
   static final int RECORD_WRITTEN_BYTES = 38;
 
-  /** The same from a peer: 22 if it uses OpenSSL, 38 if it uses Java. */
+  /** Average overhead of a received TLS record: 22 bytes from OpenSSL, 38 from Java. */
   static final int RECORD_READ_BYTES = 30;
 
   static final int RECORD_BYTES_MAX = 16_384;
 
-  /** Three packets open a connection and three close it; the first two have more options. */
+  /**
+   * Overhead of a TCP connection: three packets open it and three close it; the first two have more
+   * options.
+   */
   static final int CONNECTION_BYTES = 6 * HEADER_BYTES + 2 * 8;
 
   /**
-   * Greetings, certificates and tickets, with their packets: 3,000 bytes with a certificate that
-   * signs itself, up to 6,000 with those of public authorities.
+   * Typical size of a TLS handshake, including packet headers: 3,000 bytes with a self-signed
+   * certificate, up to 6,000 with a public CA's chain.
    */
   static final int HANDSHAKE_BYTES = 4_000;
 
-  /** Reads at most this far apart belong to one burst. */
+  /** Maximum gap between reads that belong to the same burst. */
   static final long READ_GAP_MILLIS = 3;
 
-  /** How long a machine waits for something to send before it only acknowledges. */
+  /**
+   * TCP's delayed ACK timeout: how long a machine waits for outgoing data before it sends a bare
+   * ACK.
+   */
   static final long DELAYED_MILLIS = 40;
 
-  /** The longest way to a peer and back, by satellite. */
+  /** Maximum assumed round-trip time, which is that of a satellite link. */
   static final long RETURN_MILLIS_MAX = 1_000;
 
   private static final long NEVER = Long.MIN_VALUE / 2;
 
-  /** The messages of one direction, as the side that acknowledges them treats them. */
+  /** Models how the receiver acknowledges the messages of one direction. */
   private static final class Direction {
-    /** When the last message went this way; NEVER if it was answered. */
+    /** Time of the last message in this direction; NEVER if it was answered. */
     long openMillis = NEVER;
 
-    /** Whether the last message was answered at once: then Linux expects the same of the next. */
+    /**
+     * Whether the last message was answered immediately, in which case Linux delays the next ACK.
+     */
     boolean talks;
 
     void message(long nowMillis, long waitMillis) {
       if (openMillis != NEVER && nowMillis - openMillis > waitMillis) {
-        talks = false; // the one before was never answered
+        talks = false; // The previous message was never answered.
       }
       openMillis = nowMillis;
     }
 
-    /** Returns whether this answer saved an acknowledgement of its own. */
+    /** Records an answer and returns whether it made a separate ACK packet unnecessary. */
     boolean answer(long nowMillis, long waitMillis) {
       if (openMillis == NEVER) {
         return false;
@@ -87,17 +98,17 @@ public final class Traffic {
 
   private final LongSupplier monoMillis;
 
-  // guarded by this
+  // Guarded by this.
   private long bytes;
   private boolean secure;
   private Direction out = new Direction();
   private Direction in = new Direction();
   private long readMillis = NEVER;
 
-  /** The fastest answer on this connection: the way to the peer and back. */
+  /** Shortest round-trip time seen on this connection. */
   private long returnMillis;
 
-  /** The bytes that are being read without a pause, and the records that brought them. */
+  /** Bytes read in the current burst. The next field counts its TLS records. */
   private long burst;
 
   private long burstRecords;
@@ -111,7 +122,7 @@ public final class Traffic {
     this.monoMillis = monoMillis;
   }
 
-  /** Counts a new connection; {@code tls}: with a handshake of TLS. */
+  /** Counts a new connection, including a TLS handshake if {@code tls} is true. */
   public synchronized void connected(boolean tls) {
     bytes += CONNECTION_BYTES + (tls ? HANDSHAKE_BYTES : 0);
     secure = tls;
@@ -171,7 +182,7 @@ public final class Traffic {
   /**
    * Returns the bytes of one burst in either direction, with its acknowledgements.
    *
-   * @param recordBytes what TLS adds
+   * @param recordBytes total overhead of the TLS records
    */
   private long onWire(long count, long recordBytes) {
     long sealed = secure ? count + recordBytes : count;

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * A program with its arguments, written on one line but never read by a shell.
  *
  * <p>Spaces separate the arguments; single or double quotes keep spaces together. {@code {port}}
- * stands for the parameter {@code port}, whose value stays one argument whatever it contains. Pure.
+ * stands for the parameter {@code port}, whose value stays one argument whatever it contains. Has
+ * no side effects.
  *
  * @param words the absolute path of the program, then its arguments
  */
@@ -32,8 +33,8 @@ public record CommandLine(List<String> words) {
   }
 
   /**
-   * Reads a line. The reason for a refusal either follows the name of the setting or is a sentence
-   * of its own.
+   * Parses a command line. An error message is either worded to follow the setting's name, or a
+   * complete sentence.
    */
   public static Decoded<CommandLine> read(String text) {
     if (text.length() > CHARACTERS_MAX || CONTROL.matcher(text).find()) {
@@ -66,7 +67,7 @@ public record CommandLine(List<String> words) {
                 Matcher.quoteReplacement(found.group(1) == null ? found.group(2) : found.group(1)));
   }
 
-  /** Returns the names of the parameters that it needs, sorted. */
+  /** Returns the names of the placeholders, sorted. */
   public Set<String> places() {
     Set<String> places = new TreeSet<>();
     words.forEach(
@@ -74,7 +75,7 @@ public record CommandLine(List<String> words) {
     return places;
   }
 
-  /** Returns the parameters that follow a slash: a value there could lead to another folder. */
+  /** Returns the placeholders that follow a slash, where a value could escape to another folder. */
   public Set<String> placesInPaths() {
     Set<String> places = new TreeSet<>();
     for (String word : words) {

@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Makes named threads that do not keep the process alive. */
+/** Creates named daemon threads and executors. */
 public final class Daemons {
   private Daemons() {}
 
@@ -37,8 +37,8 @@ public final class Daemons {
   }
 
   /**
-   * Returns one thread that exists only while it has work. Work that comes after its shutdown is
-   * dropped.
+   * Returns an executor whose single thread exists only while it has work. Tasks submitted after
+   * shutdown are dropped.
    */
   public static ExecutorService onDemand(String name) {
     return new ThreadPoolExecutor(
@@ -51,7 +51,10 @@ public final class Daemons {
         new ThreadPoolExecutor.DiscardPolicy());
   }
 
-  /** Waits for a thread to end, 1 ms at least. An interrupt ends the wait and stays set. */
+  /**
+   * Waits for a thread to end, with a timeout of at least 1 ms. An interrupt ends the wait, and the
+   * interrupt flag stays set.
+   */
   public static void awaitEnd(Thread thread, long millisMax) {
     try {
       thread.join(Math.max(1, millisMax));
@@ -60,7 +63,7 @@ public final class Daemons {
     }
   }
 
-  /** Waits for a signal. An interrupt ends the wait and stays set. */
+  /** Waits for a latch. An interrupt ends the wait, and the interrupt flag stays set. */
   public static void await(CountDownLatch signal, long millisMax) {
     try {
       boolean unused = signal.await(millisMax, TimeUnit.MILLISECONDS);
@@ -78,7 +81,8 @@ public final class Daemons {
   }
 
   /**
-   * Waits for an executor that was shut down. An interrupt ends the wait and stays set.
+   * Waits for an executor that was shut down. An interrupt ends the wait, and the interrupt flag
+   * stays set.
    *
    * @return whether its work has ended
    */

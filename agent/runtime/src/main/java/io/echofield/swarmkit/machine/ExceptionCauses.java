@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.machine;
 
-/** Finds out why a call failed: libraries wrap the exception that says it. */
+/** Searches the cause chain of an exception, since libraries wrap the original one. */
 public final class ExceptionCauses {
   private ExceptionCauses() {}
 

@@ -10,9 +10,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 
-/** Failures of the file system in words: Java's own messages are often just the path. */
+/** Describes file system errors for users. Java's own messages are often just the path. */
 public final class FileErrors {
-  /** With less space than this, even a small file may not fit. */
+  /** Free space below which a disk is considered full, since even a small file may not fit. */
   private static final long LITTLE_BYTES = 64 << 10;
 
   private FileErrors() {}
@@ -35,7 +35,7 @@ public final class FileErrors {
     if (e instanceof AccessDeniedException) {
       return "check its owner and permissions";
     }
-    // The message would say it too, but in the language of the machine.
+    // Query the file system instead of parsing the exception's message, which is localised.
     try {
       FileStore disk = Files.getFileStore(nearestFolder(target.toAbsolutePath()));
       if (disk.isReadOnly()) {
@@ -49,7 +49,7 @@ public final class FileErrors {
     }
   }
 
-  /** A folder itself, or the nearest above it that this user can see. */
+  /** Returns the folder itself, or else its nearest ancestor that this user can see. */
   public static Path nearestFolder(Path folder) {
     Path there = folder;
     while (!Files.isDirectory(there) && there.getParent() != null) {

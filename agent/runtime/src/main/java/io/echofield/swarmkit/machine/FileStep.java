@@ -2,7 +2,7 @@ package io.echofield.swarmkit.machine;
 
 import java.io.IOException;
 
-/** A step that a full disk or a missing permission may prevent. */
+/** A file operation that may fail, for example on a full disk or without permission. */
 public interface FileStep {
   void run() throws IOException;
 }

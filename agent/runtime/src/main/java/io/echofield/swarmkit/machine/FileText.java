@@ -20,22 +20,25 @@ import java.util.regex.Pattern;
  * is.
  */
 public final class FileText {
-  /** Stands for bytes that are not text, in the result of a lenient method. */
+  /** The character that the lenient methods substitute for undecodable bytes. */
   public static final char UNREADABLE = '\uFFFD';
 
-  /** Files that were joined with {@code cat} have a mark at the beginning of each part. */
+  /**
+   * Matches byte order marks at the start of any line. Files joined with {@code cat} have one per
+   * part.
+   */
   private static final Pattern MARKS = Pattern.compile("(?m)^\uFEFF+");
 
   private FileText() {}
 
-  /** The bytes are not text; the message has the reason and what to do. */
+  /** Thrown when a file is not valid text. The message gives the reason and advice. */
   public static final class NoTextException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final int line;
     private final int column;
 
-    /** What is wrong at the end of {@code before}. */
+    /** Creates the exception for an error that follows the valid text {@code before}. */
     private NoTextException(String before, String message) {
       super(message);
       String text = plain(before);
@@ -43,18 +46,18 @@ public final class FileText {
       column = text.length() - text.lastIndexOf('\n');
     }
 
-    /** Counts from 1. */
+    /** Returns the 1-based line number of the error. */
     public int line() {
       return line;
     }
 
-    /** Counts from 1. */
+    /** Returns the 1-based column of the error. */
     public int column() {
       return column;
     }
   }
 
-  /** A file is longer than its reader allows. Nothing of it is used. */
+  /** Thrown when a file exceeds the size limit. None of its content is used. */
   public static final class TooLongException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -102,8 +105,8 @@ public final class FileText {
   }
 
   /**
-   * Returns a text with its own line ends, for one that is known by its hash. Removes only the
-   * first byte order mark.
+   * Decodes text without changing its line endings, for content that is identified by its hash.
+   * Removes only the first byte order mark.
    *
    * @throws NoTextException if the bytes are not text
    */

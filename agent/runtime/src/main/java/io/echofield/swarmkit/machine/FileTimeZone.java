@@ -24,7 +24,10 @@ import java.util.TreeMap;
 final class FileTimeZone extends TimeZone {
   private static final long serialVersionUID = 1L;
 
-  /** The start of 2025. Earlier differences do not matter, and the clock may not be set. */
+  /**
+   * The time from which zone rules are compared: the start of 2025. Earlier differences do not
+   * matter, and the clock may not be set.
+   */
   private static final Instant COMPARED_FROM = Instant.ofEpochSecond(1_735_689_600);
 
   private final ZoneId zone;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Lists folders whose entries fit into memory, in the order of the names. */
+/** Lists the entries of a folder, sorted by name. They must fit into memory. */
 public final class FolderListing {
   private FolderListing() {}
 

@@ -15,7 +15,7 @@ public final class FolderRemoval extends SimpleFileVisitor<Path> {
 
   /**
    * Deletes a folder, if it exists. Deletes symbolic links without following them. Files that
-   * vanish meanwhile are no error.
+   * vanish meanwhile are ignored.
    */
   public static void remove(Path folder) throws IOException {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {

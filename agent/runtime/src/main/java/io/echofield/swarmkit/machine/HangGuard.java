@@ -42,7 +42,7 @@ public final class HangGuard {
       }
       throw new IOException(e.getCause());
     } finally {
-      thread.interrupt(); // no effect on one that has ended
+      thread.interrupt(); // Interrupting a finished thread has no effect.
     }
   }
 }

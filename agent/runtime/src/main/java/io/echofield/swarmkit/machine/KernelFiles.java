@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads the text files of the kernel, and notes like them. Processes and devices come and go. A
- * missing or unreadable file counts as empty.
+ * Reads text files in /proc and /sys, and similar status files. Processes and devices can
+ * disappear, so a missing or unreadable file is treated as empty.
  */
 public final class KernelFiles {
-  /** Most bytes that are read of a file; /proc/meminfo has about 1,500. */
+  /** Maximum number of bytes read from a file; /proc/meminfo has about 1,500. */
   private static final int FILE_BYTES_MAX = 16_384;
 
   private KernelFiles() {}
@@ -38,17 +38,17 @@ public final class KernelFiles {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      // Its process has ended or belongs to another user, or this system has no such file.
+      // The file's process has ended or belongs to another user, or this system has no such file.
       return "";
     }
   }
 
-  /** Reads a table whose columns are separated by blanks. */
+  /** Reads a table whose columns are separated by whitespace. */
   public static List<String[]> rows(Path file) {
     return whole(file).lines().map(line -> line.strip().split("\\s+")).toList();
   }
 
-  /** Returns a word behind the title of a line, such as {@code Uid:}; 0 is the first word. */
+  /** Returns the word at a 0-based index after a line's label, such as {@code Uid:}. */
   public static Optional<String> word(String text, String title, int index) {
     return text.lines()
         .filter(line -> line.startsWith(title))
@@ -56,7 +56,7 @@ public final class KernelFiles {
         .findFirst();
   }
 
-  /** Reads a file that contains one whole number. */
+  /** Reads a file that contains one integer. */
   public static OptionalLong number(Path file) {
     try {
       Optional<String> text = text(file);

@@ -12,8 +12,8 @@ import java.util.TimeZone;
 /**
  * Gives Java the time zone that other programs of this machine have: that of {@code TZ}, or else of
  * {@code /etc/localtime}. Java 17 prefers {@code /etc/timezone}, which {@code timedatectl} may
- * leave as it was, and reads it only once. Its own rules may also be older than the machine's. Any
- * thread.
+ * leave as it was, and reads it only once. Its own rules may also be older than the machine's.
+ * Thread-safe.
  */
 public final class MachineZone {
   private static final String PROPERTY = "user.timezone";
@@ -27,7 +27,7 @@ public final class MachineZone {
 
   private MachineZone() {}
 
-  /** Makes the default zone follow the machine's from now on, unless an option of Java sets it. */
+  /** Makes the default zone follow the machine's from now on, unless a JVM option sets it. */
   public static synchronized void follow() {
     follows = System.getProperty(PROPERTY, "").isEmpty();
     update();
@@ -39,7 +39,7 @@ public final class MachineZone {
     return ZoneId.systemDefault();
   }
 
-  /** Returns the usual name in the ID of a zone, which may also identify its rules. */
+  /** Returns a zone's name from its ID, without the hash suffix that identifies custom rules. */
   public static String nameOf(String id) {
     return id.replaceFirst("~\\p{XDigit}+$", "");
   }
@@ -65,9 +65,9 @@ public final class MachineZone {
   }
 
   /**
-   * Returns the name of a zone file. A copy, or a file that a container has mounted over UTC, gets
-   * that of a zone with the same rules, or at least the same last line, which has those of today
-   * (RFC 8536, 3.3).
+   * Returns the zone name for a zone file. For a copy, or a file that a container has mounted over
+   * UTC, returns the name of a zone with the same rules, or at least the same last line, which
+   * holds the current rules (RFC 8536, 3.3).
    */
   static Optional<String> name(Path file, String rules, Path zones) {
     String today = rules.substring(Math.max(0, rules.lastIndexOf('\n', rules.length() - 2)));
@@ -79,7 +79,7 @@ public final class MachineZone {
         return Optional.of(name);
       }
     } catch (IOException e) {
-      // Only its rules are known.
+      // The path cannot be resolved, so identify the zone by its rules.
     }
     return isUtc
         ? Optional.of("UTC")

@@ -15,15 +15,16 @@ import java.util.Map;
 public final class RootFiles {
   private static final int OTHERS_WRITE = 0022;
 
-  /** As many as the kernel follows. */
+  /** Maximum number of symbolic links to follow, as in the kernel. */
   private static final int LINKS_MAX = 40;
 
   private RootFiles() {}
 
   /**
-   * Checks a file, all folders above it, and every link on the way.
+   * Checks that only root can change a file, its parent folders and every symbolic link in its
+   * path.
    *
-   * @param path absolute
+   * @param path an absolute path
    * @throws IOException if somebody else could change one of them; the message says what to type
    */
   public static void check(Path path) throws IOException {
@@ -52,22 +53,22 @@ public final class RootFiles {
   }
 
   /**
-   * Checks a program and each path among its arguments, such as the script of a shell. Where no
-   * file is yet, nobody else may put one.
+   * Checks a program and each path among its arguments, such as the script of a shell. If a file
+   * does not exist, only root must be able to create it.
    *
    * @param command an absolute path and its arguments
    */
   public static void checkCommand(List<String> command) throws IOException {
     check(Path.of(command.get(0)));
     for (String word : command.subList(1, command.size())) {
-      String value = word.substring(word.indexOf("=/") + 1); // --script=/srv/a.sh
+      String value = word.substring(word.indexOf("=/") + 1); // Also handles --script=/srv/a.sh.
       if (value.startsWith("/")) {
         check(nearest(Path.of(value)));
       }
     }
   }
 
-  /** Returns a file itself; else the folder where one could be put. */
+  /** Returns the path if it is a regular file, otherwise its nearest existing ancestor. */
   private static Path nearest(Path path) {
     Path at = path;
     while (at.getParent() != null
@@ -90,7 +91,7 @@ public final class RootFiles {
     }
   }
 
-  /** Returns the mode. */
+  /** Checks that root owns a path component, and returns its file mode. */
   private static int refuseStranger(Path part, Path whole) throws IOException {
     Map<String, Object> file;
     try {

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Runs programs of the system that end soon and need no supervision. */
+/** Runs short-lived system programs that need no supervision. */
 public final class ShortProgram {
   private ShortProgram() {}
 
@@ -28,7 +28,10 @@ public final class ShortProgram {
     }
   }
 
-  /** Returns whether a program ended well and in time. One that is late continues. */
+  /**
+   * Returns whether a program exited successfully within the timeout. A program that times out is
+   * not killed.
+   */
   public static boolean succeeds(ProcessBuilder program, long secondsMax) {
     return output(program.redirectOutput(ProcessBuilder.Redirect.DISCARD), secondsMax).isPresent();
   }

@@ -4,7 +4,10 @@ import java.lang.reflect.Proxy;
 
 /** Handles Unix signals. Only for the program that owns the process, never for an embedded node. */
 public final class Signals {
-  /** Names the signal with which Java suspends its threads, instead of USR2. */
+  /**
+   * The environment variable that sets the signal with which the JVM suspends threads, instead of
+   * USR2.
+   */
   public static final String SUSPEND_VARIABLE = "_JAVA_SR_SIGNUM";
 
   private Signals() {}
@@ -13,7 +16,7 @@ public final class Signals {
    * Runs an action on a new thread each time a signal such as {@code HUP} arrives. Java leaves HUP,
    * INT and TERM ignored if they were ignored when the process started.
    *
-   * @return false if this Java does not pass on the signal
+   * @return false if this JVM cannot handle the signal
    */
   public static boolean handle(String name, Runnable action) {
     try {

@@ -14,7 +14,9 @@ public final class ThisUser {
 
   private static final Path STATUS = Path.of("/proc/self/status");
 
-  /** This line has the real, the effective and two more user IDs. */
+  /**
+   * Label of the line in /proc/self/status that lists the real, effective and two more user IDs.
+   */
   private static final String LINE = "Uid:";
 
   private ThisUser() {}
@@ -30,16 +32,16 @@ public final class ThisUser {
    * @throws IOException if the system does not know its own user
    */
   public static UserPrincipal principal() throws IOException {
-    // A number that is not a name is taken as the ID, whether or not the user has a name.
+    // The lookup treats a number as a user ID, even if that user has no name.
     return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(id());
   }
 
-  /** Returns the user's name for people. */
+  /** Returns the user name, for display. */
   public static String name() {
     return System.getProperty("user.name");
   }
 
-  /** Returns whether this user cannot even tell if there is such a file. */
+  /** Returns whether this user lacks the access to determine whether the file exists. */
   public static boolean isBlindTo(Path file) {
     return !Files.exists(file) && !Files.notExists(file);
   }

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a time zone file (RFC 8536), or a rule in the form of {@code TZ}. Pure. */
+/** Reads a time zone file (RFC 8536), or a rule in the form of {@code TZ}. Has no side effects. */
 final class ZoneFile {
-  /** Daylight saving is computed up to this year. */
+  /** The last year for which daylight saving transitions are computed. */
   static final int LAST_YEAR = 2100;
 
   private static final int HEADER_BYTES = 44;
@@ -32,11 +32,14 @@ final class ZoneFile {
   private static final String CHANGE =
       ",(M[0-9]{1,2}\\.[1-5]\\.[0-6]|J?[0-9]{1,3})(?:/" + TIME + ")?";
 
-  /** Groups: the two offsets, then day and time of the start and the end of daylight saving. */
+  /**
+   * Matches a POSIX TZ rule. Groups: the two offsets, then day and time of the start and the end of
+   * daylight saving.
+   */
   private static final Pattern RULE =
       Pattern.compile(NAME + TIME + "(?:" + NAME + TIME + "?" + CHANGE + CHANGE + ")?");
 
-  /** The offset from UTC that applies from each time on, both in seconds. */
+  /** UTC offsets by the epoch time at which they take effect, both in seconds. */
   private final NavigableMap<Long, Integer> offsets = new TreeMap<>();
 
   private ZoneFile() {}
@@ -44,7 +47,7 @@ final class ZoneFile {
   /**
    * Returns the rules since 1970; empty if the file is damaged or counts leap seconds.
    *
-   * @param content one character for each byte; a rule alone stands between two line feeds
+   * @param content the file as one character per byte, or a TZ rule between two line feeds
    */
   static Optional<ZoneRules> read(String content) {
     ZoneFile file = new ZoneFile();
@@ -91,7 +94,9 @@ final class ZoneFile {
     bytes.position(typesAt + types * TYPE_BYTES + nameBytes + indicators);
   }
 
-  /** Adds the changes after the last listed one. A rule counts its offsets westwards. */
+  /**
+   * Adds the transitions after the last listed one. In a TZ rule, offsets are positive west of UTC.
+   */
   private void extend(Matcher rule) {
     int standard = -seconds(rule.group(1));
     offsets.putIfAbsent(0L, standard);
@@ -113,7 +118,7 @@ final class ZoneFile {
   }
 
   private static LocalDate date(int year, String day) {
-    if (day.startsWith("J")) { // never counts 29 February
+    if (day.startsWith("J")) { // The Julian day format never counts 29 February.
       return LocalDate.ofYearDay(1970, Integer.parseInt(day.substring(1))).withYear(year);
     } else if (!day.startsWith("M")) {
       return LocalDate.of(year, 1, 1).plusDays(Integer.parseInt(day));

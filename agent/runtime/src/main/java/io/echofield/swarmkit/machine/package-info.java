@@ -1,2 +1,2 @@
-/** What checks and handlers both need of this machine: its programs and its services. */
+/** Access to this machine's programs and services, shared by health checks and action handlers. */
 package io.echofield.swarmkit.machine;

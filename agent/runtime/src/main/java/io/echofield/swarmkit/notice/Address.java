@@ -13,17 +13,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The address of a service that passes notices on. Pure.
+ * The address of a service that delivers alerts. Immutable.
  *
- * <p>No reason for a refusal, and no text of this class but {@link #url}, contains a secret:
- * neither users and passwords nor paths and options, since a topic or a path may be one.
+ * <p>Error messages and display strings never contain secrets, as {@link #url} may: no users or
+ * passwords, and no paths or options, since a topic or path can be secret too.
  *
- * @param url the text that was read
- * @param user empty if there is none; of Telegram the bot's token
- * @param host of Telegram's own service too
- * @param path without the slash at its beginning: an ntfy topic, or a chat of Telegram
- * @param options of a mail server {@code from}, {@code to} and {@code tls}, of ntfy {@code token},
- *     of Telegram {@code topic}; none of a webhook, whose options are its own
+ * @param url the string that was parsed
+ * @param user the user name, or the bot token for Telegram; empty if there is none
+ * @param host the server's host, also set for Telegram's default server
+ * @param path the path without its leading slash, such as an ntfy topic or a Telegram chat
+ * @param options {@code from}, {@code to} and {@code tls} for mail, {@code token} for ntfy, {@code
+ *     topic} for Telegram; empty for a webhook, whose query is not interpreted
  */
 public record Address(
     Service service,
@@ -35,7 +35,7 @@ public record Address(
     int port,
     String path,
     SortedMap<String, String> options) {
-  /** What answers at an address. */
+  /** The kinds of alert service. */
   public enum Service {
     NTFY("ntfy at "),
     MAIL("mail by "),
@@ -49,21 +49,21 @@ public record Address(
     }
   }
 
-  /** What to write, for people who wrote something else. */
+  /** The accepted address formats, for error messages. */
   public static final String FORMS =
       "write ntfy://HOST/TOPIC, smtp://USER:PASSWORD@HOST/?to=ADDRESS, telegram://TOKEN/CHAT,"
           + " https://HOST/PATH or file:/PATH";
 
   private static final int PORT_MAX = 65_535;
 
-  /** On this port TLS begins with a command. */
+  /** The mail submission port, which uses STARTTLS. */
   private static final int MAIL_PORT = 587;
 
   private static final int TLS_MAIL_PORT = 465;
   private static final int HOST_SHOWN_MAX = 60;
   private static final int RECEIVERS_MAX = 16;
 
-  /** The services by the schemes of their addresses; also those that Apprise uses. */
+  /** The service for each URL scheme, including the schemes that Apprise uses. */
   private static final Map<String, Service> SCHEMES =
       new TreeMap<>(
           Map.of(
@@ -81,23 +81,26 @@ public record Address(
   private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]{0,15}):.*");
 
   /**
-   * Group 1 is user and password, 2 or 3 the host, 4 the port, 5 the path, 6 the options. Only the
-   * last @ ends the user, because many users are mail addresses.
+   * Matches an address. Group 1 is user and password, 2 or 3 the host, 4 the port, 5 the path, 6
+   * the options. Only the last @ ends the user, because many users are mail addresses.
    */
   private static final Pattern FORM =
       Pattern.compile(
           "[^:]+://(?:([^/?#]*)@)?(?:\\[([0-9a-fA-F:.]{2,45})]|([A-Za-z0-9._-]{1,253}))"
               + "(?::([0-9]{1,5}))?(?:/([^?#]*))?(?:\\?([^#]*))?");
 
-  /** Apprise takes a list in one string. An option's value may be such a list too. */
+  /**
+   * Matches several addresses in one string, as Apprise accepts them. An option's value may be such
+   * a list too.
+   */
   private static final Pattern SEVERAL =
       Pattern.compile("[^:]+://(?:(?!://).)*[,;][A-Za-z][A-Za-z0-9+]{1,15}://.*");
 
-  /** Other tools, or the shell around them, replace these. */
+  /** Matches variable references, which other tools or a shell would have expanded. */
   private static final Pattern VARIABLE =
       Pattern.compile("\\$\\{\\w+}|(?<=[/:=])\\$[A-Z]+_[A-Z_]+(?![^@/&:?])");
 
-  /** As in shoutrrr. */
+  /** Alternative option names from shoutrrr. */
   private static final Map<String, String> ALIASES =
       Map.of("fromaddress", "from", "toaddresses", "to");
 
@@ -108,12 +111,15 @@ public record Address(
     options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
   }
 
-  /** Reads an address. The reason for a refusal follows the name of the setting. */
+  /** Parses an address. An error message is worded to follow the setting's name. */
   public static Decoded<Address> parse(String text) {
     return parse(text, true);
   }
 
-  /** Also reads what only the release 0.1.0 accepts, so that alerts still go where they did. */
+  /**
+   * Parses an address, and also accepts forms that only release 0.1.0 allowed, so that existing
+   * alerts keep working.
+   */
   public static Decoded<Address> parseTolerant(String text) {
     return parse(text, false) instanceof Decoded.Accepted<Address> earlier ? earlier : parse(text);
   }
@@ -162,7 +168,8 @@ public record Address(
       return refused("must have a port from 1 to 65535, not " + port + "; correct it");
     }
     if (service == Service.MAIL) {
-      // Some write smtps for STARTTLS, and others smtp for any mail server: the port decides.
+      // The port decides, because some users write smtps for STARTTLS, and others smtp for any
+      // server.
       tls = port == TLS_MAIL_PORT || (tls && port != MAIL_PORT);
     }
     String[] login = orEmpty(form.group(1)).split(":", 2);
@@ -191,7 +198,7 @@ public record Address(
             Address::refused);
   }
 
-  /** No DNS lookup: the text has a colon. */
+  /** Whether the string is an IPv6 literal. Requiring a colon rules out a DNS lookup. */
   private static boolean isIpv6(String text) {
     try {
       return text.contains(":") && InetAddress.getByName("[" + text + "]") != null;
@@ -267,7 +274,7 @@ public record Address(
         || host.matches("127(\\.[0-9]{1,3}){3}");
   }
 
-  /** Returns whether it has a password or a token; topics and paths may be secrets too. */
+  /** Returns whether the address has a password or a token; topics and paths may be secrets too. */
   public boolean hasLogin() {
     return !password.isEmpty() || options.containsKey("token") || service == Service.TELEGRAM;
   }
@@ -289,7 +296,7 @@ public record Address(
     return host.length() > HOST_SHOWN_MAX ? host.substring(0, HOST_SHOWN_MAX) + "..." : host;
   }
 
-  /** The name, because the parts contain secrets. */
+  /** Returns only the display name, because the components contain secrets. */
   @Override
   public String toString() {
     return name();

@@ -7,18 +7,18 @@ import java.time.Instant;
  *
  * @param node the machine that sends it
  * @param text one line of at most {@value #TEXT_CHARACTERS_MAX} characters without control
- *     characters; it may contain words that another machine chose
+ *     characters; it may contain text from another machine
  * @param incident the same for all messages about one incident; empty for other messages
- * @param time when it was written
- * @param urgent whether somebody should look soon
- * @param link to the problem on the dashboard; may be empty
+ * @param time when the alert was created
+ * @param urgent whether the alert needs prompt attention
+ * @param link URL of the problem on the dashboard; may be empty
  */
 public record Alert(
     String node, String text, String incident, Instant time, boolean urgent, String link) {
-  /** The longest text. */
+  /** Maximum length of an alert's text. */
   public static final int TEXT_CHARACTERS_MAX = 200;
 
-  /** An alert without a link. */
+  /** Creates an alert without a link. */
   public Alert(String node, String text, String incident, Instant time, boolean urgent) {
     this(node, text, incident, time, urgent, "");
   }

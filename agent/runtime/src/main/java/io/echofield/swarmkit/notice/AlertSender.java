@@ -1,10 +1,13 @@
 package io.echofield.swarmkit.notice;
 
-/** Sends alerts to one destination. Any thread; one {@link #send} at a time. */
+/**
+ * Sends alerts to one destination. May be called from any thread, but calls of {@link #send} must
+ * not overlap.
+ */
 public interface AlertSender {
   /**
-   * Returns its display name, without any secret: {@code ntfy at ntfy.example.org}. At most 80
-   * characters.
+   * Returns the destination's display name, without any secret: {@code ntfy at ntfy.example.org}.
+   * At most 80 characters.
    */
   String name();
 
@@ -12,14 +15,14 @@ public interface AlertSender {
    * Sends an alert. Returns once the destination has accepted it.
    *
    * @param deadlineNanos the {@link System#nanoTime} by which the method must return
-   * @return its response, in a few words without secrets
+   * @return a summary of the response, without secrets
    * @throws DeliveryException if it was not accepted, or if that is unknown
    */
   String send(Alert alert, long deadlineNanos) throws DeliveryException;
 
   /**
-   * Returns whether the destination is reachable now, without sending anything. True where only a
-   * alert would show it.
+   * Returns whether the destination is reachable now, without sending anything. Returns true if
+   * that cannot be tested without sending an alert.
    *
    * @param deadlineNanos as for {@link #send}
    */

@@ -3,6 +3,9 @@ package io.echofield.swarmkit.notice;
 /** Creates a destination's sender. */
 @FunctionalInterface
 public interface AlertSenders {
-  /** Never fails: an unusable sender reports why when it should send. */
+  /**
+   * Returns the sender for a destination. Never fails: an unusable sender reports its error when it
+   * is used.
+   */
   AlertSender to(Destination destination);
 }

@@ -3,38 +3,47 @@ package io.echofield.swarmkit.notice;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sanitises the text of every outgoing alert. Pure. */
+/** Sanitises the text of every outgoing alert. Has no side effects. */
 public final class AlertText {
   private static final String CUT = "\u2026";
 
-  /** Looks like &lt;, and opens nothing. */
+  /** A character that looks like &lt; but does not start a tag. */
   private static final String HARMLESS_BRACKET = "\u2039";
 
   private static final Pattern BLANKS = Pattern.compile(" {2,}");
 
-  /** A mention of a person or a group; within a mail address an @ stands behind a letter. */
+  /**
+   * Matches a mention of a person or group, but not the @ of a mail address, which follows a
+   * letter.
+   */
   private static final Pattern MENTION =
       Pattern.compile("(?<![\\p{L}\\p{N}])@+(?=[\\p{L}\\p{N}_])");
 
-  /** Some services find these groups within a word too; a mail address has a domain there. */
+  /**
+   * Matches group mentions, which some services recognise even inside a word, unless they are the
+   * domain of a mail address.
+   */
   private static final Pattern GROUP =
       Pattern.compile(
           "@+(?=(?:everyone|here|channel|all|room)(?![\\w-]*\\.\\w))", Pattern.CASE_INSENSITIVE);
 
-  /** A tag of HTML, or a link, a mention or a symbol of a chat service; not a comparison. */
+  /**
+   * Matches the start of an HTML tag or of a chat service's link, mention or emoji, but not a
+   * comparison.
+   */
   private static final Pattern TAG = Pattern.compile("<(?=[^\\s\\p{N}=<>.\u2039-])");
 
-  /** Where a next step begins: at the last clause or sentence, or at a command. */
+  /** Matches the start of the advice in a message: its last clause or sentence, or a command. */
   private static final Pattern NEXT_STEP =
       Pattern.compile("[;.] (?!.*[;.] )|:? (?:sudo|echofield) ");
 
-  /** A shortened text keeps so much of its beginning, which names the machine. */
+  /** Minimum length kept from the start of a shortened text, which names the machine. */
   private static final int HEAD_CHARACTERS_MIN = 40;
 
   private AlertText() {}
 
   /**
-   * Returns one line of at most {@value Notice#TEXT_CHARACTERS_MAX} characters that every service
+   * Returns one line of at most {@value Alert#TEXT_CHARACTERS_MAX} characters that every service
    * shows as plain text: without control characters, invisible ones such as those that change the
    * direction of text, mentions and tags. A text of this form is returned as it is.
    */
@@ -60,7 +69,7 @@ public final class AlertText {
     }
   }
 
-  /** Shortens a text that is too long. A next step at its end stays whole: the cut is before it. */
+  /** Shortens a text that is too long, keeping any advice at its end intact. */
   public static String fit(String text, int charactersMax) {
     if (text.length() <= charactersMax) {
       return text;

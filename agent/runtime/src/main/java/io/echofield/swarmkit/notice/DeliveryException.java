@@ -7,15 +7,17 @@ import java.util.List;
 public final class DeliveryException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What became of the alert. */
+  /** The outcome of a failed delivery. */
   public enum Outcome {
-    /** Nobody has it; a retry may succeed. */
+    /** The alert was not delivered; a retry may succeed. */
     TEMPORARY,
-    /** Nobody has it, and a person has to correct something, such as a wrong password. */
+    /**
+     * The alert was not delivered, and a person has to correct something, such as a wrong password.
+     */
     LASTING,
-    /** It was sent, and no response came. It may have arrived. */
+    /** The alert was sent without a response, so it may have been delivered. */
     UNKNOWN,
-    /** Some recipients of a mail have it, and the others are {@link #deferred}. */
+    /** A mail was delivered to some recipients, and the others are {@link #deferred}. */
     PARTLY_DEFERRED,
     /** As {@link #PARTLY_DEFERRED}, but at least one recipient is refused permanently. */
     PARTLY_REFUSED
@@ -25,13 +27,13 @@ public final class DeliveryException extends Exception {
   private final Duration retryAfter;
   private final String[] deferred;
 
-  /** A transient failure: the alert is retried later. */
+  /** Creates a transient failure, after which the alert is retried. */
   public DeliveryException(String message, Throwable cause) {
     this(message, false, cause);
   }
 
   /**
-   * A transient or permanent failure.
+   * Creates a transient or permanent failure.
    *
    * @param lasting whether a person has to correct something, such as a wrong password
    */
@@ -51,18 +53,18 @@ public final class DeliveryException extends Exception {
     this.deferred = deferred.toArray(String[]::new);
   }
 
-  /** The alert may have arrived. */
+  /** Returns a failure after which the alert may still have been delivered. */
   public static DeliveryException unknown(String message, Throwable cause) {
     return new DeliveryException(message, Outcome.UNKNOWN, Duration.ZERO, List.of(), cause);
   }
 
-  /** The service asks for this retry delay. */
+  /** Returns a transient failure with the retry delay that the service requested. */
   public static DeliveryException busy(String message, Duration retryAfter) {
     return new DeliveryException(message, Outcome.TEMPORARY, retryAfter, List.of(), null);
   }
 
   /**
-   * Only some recipients have the alert.
+   * Returns a failure in which only some recipients received the alert.
    *
    * @param refused whether a recipient is refused permanently
    */

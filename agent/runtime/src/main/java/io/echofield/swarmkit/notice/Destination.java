@@ -5,20 +5,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where notices go, as the configuration has it.
+ * A configured destination for alerts.
  *
  * @param address a URL, an MQTT topic or a command. {@code file:PATH} stands for the first address
  *     in that file, {@code file:PATH#2} for the second
- * @param method of a webhook, such as POST; {@value #MAIL} for a program that reads a mail, as
- *     sendmail does, and not just the text; otherwise empty
- * @param headers of a webhook; a value may be {@code file:PATH} too
- * @param template of a webhook's body; empty: the usual JSON
+ * @param method a webhook's HTTP method, such as POST; {@value #MAIL} for a program that expects a
+ *     complete mail, as sendmail does; otherwise empty
+ * @param headers a webhook's HTTP headers; a value may also be {@code file:PATH}
+ * @param template template for a webhook's body; empty for the default JSON
  */
 public record Destination(
     Kind kind, String address, String method, SortedMap<String, String> headers, String template) {
-  /** What answers at the address. */
+  /** The kinds of destination. */
   public enum Kind {
-    /** Taken from the scheme of the address. */
+    /** A service that the scheme of the URL selects. */
     URL,
     /** A topic on the MQTT brokers of this node. */
     TOPIC,
@@ -26,10 +26,10 @@ public record Destination(
     PROGRAM
   }
 
-  /** What an address begins with that stands in a file. */
+  /** Prefix of an address that is read from a file. */
   public static final String FILE = "file:";
 
-  /** The method of programs like sendmail. */
+  /** The {@code method} value for programs that expect a complete mail, like sendmail. */
   public static final String MAIL = "mail";
 
   private static final int CHARACTERS_MAX = 80;
@@ -38,7 +38,7 @@ public record Destination(
     headers = Collections.unmodifiableSortedMap(new TreeMap<>(headers));
   }
 
-  /** A destination that only has an address. */
+  /** Returns a destination without method, headers or template. */
   public static Destination of(Kind kind, String address) {
     return new Destination(kind, address, "", new TreeMap<>(), "");
   }
@@ -62,7 +62,7 @@ public record Destination(
     return name.length() > CHARACTERS_MAX ? name.substring(0, CHARACTERS_MAX - 3) + "..." : name;
   }
 
-  /** The name, because address and headers may be secrets. */
+  /** Returns only the display name, because the address and headers may contain secrets. */
   @Override
   public String toString() {
     return name();

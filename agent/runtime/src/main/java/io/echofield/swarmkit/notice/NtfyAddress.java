@@ -7,27 +7,32 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Checks the address of an ntfy topic, and finds its access token wherever Apprise or shoutrrr have
- * it. Pure.
+ * Checks the address of an ntfy topic, and finds its access token in any position that Apprise or
+ * shoutrrr accept. Has no side effects.
  */
 final class NtfyAddress {
   private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
-  /** A user like this is a token. */
+  /** Matches a user name that is treated as an access token. */
   private static final Pattern LIKE_TOKEN = Pattern.compile("tk_.+");
 
-  /** What the server issues; no password has this form by chance. */
+  /**
+   * Matches an access token exactly as the server issues it. A password will not match by chance.
+   */
   private static final Pattern TOKEN = Pattern.compile("tk_[A-Za-z0-9_-]{29}");
 
   private static final int HTTP_PORT = 80;
 
   private NtfyAddress() {}
 
-  /** Returns the address with its topic as the path, and a token as the option of this name. */
+  /**
+   * Returns the address with its topic as the path, and any access token as the option {@code
+   * token}.
+   */
   static Decoded<Address> of(Address read, boolean strict) {
     String topic = read.path().replaceFirst("/$", "");
     SortedMap<String, String> options = new TreeMap<>(read.options());
-    // These say what applies anyway.
+    // Ignore options that only restate the defaults.
     options.remove("mode", "private");
     options.remove("scheme", read.tls() ? "https" : "http");
     boolean basic = options.remove("auth", "basic");

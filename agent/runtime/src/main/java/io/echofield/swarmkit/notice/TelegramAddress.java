@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the address of a chat: {@code telegram://TOKEN/CHAT:TOPIC} as in Apprise, or {@code
- * telegram://TOKEN@telegram?chats=CHAT:TOPIC} as in shoutrrr. Pure.
+ * telegram://TOKEN@telegram?chats=CHAT:TOPIC} as in shoutrrr. Has no side effects.
  */
 final class TelegramAddress {
   static final String HOST = "api.telegram.org";
 
-  /** Group 1 is the token, 2 the path, 3 the options. */
+  /** Matches a Telegram address. Group 1 is the token, 2 the path, 3 the options. */
   private static final Pattern FORM =
       Pattern.compile(
           "[^:]+://(?:bot)?([0-9]{1,20}(?::|%3[Aa])[A-Za-z0-9_-]{1,128})(?:@telegram)?"

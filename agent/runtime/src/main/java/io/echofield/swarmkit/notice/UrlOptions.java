@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the query options of an address. No refusal shows one: it may be a secret. Pure. */
+/**
+ * Parses the query options of an address. Error messages never quote an option, since it may be a
+ * secret. Has no side effects.
+ */
 public final class UrlOptions {
   private UrlOptions() {}
 
@@ -17,8 +20,8 @@ public final class UrlOptions {
    * Returns the options by their names in lower case. Several {@code to} become one list.
    *
    * @param query null if the address has none
-   * @param aliases what other tools call an option, with its name here
-   * @param strict false: of an option that is there twice, the last one applies
+   * @param aliases maps the option names of other tools to ours
+   * @param strict whether to reject a duplicate option; otherwise the last value applies
    * @throws IllegalArgumentException if there is a lone %
    */
   static Decoded<SortedMap<String, String>> read(
@@ -44,12 +47,12 @@ public final class UrlOptions {
     return new Decoded.Accepted<>(options);
   }
 
-  /** Returns the reason to refuse an option that is none of these. */
+  /** Returns the error message for an unknown option. */
   static String unknown(List<String> known) {
     return "has an unknown option after the ?; valid options: " + String.join(", ", known);
   }
 
-  /** Per cent signs only: a plus is a plus. */
+  /** Decodes percent escapes, but does not turn a plus into a space. */
   public static String decoded(String text) {
     return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }

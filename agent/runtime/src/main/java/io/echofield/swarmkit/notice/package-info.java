@@ -1,2 +1,2 @@
-/** The port for notices: a notice, and the senders that deliver it from this machine. */
+/** The port for alerts: the alert itself, and the senders that deliver it from this machine. */
 package io.echofield.swarmkit.notice;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param variable parameters that a task may or must set; any other parameter is refused
  * @param ownRulesOnly true for an action that is written directly in a rule of this node: other
  *     members cannot request it
- * @param help one line for people; if it is empty, {@link ActionHelp} describes the handler
+ * @param help a one-line description; if it is empty, {@link ActionHelp} describes the handler
  */
 public record Action(
     ActionName name,
@@ -41,7 +41,7 @@ public record Action(
     }
   }
 
-  /** Declares an action without a line of help. */
+  /** Declares an action without help text. */
   public Action(
       ActionName name,
       String handler,
@@ -52,7 +52,7 @@ public record Action(
     this(name, handler, risk, fixed, variable, ownRulesOnly, "");
   }
 
-  /** Declares an action without a line of help that tasks may name. */
+  /** Declares an action that tasks may request, without help text. */
   public Action(
       ActionName name,
       String handler,
@@ -62,12 +62,12 @@ public record Action(
     this(name, handler, risk, fixed, variable, false);
   }
 
-  /** Returns the same action with a line of help. */
+  /** Returns a copy with the given help text. */
   public Action withHelp(String line) {
     return new Action(name, handler, risk, fixed, variable, ownRulesOnly, line);
   }
 
-  /** Declares an action without a line of help that tasks may name. */
+  /** Declares an action that tasks may request, without help text. */
   public static Action of(
       String name,
       String handler,

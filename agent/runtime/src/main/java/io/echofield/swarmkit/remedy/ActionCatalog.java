@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * The actions that tasks may name on this node: those of its configuration, which never change, and
- * its {@link Orders}, which may. Of two with the same name, the order counts. Any thread.
+ * its {@link Orders}, which may. An order takes precedence over a configured action of the same
+ * name. Thread-safe.
  */
 public final class ActionCatalog {
   /** Reason with which a task for an unknown action fails. */
@@ -25,7 +26,7 @@ public final class ActionCatalog {
   public static final String CLEAN_OWN_TEMP = "clean-own-temp";
   public static final String CLEAN_DIRECTORY = "clean-directory";
 
-  /** Longest text of a notification in bytes of UTF-8; also the longest value of any parameter. */
+  /** Maximum size of a notification's text, and of any parameter value, in UTF-8 bytes. */
   public static final int NOTIFY_BYTES_MAX = 512;
 
   private final SortedMap<ActionName, Action> actions = new TreeMap<>();

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.remedy;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Describes actions in one line, for people on other machines. Pure. */
+/** Describes actions in one line, for people on other machines. Has no side effects. */
 public final class ActionHelp {
   /** Help for parameters of the built-in handlers. */
   private static final Map<String, String> PARAMETERS =
@@ -47,7 +47,7 @@ public final class ActionHelp {
     return name == null ? "a program" : name.toString();
   }
 
-  /** Returns the parameter's own help, or the usual one for its name. */
+  /** Returns the parameter's own help, or the default help for its name. */
   public static String of(Parameter parameter) {
     return parameter.help().isEmpty()
         ? PARAMETERS.getOrDefault(parameter.name(), "")

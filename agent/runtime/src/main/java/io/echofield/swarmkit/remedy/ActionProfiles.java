@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Converts actions to and from the {@link NodeProfile} on which a node describes itself to its
- * peers. Pure.
+ * Converts actions to and from the {@link NodeProfile} in which a node describes itself to its
+ * peers. Has no side effects.
  */
 public final class ActionProfiles {
-  /** Handler of an action that only the other node can run. */
+  /** Placeholder handler name for an action of another node. */
   private static final String ELSEWHERE = "";
 
   private ActionProfiles() {}

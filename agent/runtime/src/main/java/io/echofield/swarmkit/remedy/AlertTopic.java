@@ -2,14 +2,14 @@ package io.echofield.swarmkit.remedy;
 
 import java.util.Optional;
 
-/** Checks MQTT topics for notices. Pure. */
+/** Validates MQTT topics for alerts. Has no side effects. */
 public final class AlertTopic {
-  /** The embedded broker closes connections that use longer topics. */
+  /** Maximum length of a topic. The embedded broker closes connections that use longer topics. */
   private static final int CHARACTERS_MAX = 128;
 
   private AlertTopic() {}
 
-  /** Returns why no broker would accept a notice on this topic, as a phrase; empty if one may. */
+  /** Returns why the topic is invalid for alerts, as a phrase; empty if it is valid. */
   public static Optional<String> fault(String topic) {
     boolean legal =
         !topic.isEmpty()

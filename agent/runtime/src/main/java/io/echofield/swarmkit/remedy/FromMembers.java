@@ -3,15 +3,15 @@ package io.echofield.swarmkit.remedy;
 import java.util.Optional;
 
 /**
- * Which actions this node runs for members that are not operators, most careful first: the setting
- * {@code accept.from_members}.
+ * Which actions this node runs for members that are not operators, most restrictive first: the
+ * setting {@code accept.from_members}.
  */
 public enum FromMembers {
-  /** No action. */
+  /** Members may not request any action. */
   NONE("none"),
-  /** Actions of class R0, which observe and report. */
+  /** Members may request actions of class R0, which observe and report. */
   HARMLESS("harmless"),
-  /** Also actions of class R1, if {@code remediation.mode} allows them. */
+  /** Members may also request actions of class R1, if {@code remediation.mode} allows them. */
   REPAIRS("repairs");
 
   /** Name of the setting in the configuration. */
@@ -33,7 +33,7 @@ public enum FromMembers {
     return least(risk).filter(least -> compareTo(least) >= 0).isPresent();
   }
 
-  /** Returns the most careful value that allows this class; empty if none does. */
+  /** Returns the most restrictive value that allows this class; empty if none does. */
   static Optional<FromMembers> least(RiskClass risk) {
     return switch (risk) {
       case R0 -> Optional.of(HARMLESS);

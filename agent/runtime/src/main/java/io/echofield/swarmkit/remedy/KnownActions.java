@@ -10,13 +10,13 @@ import io.echofield.swarmkit.core.node.SwarmNode;
  * @param complete false if the node may have others, for example because its plugins are not loaded
  */
 public record KnownActions(ActionCatalog catalog, boolean complete, Arriving arriving) {
-  /** Knows which actions a node is about to get. */
+  /** Tests which actions a node is about to receive. */
   public interface Arriving {
-    /** On the node's thread. */
+    /** Whether the target is about to receive the action. Called on the driver thread. */
     boolean include(SwarmNode node, Author target, ActionName action);
   }
 
-  /** No action is arriving anywhere. */
+  /** Creates an instance for which no node is about to receive an action. */
   public KnownActions(ActionCatalog catalog, boolean complete) {
     this(catalog, complete, (node, target, action) -> false);
   }

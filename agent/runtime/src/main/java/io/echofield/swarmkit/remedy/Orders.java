@@ -10,12 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the owner of this machine lets operators order at the moment: its scripts, and with {@value
- * #SETTING} also {@value #RESTART} and {@value #REBOOT}. Orders run in dry-run mode too, and beside
- * repairs.
+ * The actions that operators may currently order on this machine: its scripts, and with {@value
+ * #SETTING} also {@value #RESTART} and {@value #REBOOT}. Orders run in dry-run mode too, and
+ * concurrently with repairs.
  *
  * @param accepted the value of {@value #SETTING}
- * @param faults why a file among the scripts is not run, with what to do, by the name of the file
+ * @param faults the reason and advice for each script that cannot be run, by file name
  */
 public record Orders(boolean accepted, List<Action> actions, SortedMap<String, String> faults) {
   public static final String SETTING = "accept.orders";
@@ -31,7 +31,7 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
   /** Name of the handler of all scripts. */
   public static final String SCRIPT = "script";
 
-  /** Where an installed node has its scripts. */
+  /** The folder that holds the scripts of an installed node. */
   public static final String FOLDER = "/etc/echofield/actions.d";
 
   public static final Orders NONE = new Orders(false, List.of(), new TreeMap<>());
@@ -50,7 +50,7 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
     return actions.stream().filter(action -> action.name().equals(name)).findFirst();
   }
 
-  /** Returns why a task fails that names an action which this node does not offer. */
+  /** Returns the failure reason for a task whose action this node does not offer. */
   String refusal(ActionName missing) {
     String name = missing.text();
     if (isBuiltIn(name) && !accepted) {
@@ -61,7 +61,7 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
     return fault(missing).map(FailureText::badScript).orElse(ActionCatalog.UNSUPPORTED);
   }
 
-  /** Returns why the script for an action is not run, also if its name has a suffix. */
+  /** Returns why the script for an action cannot be run, even if its file name has a suffix. */
   public Optional<String> fault(ActionName action) {
     return faults.entrySet().stream()
         .filter(fault -> (fault.getKey() + ".").startsWith(action + "."))

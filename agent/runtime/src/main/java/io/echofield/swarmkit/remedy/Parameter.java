@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param name {@code [a-z0-9][a-z0-9_-]{0,31}}
  * @param kind the values that are allowed
  * @param defaultValue used if a task does not set the parameter; if it is empty, a task must set it
- * @param help the meaning in a few words for people; may be empty
+ * @param help a short description; may be empty
  */
 public record Parameter(String name, Kind kind, Optional<String> defaultValue, String help) {
   public Parameter {
@@ -36,7 +36,7 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
     this(name, kind, defaultValue, "");
   }
 
-  /** Returns the same parameter with a few words of help. */
+  /** Returns a copy with the given help text. */
   public Parameter withHelp(String words) {
     return new Parameter(name, kind, defaultValue, words);
   }
@@ -172,7 +172,10 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
     }
   }
 
-  /** One of the listed texts, which the configuration chooses freely. */
+  /**
+   * One of the listed strings, which the configuration chooses freely. {@code MissingConsent}
+   * matches the words "must be one of" in the error, so they must not change.
+   */
   public record OneOf(List<String> words) implements Kind {
     public OneOf {
       words = List.copyOf(words);
@@ -223,7 +226,8 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
   /** An {@link Argument} that is appended to a folder and must not lead out of it. */
   public record Below(int bytesMax) implements Kind {
     /**
-     * A single dot is refused too: together with a dot next to the value it would leave the folder.
+     * Matches a path with a {@code .} or {@code ..} segment. A single dot is refused too, because
+     * with an adjacent dot in the command it would leave the folder.
      */
     private static final Pattern DOTS = Pattern.compile("(?:.*/)?\\.{1,2}(?:/.*)?");
 

@@ -22,9 +22,9 @@ public final class PrecautionPolicy {
   private final SortedMap<String, List<Allowance>> limits;
 
   /**
-   * Uses these limits.
+   * Creates a policy with the configured rate limits.
    *
-   * @param limits by name of an action or handler; they replace the default limits
+   * @param limits rate limits by action or handler name, which replace the defaults
    */
   public PrecautionPolicy(SortedMap<String, List<Allowance>> limits) {
     this.limits = new TreeMap<>(limits);

@@ -6,9 +6,9 @@ import java.util.SortedMap;
  * Port: the code behind one or more actions, which runs their tasks.
  *
  * <p>A handler must touch only what its parameters name and refuse what it does not understand. The
- * node calls one handler at a time, on a worker thread; only an order may run beside it. A handler
- * may block until its deadline. After that it is interrupted, its task fails, and the node does not
- * call it again before the call has returned.
+ * node calls one handler at a time, on a worker thread; only an order may run concurrently. A
+ * handler may block until its deadline. After that it is interrupted, its task fails, and the node
+ * does not call it again before the call has returned.
  */
 public interface RemediationHandler {
   /**

@@ -2,7 +2,10 @@ package io.echofield.swarmkit.remedy;
 
 import java.util.Optional;
 
-/** What this node does with actions, most careful first: the setting {@code remediation.mode}. */
+/**
+ * Whether and how this node runs actions, most restrictive first: the setting {@code
+ * remediation.mode}.
+ */
 public enum RemedyMode {
   /** Runs nothing. */
   OFF("off"),
@@ -33,7 +36,7 @@ public enum RemedyMode {
     return Optional.empty();
   }
 
-  /** Returns the more careful of the two modes. */
+  /** Returns the more restrictive of the two modes. */
   public RemedyMode moreCareful(RemedyMode other) {
     return compareTo(other) <= 0 ? this : other;
   }

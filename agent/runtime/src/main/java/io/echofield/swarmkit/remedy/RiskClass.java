@@ -24,12 +24,12 @@ public enum RiskClass {
     this.actions = actions;
   }
 
-  /** Returns the name of these actions in messages. */
+  /** Returns the term that messages use for actions of this class. */
   String actions() {
     return actions;
   }
 
-  /** Returns the right that a member needs to request such an action on another node. */
+  /** Returns the capability that a member needs to request such an action on another node. */
   public Capability capability() {
     return capability;
   }

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the condition of a rule, such as {@code disk.free_pct < 10 for 3 cycles} or {@code web down
- * for 10m and wan up}.
+ * Parses the condition of a rule, such as {@code disk.free_pct < 10 for 3 cycles} or {@code web
+ * down for 10m and wan up}.
  *
  * <p>A condition is a list of terms with {@code and} between them. A term is either a reading with
  * a comparison ({@code < <= > >=}) and a number with at most three decimals, or a check with {@code
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * disk_free_pct}. An error message gives the column, counted from 1.
  */
 public final class RuleText {
-  /** Longest condition in characters; longer ones are refused without being read. */
+  /** Maximum length of a condition; longer ones are rejected without parsing. */
   public static final int CHARACTERS_MAX = 200;
 
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]{1,12}(\\.[0-9]{1,3})?");
@@ -50,7 +50,7 @@ public final class RuleText {
     words.add(new Word("", text.length() + 1));
   }
 
-  /** A mistake in the condition. */
+  /** A syntax error in the condition. */
   private static final class Fault extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -59,7 +59,7 @@ public final class RuleText {
     }
   }
 
-  /** Reads a condition. */
+  /** Parses a condition. */
   public static Decoded<List<Term>> parse(String condition) {
     if (condition.length() > CHARACTERS_MAX) {
       return new Decoded.Rejected<>(

@@ -28,15 +28,15 @@ import java.util.stream.Stream;
  * Decides whether this node may run a task now.
  *
  * <p>The node asks only about tasks that are targeted at it, verified and still open. A task that
- * can never become legal is refused for good: an unknown action, a wrong parameter, an author
+ * can never become legal is refused permanently: an unknown action, a wrong parameter, an author
  * without the right, or an expired time. Any other task waits, and the node asks again.
  *
  * <p>Actions of class R0 change nothing, so a dry run of them would be useless: they run in every
- * mode but {@link RemedyMode#OFF}. {@link Orders} take {@link RemedyMode#DRY_RUN} for {@link
+ * mode but {@link RemedyMode#OFF}. {@link Orders} treat {@link RemedyMode#DRY_RUN} as {@link
  * RemedyMode#AUTO}. A setting of this node ({@link FromMembers}) decides what plain members may
  * request, and the roster what operators may. Tasks that this node wrote itself need neither a
  * right nor a correct clock, because its owner's configuration or command created them. In an open
- * swarm no other tasks run. Pure for a given situation; any thread.
+ * swarm no other tasks run. Thread-safe, and deterministic for a given situation.
  */
 public final class SafetyGate implements ExecutionGate {
 
@@ -53,7 +53,7 @@ public final class SafetyGate implements ExecutionGate {
 
   /**
    * @param policy decides which precautions apply to an action
-   * @param situation called once for each decision, on the node's thread; must not block
+   * @param situation called once for each decision, on the driver thread; must not block
    * @param scripts knows which scripts may still arrive, with or after the orders that name them
    */
   public SafetyGate(
@@ -73,7 +73,7 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   /**
-   * The state of this node at the moment.
+   * The current state of this node, as far as it affects whether actions may run.
    *
    * @param mode applies to all tasks that run here, except for rules with a mode of their own
    * @param fromMembers what members that are not operators may request here
@@ -113,7 +113,7 @@ public final class SafetyGate implements ExecutionGate {
     }
   }
 
-  /** Checked before a disruptive action; must not block. */
+  /** The machine conditions that are checked before a disruptive action. Methods must not block. */
   public interface Machine {
     /**
      * Returns why the machine must not be disturbed now; empty if it may be.
@@ -122,7 +122,7 @@ public final class SafetyGate implements ExecutionGate {
      */
     Optional<String> held(boolean restarts);
 
-    /** Returns the part of {@link #held} that the owner of the machine has asked for. */
+    /** Like {@link #held}, but only for holds that the machine's owner requested. */
     default Optional<String> heldByOwner() {
       return Optional.empty();
     }
@@ -132,7 +132,7 @@ public final class SafetyGate implements ExecutionGate {
       return Optional.empty();
     }
 
-    /** Whether other settings are about to apply, so that nothing may be started or refused. */
+    /** Whether a settings reload is pending, during which tasks are neither started nor refused. */
     default boolean awaitsSettings() {
       return false;
     }
@@ -213,7 +213,10 @@ public final class SafetyGate implements ExecutionGate {
     return order(task).filter(ScriptTimeout::isNone).isPresent();
   }
 
-  /** The task of a rule is no order, even after its rule was removed. */
+  /**
+   * Returns the order that a task requests, if any. A task created by a rule is never an order,
+   * even after the rule was removed.
+   */
   private Optional<Action> order(TaskView task) {
     Optional<Action> order = orders.get().action(task.body().action());
     if (order.isPresent() && RepairNote.of(task).isEmpty()) {
@@ -247,7 +250,9 @@ public final class SafetyGate implements ExecutionGate {
         .map(text -> WaitCode.DRY_RUN_UNCONFIRMED.reason().with("text", text));
   }
 
-  /** Whether there is nothing to approve, because the action changes nothing yet. */
+  /**
+   * Whether the action is an unconfirmed dry run, which changes nothing and so needs no approval.
+   */
   private boolean isRehearsal(Action action, Decoded<SortedMap<String, String>> checked) {
     return checked.fold(good -> rehearsals.unconfirmed(action, good).isPresent(), reason -> false);
   }
@@ -303,7 +308,8 @@ public final class SafetyGate implements ExecutionGate {
             () ->
                 checkMachine(action.get(), order.isPresent(), false, situation)
                     .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
-        // Last, because a node fetches the input only while nothing else holds the command back.
+        // Check the input last, because a node fetches the input only while nothing else holds the
+        // command back.
         .or(
             () ->
                 order.isPresent() && RemoteCommands.is(task)
@@ -313,9 +319,9 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   /**
-   * Only operators may ask for a transfer. One that writes has the brakes of an order. One that
-   * only reads needs no approval and ignores pauses, in which people look for the cause of a
-   * problem.
+   * Decides about a transfer, which only operators may request. A transfer that writes is subject
+   * to the same pauses and approval as an order. One that only reads needs no approval and ignores
+   * pauses, during which users investigate problems.
    */
   private static Verdict transfer(
       Asked asked, TransferKind kind, Author self, Roster roster, Situation now, long wallMillis) {
@@ -324,7 +330,8 @@ public final class SafetyGate implements ExecutionGate {
         Stream.of(task.creator(), task.specEntry().author())
             .anyMatch(
                 author ->
-                    roster.lost(author).isPresent() // it is the other end of the transfer
+                    // A lost node cannot be the other end of a transfer.
+                    roster.lost(author).isPresent()
                         || forbidden(author, RiskClass.R2, self, roster, now).isPresent());
     if (stranger) {
       return new Refuse("only operators of a closed swarm may ask for logs and files");
@@ -339,7 +346,10 @@ public final class SafetyGate implements ExecutionGate {
         .orElseGet(() -> new Run(asked.parameters(), false));
   }
 
-  /** Only a task that could run here as an order waits for a script. */
+  /**
+   * Returns a wait verdict if the task's script is still arriving, but only if the task could run
+   * here as an order.
+   */
   private Optional<Verdict> scriptAwaited(
       TaskView task,
       Optional<Action> order,
@@ -366,7 +376,7 @@ public final class SafetyGate implements ExecutionGate {
       return Optional.of(FailureText.OPEN_SWARM);
     }
     if (own && risk != RiskClass.R3) {
-      // The owner decided by configuration or command line.
+      // The owner authorised the action in the configuration or on the command line.
       return Optional.empty();
     }
     Optional<Member> member = roster.member(author).or(() -> roster.lost(author));
@@ -431,7 +441,7 @@ public final class SafetyGate implements ExecutionGate {
   private Optional<Verdict> checkMachine(
       Action action, boolean order, boolean parallel, Situation situation) {
     boolean disturbs = action.risk().needsOperator() && situation.mode() != RemedyMode.DRY_RUN;
-    // A command may be how somebody finds out why an installation of packages hangs.
+    // Commands bypass automatic holds: a user may need one to diagnose a hung package installation.
     boolean isCommand =
         order && action.name().equals(RemoteCommands.ACTION) && !action.variable().isEmpty();
     Machine machine = situation.machine();
@@ -444,7 +454,10 @@ public final class SafetyGate implements ExecutionGate {
         .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)));
   }
 
-  /** Returns the refusal for which a person's task would wait in vain. Rules wait out a limit. */
+  /**
+   * Returns the refusal that a user's task would get after waiting, if any. Tasks of rules wait
+   * until the rate limit allows them.
+   */
   private Optional<Verdict> refusedLater(Asked asked, Action action, Situation situation) {
     return asked.rule().isPresent()
         ? Optional.empty()

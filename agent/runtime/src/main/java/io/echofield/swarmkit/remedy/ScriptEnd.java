@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Writes and reads the reason why a script failed. The ledger stores it, so it never changes. */
+/**
+ * Formats and parses the reason why a script failed. The ledger stores it, so the wording must
+ * never change.
+ */
 public final class ScriptEnd {
   private static final String KILLED = "the script was killed after ";
 
@@ -55,7 +58,7 @@ public final class ScriptEnd {
     return EXIT + code;
   }
 
-  /** Returns the code in a text of {@link #exited}; empty for any other reason. */
+  /** Returns the exit code in a reason from {@link #exited}; empty for any other reason. */
   public static Optional<String> exitCode(String reason) {
     return Optional.of(reason)
         .filter(text -> text.matches(EXIT + "-?[0-9]+"))

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 public final class ScriptTimeout {
   public static final String PARAMETER = "timeout_ms";
 
-  /** Stands for {@code # timeout: none}. */
+  /** The timeout that represents {@code # timeout: none}. */
   public static final long NONE_MILLIS = TimeUnit.DAYS.toMillis(100 * 365);
 
   private ScriptTimeout() {}

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  * 1w}. ISO 8601 works too: {@code PT30S}. Other programs use a capital {@code M} for months, so it
  * is refused unless its neighbours show that it means minutes: {@code 1H30M}.
  *
- * <p>Stored settings and tasks contain such texts, so a form that was once accepted stays.
+ * <p>Stored settings and tasks contain such strings, so a format that was once accepted must stay
+ * valid.
  */
 public final class TimeSpan {
   private static final String BLANKS = "[\\s\\p{Zs}]*";
@@ -29,7 +30,9 @@ public final class TimeSpan {
 
   private static final Pattern ISO = Pattern.compile("(?i)P[0-9DTHMS.]+");
 
-  /** Minutes in the spelling for months; group 1 is the number. */
+  /**
+   * Matches a span with the ambiguous unit {@code M} (minutes or months); group 1 is the number.
+   */
   private static final Pattern MONTHS = Pattern.compile("P?([0-9]{1,9})" + BLANKS + "M");
 
   private static final long HOUR_MILLIS = 3_600_000;
@@ -59,11 +62,11 @@ public final class TimeSpan {
           ? OptionalLong.of(exactMillis(Duration.parse(span)))
           : sum(span);
     } catch (DateTimeException | ArithmeticException e) {
-      return OptionalLong.empty(); // too long, or with a fraction of a millisecond
+      return OptionalLong.empty(); // The span overflows or has a fraction of a millisecond.
     }
   }
 
-  /** Returns what to write instead of a text that was refused because it has two meanings. */
+  /** Returns advice for a span that was rejected as ambiguous; empty for any other string. */
   public static Optional<String> advice(String text) {
     Matcher months = MONTHS.matcher(text.strip());
     return months.matches()
@@ -100,7 +103,10 @@ public final class TimeSpan {
     return end == 0 ? OptionalLong.empty() : OptionalLong.of(millis);
   }
 
-  /** Returns 0 for an unknown unit, and for a missing one in a span of several parts. */
+  /**
+   * Returns the length of a unit in milliseconds; 0 if it is unknown, or missing in a span of
+   * several parts.
+   */
   private static long unitMillis(String word, boolean alone) {
     String meant = word.isEmpty() && alone ? "s" : word;
     return UNITS.stream()

@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads truth values as YAML does: {@code true}, {@code yes} or {@code on} and their opposites, in
- * any case.
+ * Parses booleans as YAML does: {@code true}, {@code yes} or {@code on} and their opposites, in any
+ * case.
  */
 public final class YesNo {
   private YesNo() {}
 
-  /** Returns empty for any other text, also for 1 and 0. */
+  /** Parses a boolean; empty for any other string, including 1 and 0. */
   public static Optional<Boolean> of(String text) {
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on" -> Optional.of(true);

@@ -3,10 +3,10 @@ package io.echofield.swarmkit.security;
 import java.math.BigInteger;
 
 /**
- * Multiples of Ed25519's base point, for the simulator's keys, which are no secrets.
+ * Multiplies Ed25519's base point, for the simulator's keys, which are not secret.
  *
- * <p>Time and memory accesses reveal the number, so the agent must never sign with this: {@code
- * ArchitectureTest} allows only the laboratory to use it. Any thread.
+ * <p>Timing and memory accesses leak the scalar, so the agent must never sign with this: {@code
+ * ArchitectureTest} allows only the lab module to use it. Thread-safe.
  */
 public final class BasePoint {
   private BasePoint() {}

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * in the keys folder, 0600.
  *
  * <p>The key never changes: members know the broker by its {@link #pin}. The certificate is renewed
- * when the machine's addresses change; an exported authority stays valid. Any thread.
+ * when the machine's addresses change; an exported CA certificate stays valid. Thread-safe.
  */
 public final class BrokerCertificate {
   public static final String STORE_NAME = "broker.p12";
@@ -49,16 +49,18 @@ public final class BrokerCertificate {
   private static final int FILE_BYTES_MAX = 65_536;
   private static final int PASSWORD_RANDOM_BYTES = 24;
 
-  /** In every certificate, for clients on the broker's own machine. */
+  /**
+   * The loopback names that every certificate includes, for clients on the broker's own machine.
+   */
   private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
 
-  // fixed
+  // Set at construction.
   private final Path keyStore;
   private final String password;
   private final KeyPair key;
   private final String authorityPem;
 
-  // under this object's monitor
+  // Guarded by this.
   private SortedSet<String> names;
 
   private BrokerCertificate(
@@ -73,7 +75,7 @@ public final class BrokerCertificate {
   /**
    * Loads the node's broker key; creates it durably if there is none.
    *
-   * @throws KeyException if a file is damaged, open to others or cannot be written; one line
+   * @throws KeyException if a file is damaged, accessible to other users or cannot be written
    */
   public static synchronized BrokerCertificate loadOrCreate(Path keysFolder) throws KeyException {
     PrivateFiles.folder(keysFolder);
@@ -110,7 +112,7 @@ public final class BrokerCertificate {
    * <p>Loopback is always included. Names that TLS clients cannot match are left out. A running
    * broker uses the new certificate within seconds.
    *
-   * @return false if the certificate already has exactly these
+   * @return false if the certificate already has exactly these names
    * @throws KeyException if it cannot be written; the old one stays in use
    */
   public synchronized boolean renew(SortedSet<String> namesAndAddresses) throws KeyException {
@@ -139,7 +141,7 @@ public final class BrokerCertificate {
     KeyStore content = KeyStore.getInstance("PKCS12");
     content.load(null, null);
     for (Map.Entry<String, ServerKey> each : byAlias.entrySet()) {
-      // Leave the authority out: it would add 1 kB to each handshake.
+      // Leave the CA certificate out: it would add 1 kB to each handshake.
       Certificate[] chain = {each.getValue().certificate()};
       content.setKeyEntry(each.getKey(), each.getValue().secret(), password.toCharArray(), chain);
     }
@@ -148,7 +150,7 @@ public final class BrokerCertificate {
     PrivateFiles.write(file, Bytes.copyOf(bytes.toByteArray()));
   }
 
-  /** Returns the keys of lost nodes that this one serves beside its own. */
+  /** Returns the keys of lost nodes that this node serves in addition to its own. */
   private List<ServerKey> inherited() throws KeyException {
     Path file = keyStore.resolveSibling(ServerKeys.INHERITED_NAME);
     try {
@@ -160,10 +162,10 @@ public final class BrokerCertificate {
   }
 
   /**
-   * Adds the exported key of a lost node, unless this one has it. Servers use it from their next
-   * start.
+   * Adds the exported key of a lost node, unless this node already has it. Servers use it from
+   * their next start.
    *
-   * @param hosts returns the known names and addresses at which members expect the key with a pin
+   * @param hosts maps a key's pin to the host names and addresses at which members expect that key
    */
   public void inherit(String exported, Function<Bytes, List<String>> hosts) throws KeyException {
     if (exportAll().contains(exported)) {
@@ -173,7 +175,7 @@ public final class BrokerCertificate {
     Bytes pin = KeyPin.pinOf(lost.getPublic());
     SortedSet<String> dialled = HostNames.usable(hosts.apply(pin));
     dialled.removeAll(HostNames.usable(LOOPBACK));
-    dialled.add("inherited.invalid"); // RFC 5280 allows no empty list of names
+    dialled.add("inherited.invalid"); // RFC 5280 forbids an empty list of names.
     Map<String, ServerKey> all = new TreeMap<>();
     inherited().forEach(earlier -> all.put(earlier.pin().hex(), earlier));
     try {
@@ -185,7 +187,8 @@ public final class BrokerCertificate {
   }
 
   /**
-   * Returns the own key and then the inherited ones, each as one line of text. They are secrets.
+   * Returns this node's key and then the inherited ones, each as one line of text. They are
+   * secrets.
    */
   public List<String> exportAll() throws KeyException {
     return Stream.concat(
@@ -243,8 +246,8 @@ public final class BrokerCertificate {
   }
 
   /**
-   * The authority for other tools, such as {@code mosquitto_sub --cafile}; it stays valid after
-   * each renewal.
+   * Returns the CA certificate for other tools, such as {@code mosquitto_sub --cafile}; it stays
+   * valid after each renewal.
    */
   public String authorityPem() {
     return authorityPem;

@@ -16,10 +16,10 @@ import java.util.Arrays;
 import java.util.SortedSet;
 
 /**
- * Creates the two X.509 certificates of a broker's EC key (RFC 5280): a permanent authority, and
- * the broker's own with its current addresses. The same key signs both.
+ * Creates the two X.509 certificates of a broker's EC key (RFC 5280): a permanent CA certificate,
+ * and the broker's own with its current addresses. The same key signs both.
  *
- * <p>The JDK has no public class for this. No state; any thread.
+ * <p>The JDK has no public class for this. Stateless.
  */
 final class CertificateWriter {
   private static final String AUTHORITY = "EchoField broker authority";
@@ -28,7 +28,8 @@ final class CertificateWriter {
       Der.sequence(Der.objectId(0x2a, 0x86, 0x48, 0xce, 0x3d, 4, 3, 2));
 
   /**
-   * Fixed dates, because a machine's clock may show 1970. Dates from 2050 on need the longer form.
+   * The validity period, which is fixed because a machine's clock may show 1970. Dates from 2050 on
+   * need GeneralizedTime.
    */
   private static final byte[] VALIDITY =
       Der.sequence(
@@ -46,7 +47,7 @@ final class CertificateWriter {
 
   private CertificateWriter() {}
 
-  /** Returns the authority. Its name and key never change, so an exported one stays valid. */
+  /** Returns the CA certificate. Its name and key never change, so an exported one stays valid. */
   static X509Certificate authority(KeyPair key) throws GeneralSecurityException {
     byte[] mayBeAuthority = Der.sequence(TRUE);
     byte[] keyCertSign = Der.value(Der.BIT_STRING, (byte) 2, (byte) 4);
@@ -96,7 +97,10 @@ final class CertificateWriter {
             .generateCertificate(new ByteArrayInputStream(whole));
   }
 
-  /** Encodes an address as bytes: clients that connect to an address accept no other form. */
+  /**
+   * Encodes a subject alternative name. IP addresses are encoded as bytes, because clients that
+   * connect to an address accept no other form.
+   */
   private static byte[] alternativeName(String name) {
     if (!HostNames.isAddress(name)) {
       return Der.text(0x82, name);

@@ -8,7 +8,7 @@ import java.util.Arrays;
  *
  * <p>Only {@link #times} carries. Its operands may be sums or differences of up to four of its
  * results: their limbs stay below 2^29, and ten products of those below 2^62. A result may be
- * written over an operand. The time depends on the values, so this is not for secrets.
+ * written over an operand. Not constant-time, so it must not be used for secrets.
  */
 final class CurveField {
   static final BigInteger PRIME = BigInteger.ONE.shiftLeft(255).subtract(BigInteger.valueOf(19));
@@ -17,10 +17,13 @@ final class CurveField {
   private static final int BITS = 26;
   private static final long MASK = (1L << BITS) - 1;
 
-  /** 2^260 modulo the prime: what passes the top limb continues at the bottom, times this. */
+  /**
+   * 2^260 modulo the prime: the factor by which overflow from the top limb is folded into the
+   * bottom limb.
+   */
   private static final long WRAP = 19 << 5;
 
-  /** 2^255 is this bit of the top limb. */
+  /** Position of the bit for 2^255 in the top limb. */
   private static final int TOP_BITS = 255 - (LIMBS - 1) * BITS;
 
   private static final long INVERSE_OF_19 =
@@ -39,7 +42,7 @@ final class CurveField {
     return limbs;
   }
 
-  /** Returns the number from 0 to the prime - 1. */
+  /** Returns the canonical value, from 0 to the prime - 1. */
   static BigInteger number(int[] limbs) {
     BigInteger number = BigInteger.ZERO;
     for (int i = LIMBS - 2; i >= 0; i -= 2) {
@@ -77,7 +80,10 @@ final class CurveField {
     return product;
   }
 
-  /** Written out, because the small compiler of agents does not unroll loops. */
+  /**
+   * Multiplies two field elements. Unrolled by hand, because the C1 compiler that agents use does
+   * not unroll loops.
+   */
   static void times(int[] a, int[] b, int[] to) {
     long a0 = a[0];
     long a1 = a[1];
@@ -159,11 +165,11 @@ final class CurveField {
   /**
    * Returns the inverse of a result of {@link #times} that is not 0 modulo the prime.
    *
-   * <p>By the division steps of Bernstein and Yang (Fast constant-time gcd computation and modular
-   * inversion, 2019, section 8). The lowest limbs of f and g decide the next 26 steps, which are
-   * collected in a matrix and applied at once. Throughout, f = d·a and g = e·a modulo the prime. In
-   * the end g is 0 and f is 1 or -1. That takes at most 30 rounds (theorem 11.2), and in each d and
-   * e grow by at most the prime, so they stay below 2^260.
+   * <p>Uses the division steps of Bernstein and Yang (Fast constant-time gcd computation and
+   * modular inversion, 2019, section 8). The lowest limbs of f and g decide the next 26 steps,
+   * which are collected in a matrix and applied at once. Throughout, f = d·a and g = e·a modulo the
+   * prime. In the end g is 0 and f is 1 or -1. That takes at most 30 rounds (theorem 11.2), and in
+   * each d and e grow by at most the prime, so they stay below 2^260.
    */
   static int[] inverse(int[] a) {
     int[] f = new int[LIMBS];
@@ -182,7 +188,7 @@ final class CurveField {
       int q = 0;
       int r = 1;
       for (int step = 0; step < BITS; step++) {
-        // Masks of all bits or none: the processor could not predict branches.
+        // Use bit masks instead of branches, which the CPU could not predict.
         int odd = -(lowG & 1);
         int swap = odd & (-delta >> 31);
         // An odd g gets f added; or subtracted if delta is above 0, and then f becomes the old g.
@@ -190,7 +196,7 @@ final class CurveField {
         q += ((u ^ swap) - swap) & odd;
         r += ((v ^ swap) - swap) & odd;
         lowF += lowG & swap;
-        // g is halved. The matrix stays whole by doubling the row of f instead.
+        // Halve g. Doubling the row of f instead keeps the matrix integral.
         u = (u + (q & swap)) << 1;
         v = (v + (r & swap)) << 1;
         lowG >>= 1;
@@ -207,8 +213,8 @@ final class CurveField {
   }
 
   /**
-   * Returns (u·a + v·b + m·prime) / 2^26, with the least m from 0 on that leaves no remainder. Only
-   * its top limb may be negative.
+   * Returns (u·a + v·b + m·prime) / 2^26, with the smallest non-negative m that leaves no
+   * remainder. Only its top limb may be negative.
    */
   private static int[] combined(long u, int[] a, long v, int[] b) {
     int[] to = new int[LIMBS];

@@ -12,7 +12,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * A point of Ed25519's curve that changes as others are added to it. One thread.
+ * A mutable point on the Ed25519 curve. Not thread-safe.
  *
  * <p>In extended coordinates: x = X/Z, y = Y/Z, xy = T/Z. The formulas are those of RFC 8032
  * section 5.1.4. They hold for all points of the curve, also for those of small order.
@@ -99,8 +99,8 @@ final class CurvePoint {
   }
 
   /**
-   * Reads a point as RFC 8032 section 5.1.3 says; empty if the bytes are not the one encoding of a
-   * point of the curve.
+   * Decodes a point (RFC 8032 section 5.1.3); empty unless the bytes are the canonical encoding of
+   * a curve point.
    */
   static Optional<Multiples> decode(Bytes encoded) {
     BigInteger whole = littleEndian(encoded.toArray());
@@ -152,7 +152,7 @@ final class CurvePoint {
     int[][] xs = new int[count][];
     int[][] ys = new int[count][];
     int[][] zs = new int[count][];
-    // One inversion serves all: each x and y is first multiplied by all earlier z.
+    // Batch inversion: each x and y is first multiplied by all earlier z.
     int[] product = CurveField.of(BigInteger.ONE);
     for (int i = 0; i < count; i++) {
       sum.add(point, 1);
@@ -170,7 +170,9 @@ final class CurvePoint {
     return multiples;
   }
 
-  /** Adds one of the multiples of a point; with a factor below 0, its negative. */
+  /**
+   * Adds {@code factor} times a point, using its precomputed multiples. The factor may be negative.
+   */
   void add(Multiples other, int factor) {
     if (factor == 0) {
       return;

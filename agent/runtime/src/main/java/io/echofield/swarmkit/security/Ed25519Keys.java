@@ -13,7 +13,7 @@ import java.util.Arrays;
 /**
  * Converts between raw Ed25519 keys (RFC 8032) and the JDK's key objects.
  *
- * <p>Public keys and seeds have 32 bytes. No state; any thread.
+ * <p>Public keys and seeds have 32 bytes. Stateless.
  */
 public final class Ed25519Keys {
   public static final int PUBLIC_KEY_BYTES = 32;

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 /**
  * An Ed25519 key of this machine, implemented by the JDK.
  *
- * <p>The same message always gets the same signature. Any thread. Never prints its secret.
+ * <p>The same message always gets the same signature. Thread-safe. Never prints its secret.
  */
 public final class Ed25519Signer implements Signer {
   /** Length of the seed, the secret from which the key is computed. */
@@ -50,7 +50,7 @@ public final class Ed25519Signer implements Signer {
     return new Ed25519Signer(Bytes.copyOf(seed));
   }
 
-  /** The seed, for the key file only. */
+  /** Returns the secret seed. Use it only to write the key file. */
   public Bytes seed() {
     return seed;
   }

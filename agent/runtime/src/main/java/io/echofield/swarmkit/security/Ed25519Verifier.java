@@ -13,12 +13,12 @@ import java.security.MessageDigest;
  * 64 bytes, and ten to twenty times as fast. Other lengths are refused.
  *
  * <p>Implementations differ on edge cases, and a node that accepts what another rejects would split
- * the ledger. The rule of all releases is the JDK's: the key and R are the one encoding of points
- * of the curve, S is below the order L, and R = S·B - k·A with k reduced modulo L, without the
- * cofactor. Bouncy Castle and batch verification multiply by the cofactor, so they must not be
- * used. {@code Ed25519AgreementTest} holds this class to the JDK.
+ * the ledger. The rule of all releases is the JDK's: the key and R are canonical encodings of
+ * points of the curve, S is below the order L, and R = S·B - k·A with k reduced modulo L, without
+ * the cofactor. Bouncy Castle and batch verification multiply by the cofactor, so they must not be
+ * used. {@code Ed25519AgreementTest} compares this class with the JDK.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class Ed25519Verifier implements Verifier {
   private final PointTables tables;

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.security;
 
 /**
- * A key file is missing, damaged, open to others or already exists. The message is one line for an
- * operator.
+ * A key file is missing, damaged, accessible to other users or already exists. The message is one
+ * line for an operator.
  */
 public final class KeyException extends Exception {
   private static final long serialVersionUID = 1L;

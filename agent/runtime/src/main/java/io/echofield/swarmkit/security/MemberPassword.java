@@ -13,7 +13,7 @@ import java.util.Base64;
  *
  * <p>No other broker accepts it, because each checks with its own key. It stays valid until the
  * member leaves the roster, so it is sent over TLS only, to the broker that proved to have the key.
- * 86 characters of Base64url without padding. No state; any thread.
+ * 86 characters of Base64url without padding. Stateless.
  */
 public final class MemberPassword {
   private static final String PURPOSE = "swarmkit mqtt password 1";
@@ -22,7 +22,7 @@ public final class MemberPassword {
   private MemberPassword() {}
 
   /**
-   * The password of a member.
+   * Returns a member's password for a broker.
    *
    * @param brokerPin SHA-256 of the broker's public key as seen in the handshake, see {@link
    *     KeyPin#pinOf}
@@ -32,9 +32,9 @@ public final class MemberPassword {
   }
 
   /**
-   * Checks a password as the broker.
+   * Verifies a member's password on the broker's side.
    *
-   * @param brokerPin of the broker's own key, never one that the client names
+   * @param brokerPin the pin of the broker's own key; never a value from the client
    */
   public static boolean isValid(
       Bytes memberPublicKey, Bytes brokerPin, NodeId node, String password) {
@@ -42,7 +42,7 @@ public final class MemberPassword {
       Bytes signature = Bytes.copyOf(Base64.getUrlDecoder().decode(password));
       return VERIFIER.verify(memberPublicKey, statement(brokerPin, node), signature);
     } catch (IllegalArgumentException e) {
-      // Not Base64url: a wrong password like any other.
+      // Treat invalid Base64url like any other wrong password.
       return false;
     }
   }

@@ -20,7 +20,7 @@ import java.util.Set;
 /**
  * The text of a file, with the user who owns the file.
  *
- * @param owner compared by number, since one user may have two names
+ * @param owner the file's owner; compared by user ID, since one user may have two names
  */
 public record OwnedText(String text, UserPrincipal owner) {
   private static final Set<OpenOption> READ =
@@ -32,7 +32,7 @@ public record OwnedText(String text, UserPrincipal owner) {
    * <p>Opens the folder once, then checks and reads the file there. So nobody can exchange the
    * folder in between and pass off another user's file as their own.
    *
-   * @throws IOException also if it is longer than {@code bytesMax}, or a link
+   * @throws IOException if the file is unreadable, longer than {@code bytesMax}, or a symbolic link
    */
   public static OwnedText read(Path file, int bytesMax) throws IOException {
     try (DirectoryStream<Path> folder =
@@ -41,7 +41,7 @@ public record OwnedText(String text, UserPrincipal owner) {
         return read(open, file, bytesMax);
       }
     }
-    // Systems without secure folders do not distinguish users either.
+    // Systems without SecureDirectoryStream do not distinguish users either.
     return new OwnedText(PrivateText.read(file, bytesMax), ThisUser.principal());
   }
 

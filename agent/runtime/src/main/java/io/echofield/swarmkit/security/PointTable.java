@@ -3,11 +3,11 @@ package io.echofield.swarmkit.security;
 import java.math.BigInteger;
 
 /**
- * Multiples of one point, to compute its products with numbers from 0 to 2^253 - 1. Never changes.
+ * Precomputed multiples of one point, for multiplying it by scalars from 0 to 2^253 - 1. Immutable.
  *
- * <p>The number is written with signed digits, which are laid out in rows. A row has the multiples
- * of the point that its first digit can stand for; its other digits get their weight by doublings
- * of the sum: a comb, after Lim and Lee (CRYPTO 1994).
+ * <p>Uses the comb method of Lim and Lee (CRYPTO 1994). The scalar is written as signed digits,
+ * laid out in rows. Each row holds the multiples of the point that its first digit can select; the
+ * other digits get their weight by doubling the sum.
  */
 final class PointTable {
   private static final int NUMBER_BITS = 256;

@@ -12,40 +12,47 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the tables of points: a narrow one for each, and a wide one while the point is busy.
+ * Caches precomputed tables: a narrow one for each point, and a wide one while a point is used
+ * heavily.
  *
- * <p>Both give the same products, so time and threads decide only the speed. Any thread. The thread
- * that needs a table builds it without a lock, so no other waits.
+ * <p>Both give the same products, so timing affects only the speed. Thread-safe. The thread that
+ * needs a table builds it without a lock, so no other waits.
  */
 final class PointTables {
   /**
-   * Points whose tables are kept: 8 kB each, in at most an eighth of the heap. The least recently
-   * used is dropped, and computing it again takes as long as five checks.
+   * Maximum number of cached points: 8 kB each, in at most an eighth of the heap. The least
+   * recently used is evicted; recomputing it takes as long as five verifications.
    */
   static final int POINTS_MAX = (int) Math.min(2_048, Runtime.getRuntime().maxMemory() / 8 / 8_192);
 
-  /** The base point and four authors, 2.5 MB; further busy points use their narrow tables. */
+  /**
+   * Maximum number of wide tables (2.5 MB): for the base point and four authors. Further busy
+   * points use their narrow tables.
+   */
   static final int WIDE_MAX = 5;
 
-  /** Uses in one period that make a point busy. About as many repay the building. */
+  /**
+   * Number of uses in one period after which a point gets a wide table. About this many uses repay
+   * the cost of building it.
+   */
   static final int BUSY_USES = 256;
 
   static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** The tables of this process. A thread runs only for as long as there is a wide table. */
+  /** The cache shared by this process. It runs a thread only while a wide table exists. */
   static final PointTables SHARED = new PointTables(System::nanoTime, PointTables::afterAPeriod);
 
   private final LongSupplier clockNanos;
   private final Executor later;
   private final Semaphore wideLeft = new Semaphore(WIDE_MAX);
 
-  // guarded by itself; in the order of use
+  // LRU cache; guarded by itself
   private final Map<Bytes, Kept> points = BoundedMap.lru(POINTS_MAX);
 
   /**
    * Creates an empty set of tables.
    *
-   * @param later runs work about a period later
+   * @param later runs a task after a delay of about one period
    */
   PointTables(LongSupplier clockNanos, Executor later) {
     this.clockNanos = clockNanos;
@@ -61,7 +68,10 @@ final class PointTables {
         });
   }
 
-  /** Returns a table for one product; empty if the bytes are not the one encoding of a point. */
+  /**
+   * Returns the table to use for one multiplication; empty unless the bytes are the canonical
+   * encoding of a point.
+   */
   Optional<PointTable> of(Bytes encoded) {
     Kept known;
     synchronized (points) {

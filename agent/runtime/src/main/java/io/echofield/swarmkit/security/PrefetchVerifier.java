@@ -15,20 +15,22 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks announced signatures on other threads, while the thread that needs the results does its
- * own work.
+ * Verifies expected signatures ahead of time on background threads, while the caller does other
+ * work.
  *
- * <p>Each check has the same result as without it. At most {@value #CHECKS_MAX} results wait to be
- * requested; beyond that the oldest are dropped and computed on request. Any thread. Idle threads
- * end.
+ * <p>Prefetching never changes a result. At most {@value #CHECKS_MAX} results wait to be requested;
+ * beyond that the oldest are dropped and computed on request. Thread-safe. Idle threads end.
  */
 public final class PrefetchVerifier implements Verifier {
   static final int CHECKS_MAX = 8_192;
 
-  /** Checks that one thread makes together. Fewer are not worth waking it. */
+  /** Number of signatures per background task. Fewer are not worth waking a thread. */
   static final int PORTION_CHECKS = 16;
 
-  /** More threads would only wait for the one that merges the entries. */
+  /**
+   * Maximum number of background threads. More threads would only wait for the one that merges the
+   * entries.
+   */
   private static final int THREADS_MAX = 2;
 
   private static final long IDLE_SECONDS = 2;
@@ -44,8 +46,7 @@ public final class PrefetchVerifier implements Verifier {
   /**
    * Creates a verifier that uses other cores.
    *
-   * @param cores of this machine; with one core nothing is done ahead, since there is nothing to
-   *     gain
+   * @param cores number of CPU cores; with one core, nothing is prefetched
    */
   public PrefetchVerifier(Verifier verifier, int cores) {
     this.verifier = verifier;
@@ -94,7 +95,7 @@ public final class PrefetchVerifier implements Verifier {
       try {
         return begun.get().results().get().get(begun.get().index());
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // check it here
+        Thread.currentThread().interrupt(); // Fall back to verifying on this thread.
       } catch (ExecutionException e) {
         throw new IllegalStateException("cannot verify a signature", e.getCause());
       }

@@ -14,17 +14,17 @@ import java.util.Optional;
  * Reads and writes files that only their owner can access: 0600 in a 0700 folder, replaced
  * atomically.
  *
- * <p>File systems without such rights (Windows, FAT) are accepted: setting up a node there requires
- * a confirmation first.
+ * <p>File systems without such permissions (Windows, FAT) are accepted: setting up a node there
+ * requires a confirmation first.
  */
 public final class PrivateFiles {
   private PrivateFiles() {}
 
   /**
    * Creates the folder if it is missing (0700; parents according to the umask), or else checks its
-   * rights.
+   * permissions.
    *
-   * @throws KeyException if it is open to others or cannot be created
+   * @throws KeyException if the folder is accessible to other users or cannot be created
    */
   public static void folder(Path folder) throws KeyException {
     try {
@@ -41,8 +41,9 @@ public final class PrivateFiles {
   /**
    * Returns the content of a private file in a private folder; empty if there is none.
    *
-   * @param bytesMax a longer file is refused unread
-   * @throws KeyException if file or folder are open to others, or the file cannot be read
+   * @param bytesMax maximum file size; a larger file is rejected without being read
+   * @throws KeyException if file or folder are accessible to other users, or the file cannot be
+   *     read
    */
   public static Optional<Bytes> read(Path file, int bytesMax) throws KeyException {
     if (!Files.exists(file)) {
@@ -103,8 +104,8 @@ public final class PrivateFiles {
   }
 
   /**
-   * Returns the reason. Most exceptions of {@code java.nio.file} have only the path as their
-   * message, so the class supplies it.
+   * Describes an I/O error. Includes the class name, because most {@code java.nio.file} exceptions
+   * have only the path as their message.
    */
   private static String why(IOException e) {
     return e instanceof NoSuchFileException

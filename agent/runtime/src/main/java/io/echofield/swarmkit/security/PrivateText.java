@@ -54,7 +54,7 @@ public final class PrivateText {
     write(file, unused -> text);
   }
 
-  /** Replaces a file with one sync fewer, so a power cut may bring the old text back. */
+  /** Replaces a file without syncing its folder, so a power cut may bring the old text back. */
   public static void writeCache(Path file, String text) throws IOException {
     try (AtomicFile draft = draft(file)) {
       draft.out().write(text.getBytes(StandardCharsets.UTF_8));
@@ -86,7 +86,7 @@ public final class PrivateText {
         });
   }
 
-  /** Builds a text once the file's place on the disk is known. */
+  /** Produces a file's text from the path of its temporary file. */
   public interface Maker {
     String text(Path temporary) throws IOException;
   }
@@ -109,7 +109,7 @@ public final class PrivateText {
   /**
    * Returns the text of a regular file.
    *
-   * @throws IOException also if it is longer than {@code bytesMax}, or a link
+   * @throws IOException if the file is unreadable, longer than {@code bytesMax}, or a symbolic link
    */
   public static String read(Path file, int bytesMax) throws IOException {
     try (InputStream stream = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {

@@ -12,8 +12,8 @@ import java.util.Set;
 /**
  * Checks the file permissions of other users.
  *
- * <p>FAT, exFAT and mostly NTFS store none: all files have those of the mount, and {@code chmod}
- * changes nothing, often without an error.
+ * <p>FAT, exFAT and usually NTFS store no permissions: all files have those of the mount, and
+ * {@code chmod} changes nothing, often without an error.
  */
 public final class UnixPermissions {
   private static final Set<PosixFilePermission> OF_OTHERS =
@@ -31,10 +31,10 @@ public final class UnixPermissions {
   }
 
   /**
-   * Returns what a new file or folder beside this path is created with; nothing where permissions
-   * are unsupported.
+   * Returns the attributes for creating a file or folder with these permissions on the path's file
+   * system; none if it does not support them.
    *
-   * @param rights like {@code rw-------}
+   * @param rights a string such as {@code rw-------}
    */
   public static FileAttribute<?>[] forNew(Path near, String rights) {
     return areKnown(near)
@@ -56,7 +56,7 @@ public final class UnixPermissions {
    */
   static boolean areKept(Path folder) {
     try {
-      // The JDK creates it for its owner alone.
+      // The JDK creates temporary files with owner-only permissions.
       Path trial = Files.createTempFile(folder, "rights", null);
       try {
         return !isOpen(trial);

@@ -18,7 +18,7 @@ import javax.crypto.KeyAgreement;
 /**
  * X25519 (RFC 7748) with raw keys, and the conversion from Ed25519 keys.
  *
- * <p>All keys have 32 bytes, little-endian. No state; any thread.
+ * <p>All keys have 32 bytes, little-endian. Stateless.
  */
 public final class X25519Keys {
   public static final int KEY_BYTES = 32;
@@ -33,13 +33,13 @@ public final class X25519Keys {
   /**
    * Returns the X25519 key of an Ed25519 public key: u = (1 + y) / (1 - y), RFC 7748 section 4.1.
    *
-   * @throws InvalidKeyException if there is none
+   * @throws InvalidKeyException if the key cannot be converted
    */
   public static Bytes ofEd25519(Bytes publicKey) throws InvalidKeyException {
     if (publicKey.size() != KEY_BYTES) {
       throw new InvalidKeyException("a public key must have " + KEY_BYTES + " bytes");
     }
-    BigInteger y = number(publicKey); // without the sign of x
+    BigInteger y = number(publicKey); // drops the sign bit of x
     if (y.compareTo(PRIME) >= 0 || y.equals(BigInteger.ONE)) {
       throw new InvalidKeyException("this public key gives no shared secret");
     }
@@ -90,7 +90,7 @@ public final class X25519Keys {
     }
   }
 
-  /** Ignores the highest bit: RFC 7748 section 5. */
+  /** Decodes a little-endian number, ignoring the highest bit (RFC 7748 section 5). */
   private static BigInteger number(Bytes little) {
     return CurvePoint.littleEndian(little.toArray()).clearBit(Byte.SIZE * little.size() - 1);
   }

@@ -16,7 +16,7 @@ public sealed interface Setting<T> {
   /**
    * A setting that is written as one value.
    *
-   * @param parser returns the value of a string, or says what is allowed
+   * @param parser parses a string, or rejects it with a description of the allowed values
    * @param formatter returns a value as {@code config show} prints it
    */
   record Single<T>(
@@ -28,10 +28,10 @@ public sealed interface Setting<T> {
   }
 
   /**
-   * A list, each item of which has keys of its own.
+   * A list setting whose items have keys of their own.
    *
-   * @param itemName returns what follows the setting's name in {@code config show}; an item whose
-   *     name an earlier one has is an error
+   * @param itemName returns what follows the setting's name in {@code config show}; duplicate names
+   *     are an error
    * @param formatter returns an item as {@code config show} prints it
    */
   record Structured<E>(
@@ -58,11 +58,14 @@ public sealed interface Setting<T> {
 
   /** Reads one item of a {@link Structured} setting. */
   interface ItemReader<E> {
-    /** Returns empty only after a fault was reported. {@code earlier}: the items before it. */
+    /** Reads an item, given the items before it. Returns empty only after reporting an error. */
     Optional<E> read(SettingItem item, List<E> earlier);
   }
 
-  /** A list that the agent fills from other settings; the file has no key for it. */
+  /**
+   * A list setting that the agent derives from other settings; it has no key in the configuration
+   * file.
+   */
   record Derived<E>(String name) implements Setting<List<E>> {
     @Override
     public List<E> byDefault() {
@@ -82,7 +85,7 @@ public sealed interface Setting<T> {
     return new Single<>(name, byDefault, ValueReader::flag, String::valueOf);
   }
 
-  /** Declares a whole number from {@code min}, which is not negative, to {@code max}. */
+  /** Declares an integer setting from {@code min}, which must not be negative, to {@code max}. */
   static Single<Integer> number(String name, int byDefault, int min, int max) {
     return new Single<>(
         name, byDefault, text -> ValueReader.whole(text, min, max), String::valueOf);
@@ -94,7 +97,7 @@ public sealed interface Setting<T> {
         name, defaultMillis, text -> ValueReader.duration(text, minMillis, maxMillis), Spans::text);
   }
 
-  /** Declares a string; {@link ValueReader} has parsers. */
+  /** Declares a string setting. See {@link ValueReader} for parsers. */
   static Single<String> string(
       String name, String byDefault, Function<String, Decoded<String>> parser) {
     return new Single<>(name, byDefault, parser, text -> text);

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * Port: the keys of one item of a {@link Setting.Structured}. One thread.
+ * Port: the keys of one item of a {@link Setting.Structured}. Not thread-safe.
  *
  * <p>A bad value is reported with its line, and reads as missing. Keys that the reader never asks
  * for, and keys without a value, are reported too. {@link ValueReader} has parsers.
@@ -18,7 +18,10 @@ public interface SettingItem {
   /** Returns the value of an optional key. */
   <T> Optional<T> value(String key, Function<String, Decoded<T>> parser);
 
-  /** Returns the value of a key, or reports that it is missing. {@code next}: what to write. */
+  /**
+   * Returns the value of a required key. If it is missing, reports an error with {@code next} as
+   * the advice.
+   */
   default <T> Optional<T> required(String key, Function<String, Decoded<T>> parser, String next) {
     if (!has(key)) {
       fault(key, "is missing; " + next);
@@ -26,10 +29,10 @@ public interface SettingItem {
     return value(key, parser);
   }
 
-  /** Returns the values of a key that takes one or a list. An empty list is reported. */
+  /** Returns the values of a key that takes a single value or a list. An empty list is reported. */
   <T> List<T> values(String key, int itemsMax, Function<String, Decoded<T>> parser);
 
-  /** Returns the keys that stand below a key; empty if it is missing or has a plain value. */
+  /** Returns the keys nested under a key; empty if it is missing or has a plain value. */
   Optional<List<String>> keysBelow(String key);
 
   /** Returns the names and values below a key, such as {@code params: {size: 3}}. */
@@ -39,7 +42,7 @@ public interface SettingItem {
       Function<String, Decoded<String>> names,
       Function<String, Decoded<T>> parser);
 
-  /** Reports what is wrong with the whole item, and after a semicolon what to do. */
+  /** Reports an error in the item as a whole, in the form "problem; advice". */
   void fault(String reason);
 
   /** As {@link #fault(String)}, for one key. */

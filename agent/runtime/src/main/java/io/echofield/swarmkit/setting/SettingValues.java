@@ -5,10 +5,10 @@ import java.util.TreeMap;
 
 /** The values of the settings that features declare. Immutable. */
 public final class SettingValues {
-  /** Has the default of every setting. */
+  /** The instance in which every setting has its default. */
   public static final SettingValues DEFAULTS = new SettingValues(Map.of());
 
-  /** By name; without defaults, so that equal settings are equal objects. */
+  /** Values by setting name. Defaults are omitted, so that equal settings are equal objects. */
   private final Map<String, Object> values;
 
   private SettingValues(Map<String, Object> values) {
@@ -41,7 +41,7 @@ public final class SettingValues {
     return values.hashCode();
   }
 
-  /** Lists only names: a value may be a secret. */
+  /** Returns only the names of the settings, because a value may be a secret. */
   @Override
   public String toString() {
     return values.keySet().toString();

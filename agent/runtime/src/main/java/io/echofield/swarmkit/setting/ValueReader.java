@@ -17,16 +17,19 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Reads single values of options and files.
+ * Parses single values from command-line options and configuration files.
  *
- * <p>A reason for a refusal begins with "must be" and ends, after a semicolon, with what to write.
- * The name of the option or key stands before it.
+ * <p>Error messages have the form "must be ...; advice". The caller prefixes the name of the option
+ * or key.
  */
 public final class ValueReader {
-  /** Form of the blanks before a unit. A search tries each run of them only once. */
+  /**
+   * Regular expression for the spaces before a unit. It does not backtrack, so each run of spaces
+   * is tried once.
+   */
   public static final String BLANKS = "(?<![\\s\\p{Zs}])[\\s\\p{Zs}]*+";
 
-  /** Form of a per cent sign behind a number. */
+  /** Regular expression for a per cent sign after a number. */
   public static final String PER_CENT = BLANKS + "%";
 
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,3})?");
@@ -34,14 +37,14 @@ public final class ValueReader {
   private static final Pattern TOPIC_PREFIX = Pattern.compile("[^\\p{C}+#$][^\\p{C}+#]{0,199}");
   private static final Pattern LEVEL = Pattern.compile("[a-z0-9-]+");
 
-  /** Words for nothing at all. */
+  /** The keywords that mean "disabled". */
   private static final List<String> NO = List.of("off", "none");
 
   private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
 
   private ValueReader() {}
 
-  /** A time span in milliseconds. */
+  /** Parses a time span and returns it in milliseconds. */
   public static Decoded<Long> duration(String text, long minMillis, long maxMillis) {
     OptionalLong millis = TimeSpan.millis(text);
     if (millis.isEmpty()) {
@@ -75,9 +78,9 @@ public final class ValueReader {
   }
 
   /**
-   * A number with at most three decimals, in thousandths.
+   * Parses a number with at most three decimals and returns it in thousandths.
    *
-   * @param unit form of what may stand behind it
+   * @param unit regular expression for the unit that may follow the number
    */
   public static Decoded<Long> decimal(String written, long min, long max, String unit) {
     String text = written.replaceFirst(unit + "$", "");
@@ -109,7 +112,7 @@ public final class ValueReader {
     return new Decoded.Accepted<>(new NodeId(text));
   }
 
-  /** Node ids separated by spaces or commas. */
+  /** Parses node IDs separated by spaces or commas. */
   public static Decoded<List<NodeId>> nodeIds(String text) {
     List<NodeId> nodes = new ArrayList<>();
     for (String word : SEPARATOR.split(text, -1)) {
@@ -124,7 +127,7 @@ public final class ValueReader {
     return new Decoded.Accepted<>(nodes);
   }
 
-  /** A level of an MQTT topic. */
+  /** Parses one level of an MQTT topic. */
   public static Decoded<String> level(String text, int charactersMax) {
     if (text.length() > charactersMax || !LEVEL.matcher(text).matches()) {
       return refused(
@@ -135,8 +138,8 @@ public final class ValueReader {
   }
 
   /**
-   * One of these words. Tools that write YAML turn {@code off} into {@code false}: a written no
-   * stands for the word that says so, if there is one.
+   * Parses one of the given keywords. YAML tools turn {@code off} into {@code false}, so any false
+   * value selects {@code off} or {@code none}, if that is a keyword.
    */
   public static <E> Decoded<E> word(String text, Map<String, E> words) {
     E meant = words.get(text);
@@ -152,7 +155,7 @@ public final class ValueReader {
         : new Decoded.Accepted<>(meant);
   }
 
-  /** An enum's values by the words that stand for them, in their order. */
+  /** Returns an enum's constants by keyword, in declaration order. */
   public static <E extends Enum<E>> Map<String, E> words(
       Class<E> type, Function<E, String> wordOf) {
     Map<String, E> words = new LinkedHashMap<>();
@@ -166,7 +169,7 @@ public final class ValueReader {
     return new BigDecimal(decimal).movePointRight(3).longValueExact();
   }
 
-  /** Accepts a text of this form; see {@link #refused} for the other arguments. */
+  /** Accepts a string that matches the pattern; see {@link #refused} for the other arguments. */
   public static Decoded<String> matching(String text, Pattern form, String what, String next) {
     return form.matcher(text).matches()
         ? new Decoded.Accepted<>(text)
@@ -178,7 +181,7 @@ public final class ValueReader {
     return new Decoded.Rejected<>("must be " + what + "; " + next);
   }
 
-  /** Levels before the swarm's topics; a slash at the end may be there. */
+  /** Parses the topic levels that precede the swarm's topics. A trailing slash is allowed. */
   public static Decoded<String> topicPrefix(String text) {
     String prefix = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
     return TOPIC_PREFIX.matcher(prefix).matches()

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Words of fault lines. */
+/** Helpers for error messages: quotes user input and suggests corrections. */
 public final class Wording {
-  /** A longer text of the user is shown cut. */
+  /** Maximum length of quoted user input; longer input is truncated. */
   private static final int SHOWN_CHARACTERS_MAX = 60;
 
   /**
-   * An address with parts that may be secrets: what surrounds the host in groups 1 and 2, or all
-   * behind group 3.
+   * Matches a URL that may contain secrets. Only its scheme and host (groups 1 and 2), or its
+   * scheme alone (group 3), are safe to show.
    */
   private static final Pattern ADDRESS =
       Pattern.compile(
@@ -28,7 +28,10 @@ public final class Wording {
 
   private Wording() {}
 
-  /** The user's text in backticks: one line, no control characters, no secret addresses, cut. */
+  /**
+   * Quotes user input in backticks, on one line, truncated, and without control characters or the
+   * secret parts of URLs.
+   */
   public static String shown(String text) {
     String line =
         ADDRESS
@@ -43,22 +46,27 @@ public final class Wording {
     return "`" + (cut ? line.substring(0, SHOWN_CHARACTERS_MAX) + "..." : line) + "`";
   }
 
-  /** The known word that takes the fewest changes; the first of equals, empty if none is known. */
+  /**
+   * Returns the known word with the smallest edit distance, the first one in a tie; empty if there
+   * are no known words.
+   */
   public static Optional<String> nearest(String word, Collection<String> known) {
     return known.stream().min(Comparator.comparingInt(other -> distance(word, other)));
   }
 
   /**
-   * The known word that a text means for sure: but for case and separators, one character is
-   * missing, wrong or too many, or two neighbours are exchanged. Users trust a proposal, and a word
-   * that is merely less far than others may mean the contrary.
+   * Returns the known word of which the input is clearly a misspelling: ignoring case and
+   * separators, one character is missing, wrong or extra, or two adjacent ones are swapped. The
+   * limit is strict because users trust a suggestion, and a merely similar word may mean the
+   * opposite.
    */
   public static Optional<String> misspelt(String word, Collection<String> known) {
     return nearest(word, known).filter(other -> distance(word, other) <= 1);
   }
 
   /**
-   * The nearest known word, if more than half of the text is right or it is how that one begins.
+   * Returns the nearest known word if more than half of the input matches it, or else one that
+   * starts with the input.
    */
   public static Optional<String> similar(String word, Collection<String> known) {
     String plain = plain(word);
@@ -67,12 +75,15 @@ public final class Wording {
         .or(() -> known.stream().filter(other -> plain(other).startsWith(plain)).findFirst());
   }
 
-  /** Whether one word is the other with a negation before it, as {@code insecure}. */
+  /** Whether one word is the other with a negating prefix, such as {@code insecure}. */
   public static boolean areOpposite(String word, String other) {
     return NEGATIONS.stream().anyMatch(not -> word.equals(not + other) || other.equals(not + word));
   }
 
-  /** {@code nodeId}, {@code node-id} and {@code NODE_ID} are meant as {@code node_id}. */
+  /**
+   * Removes case and separators, so that {@code nodeId}, {@code node-id} and {@code NODE_ID} all
+   * match {@code node_id}.
+   */
   private static String plain(String word) {
     return word.toLowerCase(Locale.ROOT).replaceAll("[-_. ]", "");
   }

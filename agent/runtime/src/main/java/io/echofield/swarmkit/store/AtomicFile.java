@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A draft that replaces a file atomically: a reader sees the old content or the new one, also after
- * a power cut. Closing it deletes a draft that was not committed. One thread at a time.
+ * A temporary file that atomically replaces another: readers see the old or the new content, even
+ * after a power cut. Closing it without a commit deletes it. Not thread-safe.
  *
  * <p>The static methods return when their change is durable.
  */
@@ -28,20 +28,20 @@ public final class AtomicFile implements Closeable {
   private final FileChannel channel;
   private boolean committed;
 
-  /** Creates an empty draft, in place of one that a killed process has left. */
+  /** Creates an empty temporary file, replacing any that a killed process left behind. */
   public AtomicFile(Path draft, FileAttribute<?>... rights) throws IOException {
     Files.deleteIfExists(draft);
     this.draft = draft;
-    // CREATE_NEW never follows a symbolic link that a stranger created under this name.
+    // CREATE_NEW never follows a symbolic link that another user created under this name.
     this.channel = FileChannel.open(draft, Set.of(CREATE_NEW, WRITE), rights);
   }
 
-  /** Creates the draft {@code FILE.new}. */
+  /** Creates the temporary file {@code FILE.new}. */
   public static AtomicFile beside(Path file, FileAttribute<?>... rights) throws IOException {
     return new AtomicFile(file.resolveSibling(file.getFileName() + ".new"), rights);
   }
 
-  /** Replaces a file by way of a draft in the same folder. */
+  /** Replaces a file atomically, using a temporary file in the same folder. */
   public static void write(Path draft, Path file, byte[] content) throws IOException {
     try (AtomicFile fresh = new AtomicFile(draft)) {
       fresh.out().write(content);
@@ -49,7 +49,7 @@ public final class AtomicFile implements Closeable {
     }
   }
 
-  /** Renames a file within its folder, in place of any other. Its content is not synced. */
+  /** Renames a file within its folder, replacing any existing target. Its content is not synced. */
   public static void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     syncName(to);
@@ -64,7 +64,7 @@ public final class AtomicFile implements Closeable {
     return existed;
   }
 
-  /** Creates a folder and its parents, as far as they are missing. */
+  /** Creates a folder and any missing parents. */
   public static void createFolders(Path folder, FileAttribute<?>... rights) throws IOException {
     List<Path> missing =
         Stream.iterate(folder.toAbsolutePath(), Objects::nonNull, Path::getParent)
@@ -78,12 +78,12 @@ public final class AtomicFile implements Closeable {
     }
   }
 
-  /** Returns the draft, which keeps its inode when it is committed. */
+  /** Returns the path of the temporary file, which keeps its inode when it is committed. */
   public Path path() {
     return draft;
   }
 
-  /** Returns an unbuffered stream into the draft. Do not close it. */
+  /** Returns an unbuffered stream to the temporary file. Do not close it. */
   public OutputStream out() {
     return Channels.newOutputStream(channel);
   }
@@ -93,7 +93,7 @@ public final class AtomicFile implements Closeable {
     channel.force(true);
   }
 
-  /** Gives the draft its final name in the same folder; returns when that is durable. */
+  /** Gives the temporary file its final name in the same folder; returns when that is durable. */
   public void commit(Path file) throws IOException {
     commitCache(file);
     syncName(file);
@@ -101,7 +101,7 @@ public final class AtomicFile implements Closeable {
 
   /** Commits without syncing the folder, so a power cut may bring the old content back. */
   public void commitCache(Path file) throws IOException {
-    sync(); // before the rename, or a power cut leaves a name without its bytes
+    sync(); // Sync before the rename, or a power cut could leave the file without its content.
     channel.close();
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     committed = true;

@@ -34,9 +34,9 @@ public final class FolderSync {
   }
 
   /**
-   * Whether the file system never syncs folders, as that of VirtualBox. Java distinguishes this
-   * from a failing disk only by a translated message; but this error is permanent, and files can
-   * still be synced.
+   * Whether the file system never syncs folders, like VirtualBox shared folders. Java distinguishes
+   * this from a failing disk only by a translated message; but this error is permanent, and files
+   * can still be synced.
    */
   private static boolean neverSyncs(Path folder) {
     try {

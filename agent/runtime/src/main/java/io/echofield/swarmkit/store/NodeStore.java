@@ -6,9 +6,9 @@ import io.echofield.swarmkit.core.node.event.Write;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Port: stores everything durable of one node. One thread, except {@link #close}. */
+/** Port: stores all durable state of one node. Not thread-safe, except for {@link #close}. */
 public interface NodeStore extends AutoCloseable {
-  /** Every store accepts batches up to this size, in encoded bytes. */
+  /** The batch size that every store must accept, in encoded bytes. */
   int BATCH_BYTES_MAX = 8 << 20;
 
   /**
@@ -36,8 +36,8 @@ public interface NodeStore extends AutoCloseable {
   void commit(List<Write> writes) throws StoreException;
 
   /**
-   * Returns what an operator should know: data that was cut off, repaired, rebuilt or lost. Oldest
-   * first, bounded. Any thread.
+   * Returns notices for operators about data that was truncated, repaired, rebuilt or lost. Oldest
+   * first, bounded. Thread-safe.
    */
   default List<String> notices() {
     return List.of();
@@ -45,7 +45,7 @@ public interface NodeStore extends AutoCloseable {
 
   /**
    * Compacts the stored data to the space it needs, without losing history. This may take long;
-   * commits continue meanwhile. Any thread.
+   * commits continue meanwhile. Thread-safe.
    *
    * @throws StoreException if there is no space for it; nothing has changed then
    */
@@ -53,7 +53,7 @@ public interface NodeStore extends AutoCloseable {
     return new Compacted(sizeBytes(), sizeBytes());
   }
 
-  /** Bytes on disk before and after. */
+  /** The store's size on disk before and after a compaction. */
   record Compacted(long bytesBefore, long bytesAfter) {}
 
   /**
@@ -72,20 +72,22 @@ public interface NodeStore extends AutoCloseable {
    */
   default void checkDisk(boolean byWriting) throws StoreException {}
 
-  /** Returns the files in use that are no longer in the folder. Any thread; takes no lock. */
+  /** Returns the files in use that are no longer in the folder. Thread-safe; takes no lock. */
   default List<Path> lostFiles() {
     return List.of();
   }
 
-  /** Returns about how much heap the latest writes take, which later ones free. Any thread. */
+  /**
+   * Returns the approximate heap size of the write buffers, which later writes free. Thread-safe.
+   */
   default long bufferBytes() {
     return 0;
   }
 
-  /** Bytes on disk, for display. */
+  /** Returns the store's size on disk, for display. */
   long sizeBytes();
 
-  /** Releases the folder. Idempotent, any thread. */
+  /** Releases the lock on the folder. Idempotent and thread-safe. */
   @Override
   void close();
 }

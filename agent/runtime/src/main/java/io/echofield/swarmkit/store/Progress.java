@@ -9,7 +9,7 @@ public interface Progress {
   /**
    * Reports how much of a step is done.
    *
-   * @param doing the step, as a phrase for people: {@code "checking entries"}
+   * @param doing a description of the step, such as {@code "checking entries"}
    * @param total at least {@code done}; 0 if unknown
    */
   void at(String doing, long done, long total);

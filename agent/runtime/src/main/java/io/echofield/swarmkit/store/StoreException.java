@@ -9,7 +9,7 @@ public final class StoreException extends Exception {
 
   /** The cause, as far as a caller can react to it. */
   public enum Reason {
-    /** Another process holds the folder. */
+    /** Another process has locked the folder. */
     HELD,
     /** The folder cannot be created or written. */
     NOT_WRITABLE,
@@ -19,7 +19,7 @@ public final class StoreException extends Exception {
     TOO_LARGE,
     /** The format is newer than this program supports. */
     TOO_NEW,
-    /** Damage in a place that cannot be cut off safely. */
+    /** The store is damaged at a point where it cannot be truncated safely. */
     DAMAGED,
     /** Any other failure of the disk. */
     IO

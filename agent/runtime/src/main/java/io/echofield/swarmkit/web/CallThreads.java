@@ -14,39 +14,45 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The threads that serve the calls to one HTTP port. Any thread.
+ * The thread pool that serves the requests to one HTTP port. Thread-safe.
  *
- * <p>The JDK's server reads a call and writes its answer on one thread, at the caller's pace, and
- * so does the TLS handshake. Callers that send half a call occupy threads, but never the last one:
- * if all are taken, the call that has waited longest for its caller ends, and its connection with
- * it.
+ * <p>The JDK's server performs the TLS handshake, reads the request and writes the response on one
+ * thread, at the client's pace. Slow clients therefore occupy threads, but cannot exhaust the pool:
+ * if all threads are busy, the request that has waited longest for its client is aborted and its
+ * connection closed.
  */
 public final class CallThreads implements Executor {
-  /** Calls that one port serves at once. Further ones wait; connections bound their number. */
+  /**
+   * Maximum number of concurrent requests per port. Further ones are queued, bounded by the
+   * connection limit.
+   */
   public static final int CALLS_MAX = 128;
 
-  /** How long a call may wait for its caller while others wait for a thread. */
+  /** How long a request may wait for its client while other requests wait for a thread. */
   public static final long PATIENCE_MILLIS = 5_000;
 
   private static final long IDLE_MILLIS = 10_000;
   private static final long LAST_PATIENCE_NANOS = 1_000_000_000;
 
-  /** As the launcher sets it; programs that contain an agent have larger ones. */
+  /**
+   * Stack size of the pool's threads, as the launcher sets it. Programs that embed an agent have a
+   * larger default.
+   */
   private static final long STACK_BYTES = 512 * 1_024;
 
-  // fixed
+  // Set at construction.
   private final String name;
   private final int callsMax;
   private final long patienceNanos;
 
-  // guarded by this
+  // Guarded by this.
   private final Deque<Runnable> waiting = new ArrayDeque<>();
   private final Set<CallThread> threads = new LinkedHashSet<>();
   private int idle;
   private boolean looks;
   private boolean closed;
 
-  /** {@code name}: of the threads. */
+  /** Creates a pool whose threads have the given name. */
   public CallThreads(String name) {
     this(name, CALLS_MAX, PATIENCE_MILLIS);
   }
@@ -58,8 +64,9 @@ public final class CallThreads implements Executor {
   }
 
   /**
-   * Runs a part of a call in which the node works and does not wait for the caller. Such a part is
-   * never interrupted, because an interrupt would close the files that it reads.
+   * Runs the part of a request in which the node does its own work rather than waiting for the
+   * client. This part is never interrupted, because an interrupt would close the files that it
+   * reads.
    */
   public static <T> T work(Supplier<T> part) {
     if (!(Thread.currentThread() instanceof CallThread thread)) {
@@ -76,7 +83,7 @@ public final class CallThreads implements Executor {
   }
 
   /**
-   * Runs a call soon, without blocking.
+   * Queues a request without blocking.
    *
    * @throws RejectedExecutionException after {@link #finish}; the JDK's server then closes the
    *     connection
@@ -87,7 +94,9 @@ public final class CallThreads implements Executor {
       throw new RejectedExecutionException("the port is closed");
     }
     if (idle == 0 && threads.size() >= callsMax) {
-      waiting.addFirst(call); // so that its wait does not grow with the number of slow callers
+      // Serve the newest request first, so that its wait does not grow with the number of slow
+      // clients.
+      waiting.addFirst(call);
       makeRoom();
       return;
     }
@@ -107,7 +116,7 @@ public final class CallThreads implements Executor {
     try {
       thread.start();
     } catch (OutOfMemoryError e) {
-      // The system allows no more threads, so those that run must do.
+      // The system allows no more threads, so make do with the existing ones.
       threads.remove(thread);
       if (threads.isEmpty()) {
         waiting.clear();
@@ -117,7 +126,7 @@ public final class CallThreads implements Executor {
     }
   }
 
-  /** Ends as many slow calls as others wait, and looks again when the next one is due. */
+  /** Aborts up to one slow request for each queued one, and schedules the next check. */
   private synchronized void makeRoom() {
     long now = System.nanoTime();
     List<CallThread> slow =
@@ -157,7 +166,8 @@ public final class CallThreads implements Executor {
   /** Returns the next call for a thread; empty if the thread is no longer needed. */
   private synchronized Optional<Runnable> next(CallThread thread) {
     thread.waits = false;
-    boolean unused = Thread.interrupted(); // meant for the call that has just ended
+    // Clear an interrupt that was meant for the previous request.
+    boolean unused = Thread.interrupted();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
     idle++;
     try {
@@ -167,7 +177,7 @@ public final class CallThreads implements Executor {
         left = end - System.nanoTime();
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // by close
+      Thread.currentThread().interrupt(); // The pool is being closed.
     } finally {
       idle--;
     }
@@ -183,15 +193,15 @@ public final class CallThreads implements Executor {
       notifyAll();
     }
     if (!waiting.isEmpty()) {
-      startThread(); // a call failed with an error
+      startThread(); // Replace a thread that died from an exception.
     }
   }
 
   /**
-   * Accepts no more calls, and waits until the current ones have ended. Those that wait for their
-   * callers end after a second.
+   * Stops accepting requests and waits for the current ones to finish. Those that are waiting for
+   * their client are aborted after a second.
    *
-   * @return whether all did in time
+   * @return whether all requests finished in time
    */
   public synchronized boolean finish(long millis) throws InterruptedException {
     closed = true;
@@ -247,12 +257,12 @@ public final class CallThreads implements Executor {
       interrupt();
     }
 
-    /** Returns whether it did not work before. */
+    /** Marks the thread as working, and returns whether it was waiting for its client until now. */
     private boolean works() {
       synchronized (CallThreads.this) {
         boolean before = waits;
         waits = false;
-        // The call is complete after all. Its caller gets an answer.
+        // Clear a pending abort: the request has arrived in full, so the client gets its response.
         return Thread.interrupted() || before;
       }
     }

@@ -15,16 +15,16 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /**
- * An HTTP port of a node. All have the same limits, because the JDK reads them once, when the first
- * server of the process is created.
+ * An HTTP port of a node. All ports have the same limits, because the JDK reads them once, when the
+ * first server of the process is created.
  */
 public final class HttpPort {
-  /** Open connections of one port; it closes further ones at once. */
+  /** Maximum number of open connections per port. Further ones are closed immediately. */
   public static final int CONNECTIONS_MAX = 1_024;
 
   /**
-   * Seconds for a whole call to arrive: one frame of full size at 1 kB/s, or a TLS handshake and 4
-   * kB at 1,200 bit/s with losses.
+   * Timeout for receiving a complete request. Allows for one frame of full size at 1 kB/s, or a TLS
+   * handshake and 4 kB at 1,200 bit/s with losses.
    */
   public static final int CALL_SECONDS_MAX = 120;
 
@@ -50,7 +50,7 @@ public final class HttpPort {
     return bind(address, tls, threads, any -> true);
   }
 
-  /** Binds a port that closes TLS connections from other addresses than {@code callers}. */
+  /** Binds a port that closes TLS connections from addresses that {@code callers} rejects. */
   public static HttpPort bind(
       InetSocketAddress address,
       Optional<SSLContext> tls,
@@ -81,12 +81,12 @@ public final class HttpPort {
     }
   }
 
-  /** Serves a path and all below it. */
+  /** Registers a handler for a path and everything below it. */
   public void serve(String path, HttpHandler handler) {
     HttpContext unused = server.createContext(path, handler);
   }
 
-  /** Sends a whole answer. HEAD gets no body: the JDK would print a warning about one. */
+  /** Sends a complete response. HEAD gets no body: the JDK would print a warning about one. */
   public static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
     if (exchange.getRequestMethod().equalsIgnoreCase("HEAD")) {
       exchange.sendResponseHeaders(status, -1);
@@ -112,12 +112,12 @@ public final class HttpPort {
   }
 
   /**
-   * Sets the limits. {@link #bind} does so too; who makes TLS contexts before calls it first,
-   * because the JDK reads one of the limits there.
+   * Sets the JDK server's limits as system properties. {@link #bind} also does this. Call it before
+   * creating a TLS context, because the JDK reads one of the properties at that point.
    */
   public static void limitServers() {
-    // Answers take 1 ms instead of 45: by default the JDK's server waits for delayed
-    // acknowledgements.
+    // With TCP_NODELAY, responses take 1 ms instead of 45: by default the JDK's server waits for
+    // delayed acknowledgements.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     Properties given = System.getProperties();
     given.putIfAbsent("jdk.httpserver.maxConnections", String.valueOf(CONNECTIONS_MAX));

@@ -13,13 +13,16 @@ public final class HttpText {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /** Returns the value of the header for a user with a password. */
+  /** Returns the value of an HTTP Basic authorisation header. */
   public static String basicLogin(String user, String password) {
     byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
     return "Basic " + Base64.getEncoder().encodeToString(both);
   }
 
-  /** Decodes per cent signs only: a plus is a plus. A text with a lone % stays as it is. */
+  /**
+   * Decodes percent escapes, but does not turn a plus into a space. A string with an invalid escape
+   * is returned unchanged.
+   */
   public static String decoded(String text) {
     try {
       return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);

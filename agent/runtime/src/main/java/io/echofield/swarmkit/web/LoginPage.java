@@ -6,40 +6,40 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The login page of a network, such as that of a hotel. Until somebody has logged in, such a
- * network answers in place of every server. Pure.
+ * A captive portal, such as a hotel's login page. Until a user has logged in, such a network
+ * answers in place of every server. Immutable.
  *
- * @param url of the page, as text that is safe to print
- * @param site the same without the path, which may have secrets
- * @param certain whether the network says so itself
+ * @param url the URL of the page, safe to print
+ * @param site the URL without its path, which may contain secrets
+ * @param certain whether the network identified itself as a captive portal, with status 511
  */
 public record LoginPage(String url, String site, boolean certain) {
   public static final String REASON = "this network asks for a login first";
 
-  /** For a certificate that does not fit, since a network can have no other one for its page. */
+  /** Hint to append to a certificate error, which is how a captive portal shows itself over TLS. */
   public static final String MAYBE =
       "; if the network here asks for a login, any http:// page in a browser shows it";
 
   /** "Network Authentication Required". Source: RFC 6585 section 6. */
   private static final int LOGIN_REQUIRED = 511;
 
-  /** Redirects for this time only. A server that has moved uses others. */
+  /** The HTTP statuses of temporary redirects. A server that has moved uses permanent ones. */
   private static final Set<Integer> TEMPORARY = Set.of(302, 303, 307);
 
   private static final int URL_CHARACTERS_MAX = 200;
 
   /**
-   * Returns the page if an answer comes from such a network and not from the server. It does if it
-   * leads to another host and there is no TLS, which only the server itself can speak.
+   * Returns the login page if a response comes from a captive portal: it has status 511, or is a
+   * temporary redirect to another host without TLS. With TLS, only the real server can respond.
    *
-   * @param location where the answer leads, as the network wrote it
-   * @param asked address of the server, with any scheme
+   * @param location the redirect target, as received
+   * @param asked the requested address, with any scheme
    */
   public static Optional<LoginPage> of(int status, Optional<String> location, String asked) {
     Optional<URI> server = uri(asked);
     Optional<URI> page = location.flatMap(LoginPage::uri).filter(LoginPage::isWeb);
     if (status == LOGIN_REQUIRED) {
-      // Every plain address leads to the page.
+      // Without a location, any plain HTTP address leads to the login page.
       return page.or(() -> server.map(LoginPage::plain)).map(to -> page(to, true));
     }
     boolean plain = server.filter(from -> from.getScheme().matches("http|ws")).isPresent();
@@ -60,9 +60,9 @@ public record LoginPage(String url, String site, boolean certain) {
   }
 
   /**
-   * Returns what a person can do.
+   * Returns advice for the user.
    *
-   * @param user of the address that was asked, such as "the link"
+   * @param user the component that requested the address, such as "the link"
    */
   public String next(String user) {
     return "open "
@@ -84,7 +84,7 @@ public record LoginPage(String url, String site, boolean certain) {
       URI uri = URI.create(text.strip());
       return Optional.of(uri).filter(any -> any.getScheme() != null && any.getHost() != null);
     } catch (IllegalArgumentException e) {
-      // Login pages write other addresses into their own, often with signs that are illegal there.
+      // Login pages embed other URLs in their query, often without escaping them.
       int query = text.indexOf('?');
       return query < 0 ? Optional.empty() : uri(text.substring(0, query));
     }

@@ -19,11 +19,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
- * Passes connections of other machines on to a server on loopback, byte by byte.
+ * Forwards TCP connections from other machines to a server on loopback, unchanged.
  *
- * <p>The JDK's HTTPS server asks the name service for the name of each caller before it begins the
- * TLS handshake. On a network whose name service does not answer that takes 10 s or more, and
- * callers give up earlier. A caller from loopback has a name in {@code /etc/hosts}.
+ * <p>The JDK's HTTPS server does a reverse DNS lookup of each client before the TLS handshake. If
+ * DNS does not respond, that takes 10 s or more, and clients give up. A loopback client is resolved
+ * from {@code /etc/hosts}.
  *
  * <p>One thread serves all connections and never waits for one of them. A connection has at most
  * one buffer of bytes that the other end has not taken yet; meanwhile nothing more is read.
@@ -31,25 +31,28 @@ import java.util.function.Predicate;
 final class Relay {
   private static final int BUFFER_BYTES = 32_768;
 
-  /** How often connections are checked for the limit below. */
+  /** Interval at which connections are checked against {@link #REST_NANOS_MAX}. */
   private static final long LOOK_MILLIS = 5_000;
 
-  /** How long a caller may take to read the rest after the server has closed the connection. */
+  /**
+   * How long a client may take to read the remaining data after the server has closed the
+   * connection.
+   */
   private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-  /** The same when the port closes. */
+  /** How long clients may take to read the remaining data when the relay is closed. */
   private static final long LAST_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** Pause after the system refused something, as when too many files are open. */
+  /** Backoff after an I/O error, such as too many open files. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  // fixed
+  // Set at construction.
   private final InetSocketAddress server;
   private final ServerSocketChannel listener;
   private final Selector selector;
   private final Thread thread = new Thread(this::run, "relay");
 
-  // the relay's thread
+  // confined to the relay's thread
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final Set<Pair> pairs = new HashSet<>();
 
@@ -82,7 +85,9 @@ final class Relay {
     }
   }
 
-  /** Closes connections from all other addresses immediately. */
+  /**
+   * Restricts the relay to the accepted client addresses. Other connections are closed immediately.
+   */
   Relay only(Predicate<InetAddress> accepted) {
     callers = accepted;
     return this;
@@ -98,7 +103,7 @@ final class Relay {
 
   /**
    * Accepts no more connections, and closes the others once the server has closed them and the
-   * callers have the rest. Returns when the address is free.
+   * clients have received the remaining data. Returns when the address is free.
    */
   void close() {
     closing = true;
@@ -130,13 +135,13 @@ final class Relay {
     try {
       int unused = selector.select(millisMax);
     } catch (IOException e) {
-      LockSupport.parkNanos(PAUSE_NANOS); // as below
+      LockSupport.parkNanos(PAUSE_NANOS); // Back off to avoid a busy loop.
       return;
     }
     Set<SelectionKey> ready = selector.selectedKeys();
     for (SelectionKey key : ready) {
       if (!key.isValid()) {
-        continue; // closed with its other end
+        continue; // The channel was closed together with its other end.
       }
       if (key.attachment() instanceof End end) {
         end.pair.serve(end);
@@ -160,13 +165,13 @@ final class Relay {
     }
   }
 
-  /** A caller and its connection to the server. */
+  /** A client connection and the matching connection to the server. */
   private final class Pair {
     private final End caller;
     private final End called;
     private long endedNanos;
 
-    /** Closes the caller's connection if there can be no other one. */
+    /** Connects to the server. Closes the client's connection if that fails. */
     Pair(SocketChannel channel) throws IOException {
       SocketChannel further = null;
       try {
@@ -198,7 +203,7 @@ final class Relay {
         }
         update();
       } catch (IOException | RuntimeException e) {
-        close(); // one of the two is gone
+        close(); // The client or the server has disconnected.
       }
     }
 
@@ -256,13 +261,13 @@ final class Relay {
     private final SelectionKey key;
     private boolean connected;
 
-    /** Bytes of the other end that this one has not taken yet. */
+    /** Bytes from the other end that have not been written to this channel yet. */
     private ByteBuffer unsent = NOTHING;
 
-    /** Whether it sends nothing more. */
+    /** Whether this channel has reached the end of its input. */
     private boolean ended;
 
-    /** Whether it gets nothing more. */
+    /** Whether this channel's output has been shut down. */
     private boolean shut;
 
     End(Pair pair, SocketChannel channel) throws IOException {

@@ -1,2 +1,2 @@
-/** What all HTTP ports of a node have in common. */
+/** HTTP server infrastructure shared by all ports of a node. */
 package io.echofield.swarmkit.web;

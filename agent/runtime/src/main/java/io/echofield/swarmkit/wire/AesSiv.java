@@ -14,15 +14,15 @@ import javax.crypto.spec.SecretKeySpec;
  * AES-SIV (RFC 5297) on the JDK's AES: authenticated encryption whose IV is the MAC of the message.
  *
  * <p>It needs no counter, clock or randomness, so a restored or copied node cannot use an IV for
- * two different messages. Equal messages give equal bytes. Any thread.
+ * two different messages. Equal messages give equal bytes. Thread-safe.
  */
 public final class AesSiv {
-  /** What encryption adds to a message: the IV, which is also its tag. */
+  /** Number of bytes that encryption adds to a message: the IV, which is also its tag. */
   public static final int TAG_BYTES = 16;
 
   private static final int BLOCK = 16;
 
-  // guarded by this
+  // Guarded by this.
   private final Cipher cbc;
   private final Cipher ctr;
 
@@ -31,7 +31,7 @@ public final class AesSiv {
   private final byte[] paddedSubkey;
   private final byte[] start;
 
-  /** {@code key}: 32 bytes, the first half for CMAC and the second for CTR. */
+  /** Creates a cipher from a 32-byte key. The first half is for CMAC, the second for CTR. */
   public AesSiv(Bytes key) {
     byte[] both = key.toArray();
     try {
@@ -77,7 +77,7 @@ public final class AesSiv {
     }
   }
 
-  /** Section 2.5: two bits of the counter are cleared. */
+  /** Applies AES-CTR, with two bits of the counter cleared (RFC 5297 section 2.5). */
   private byte[] counterMode(byte[] tag, byte[] text) throws GeneralSecurityException {
     byte[] counter = tag.clone();
     counter[8] &= 0x7f;
@@ -86,14 +86,14 @@ public final class AesSiv {
     return ctr.doFinal(text);
   }
 
-  /** Section 2.4, for one associated string. */
+  /** Computes S2V for one associated string (RFC 5297 section 2.4). */
   private byte[] s2v(byte[] associated, byte[] text) throws GeneralSecurityException {
     byte[] sum = xorEnd(doubled(start), cmac(associated));
     return cmac(
         text.length >= BLOCK ? xorEnd(text.clone(), sum) : xorEnd(padded(text), doubled(sum)));
   }
 
-  /** RFC 4493. Each call of the cipher begins again with the IV of zeros. */
+  /** Computes AES-CMAC (RFC 4493). Each call of the cipher restarts with the zero IV. */
   private byte[] cmac(byte[] message) throws GeneralSecurityException {
     boolean whole = message.length > 0 && message.length % BLOCK == 0;
     byte[] chain =
@@ -108,7 +108,7 @@ public final class AesSiv {
     return blocks;
   }
 
-  /** Changes the last block of {@code target}, and returns it. */
+  /** XORs {@code block} into the end of {@code target}, and returns {@code target}. */
   private static byte[] xorEnd(byte[] target, byte[] block) {
     for (int i = 0; i < BLOCK; i++) {
       target[target.length - BLOCK + i] ^= block[i];

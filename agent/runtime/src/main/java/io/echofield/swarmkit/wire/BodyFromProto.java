@@ -22,7 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Converts the body of a parsed entry, and refuses values outside the schema's ranges. Pure. */
+/**
+ * Converts the body of a parsed entry, and refuses values outside the schema's ranges. Has no side
+ * effects.
+ */
 final class BodyFromProto {
   static final int LABELS_MAX = 4;
   static final int ATTEMPTS_MAX = 255;

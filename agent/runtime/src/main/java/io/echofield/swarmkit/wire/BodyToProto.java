@@ -101,7 +101,7 @@ record BodyToProto(Entry.Builder entry) implements Body.Visitor<Entry.Builder> {
             .setVersion(spec.version())
             .setPriority(spec.priority())
             .setNotAfter(Limits.uint32(spec.notAfterSeconds(), "expiry"))
-            // One attempt is the default, which saves two bytes in every create.
+            // One attempt is encoded as the default 0, which saves two bytes in every create entry.
             .setMaxAttempts(spec.attemptsMax() == 1 ? 0 : spec.attemptsMax());
     spec.parameters()
         .forEach(

@@ -17,11 +17,11 @@ import java.util.function.LongConsumer;
 /**
  * Finds how much of a bundle from an untrusted source is valid, before any of it is imported.
  *
- * <p>Its maker signs it in several places, each time everything before. The valid part of a
- * truncated or damaged file is therefore known to be the maker's. One thread.
+ * <p>The creator signs a bundle at several checkpoints, each covering everything before it. The
+ * valid part of a truncated or damaged file is therefore authentic. Not thread-safe.
  *
- * @param makerKey empty in an open swarm, where signatures prove nothing: all undamaged content is
- *     accepted
+ * @param makerKey the creator's public key; empty in an open swarm, where signatures prove nothing
+ *     and all undamaged content is accepted
  * @param progress receives the number of bytes read
  */
 public record BundleCheck(
@@ -30,7 +30,7 @@ public record BundleCheck(
   /**
    * The valid part of a file.
    *
-   * @param goodBytes its length from the beginning; the rest must be ignored
+   * @param goodBytes length of the valid prefix; the rest must be ignored
    * @param more whether another file follows this one
    * @param fault why the valid part ends before the file does
    */
@@ -40,20 +40,22 @@ public record BundleCheck(
     }
   }
 
-  /** HEADS records that are kept while a file is read: half a million logs. */
+  /**
+   * Maximum number of HEADS records buffered while reading a file; enough for half a million logs.
+   */
   private static final int HEADS_MAX = 1_024;
 
   /** Receives records one by one. */
   public interface Pieces {
     /**
-     * {@code payload}: for {@link BundlePiece#decode}; {@code offset}: bytes of the file read so
-     * far.
+     * Receives a record for {@link BundlePiece#decode}. {@code offset} is the number of bytes read
+     * so far.
      */
     void take(Bytes payload, long offset) throws IOException;
   }
 
   /**
-   * Returns the first record of a file, or the reason why it is no bundle.
+   * Returns the first record of a file, or the reason why it is not a bundle.
    *
    * @throws IOException if it cannot be read
    */
@@ -62,7 +64,7 @@ public record BundleCheck(
   }
 
   /**
-   * Reads a file to its end or to the first fault.
+   * Reads a file to its end or to the first error.
    *
    * @throws IOException if it cannot be read
    */

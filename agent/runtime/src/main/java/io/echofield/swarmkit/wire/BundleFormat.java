@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes around the records of a bundle: a magic, then for each record its length (4), CRC-32C
- * of the payload (4), and the payload. Numbers are big-endian. See {@code bundle.proto}.
+ * The framing of a bundle: a magic number, then for each record its length (4), CRC-32C of the
+ * payload (4), and the payload. Numbers are big-endian. See {@code bundle.proto}.
  */
 final class BundleFormat {
   static final byte[] MAGIC = "EFBNDL1\n".getBytes(StandardCharsets.US_ASCII);

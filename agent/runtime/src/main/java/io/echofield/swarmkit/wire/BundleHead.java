@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * The first record of a bundle: its swarm, and who made it when.
  *
- * @param keyId of its key; empty if it is not encrypted
+ * @param keyId ID of the bundle's encryption key; empty if it is not encrypted
  * @param wrappedKeys as in {@link BundleKey}
  */
 public record BundleHead(
     SwarmId swarm, BundleManifest manifest, Optional<Bytes> keyId, List<Bytes> wrappedKeys) {
-  /** Reason to refuse a file that begins with something else. */
+  /** The error for a file that does not start like a bundle. */
   static final String NO_BUNDLE = "it is not a bundle";
 }

@@ -17,7 +17,7 @@ public record BundleKey(Bytes frameKey, List<Bytes> wrapped) {
     return new BundleKey(frameKey, List.of());
   }
 
-  /** Omits the key: this text may end in a log. */
+  /** Omits the key, because the result may be logged. */
   @Override
   public String toString() {
     return "bundle key";

@@ -6,15 +6,15 @@ import io.echofield.swarmkit.core.time.HybridTime;
 /**
  * The description at the beginning of a bundle.
  *
- * @param maker the node whose signature ends it
- * @param time when it was made, by its maker's clock
+ * @param maker the node that created and signed the bundle
+ * @param time creation time, by the creator's clock
  * @param entries number of entries
  * @param volume its number among the files that were written together; 0 in a snapshot
- * @param name of the maker, unverified; may be empty
+ * @param name the creator's node name, unverified; may be empty
  */
 public record BundleManifest(
     Author maker, HybridTime time, long entries, long volume, String name) {
-  /** Creates the manifest of a maker without a name. */
+  /** Creates a manifest without the creator's name. */
   public BundleManifest(Author maker, HybridTime time, long entries, long volume) {
     this(maker, time, entries, volume, "");
   }

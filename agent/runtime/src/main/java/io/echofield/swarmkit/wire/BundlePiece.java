@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * The content of one record of a bundle: entries, a head signature or the maker's heads; empty for
- * a record that only belongs to the format.
+ * a record without content, such as a checkpoint.
  */
 public record BundlePiece(
     List<Entry> entries, Optional<HeadSig> proof, Optional<Message.Heads> heads) {
@@ -26,7 +26,7 @@ public record BundlePiece(
     entries = List.copyOf(entries);
   }
 
-  /** Decodes a record from {@link BundleCheck#pieces}. Total. */
+  /** Decodes a record from {@link BundleCheck#pieces}. Never throws. */
   public static Decoded<BundlePiece> decode(Bytes payload, EntryCodec codec) {
     return decode(payload, codec, Optional.empty());
   }
@@ -40,7 +40,7 @@ public record BundlePiece(
     } catch (InvalidBytes refusal) {
       return new Decoded.Rejected<>(refusal.getMessage());
     } catch (IOException e) {
-      // An array gives no I/O failure: its bytes are no record.
+      // Reading from an array cannot fail, so the record is malformed.
       return new Decoded.Rejected<>("a record is malformed");
     }
   }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /**
  * Reads the valid part of a bundle. Sizes are checked before anything is parsed; nothing in it
- * names a file. One thread.
+ * names a file. Not thread-safe.
  */
 public final class BundleReader {
   private final BundleRecords records;
@@ -41,19 +41,19 @@ public final class BundleReader {
     void entries(List<Entry> entries);
   }
 
-  /** The end of the valid part. */
+  /** The result of reading a bundle. */
   public sealed interface End {}
 
   /**
-   * The file is complete. {@code signature} is the maker's over this digest, for a caller that
-   * knows the key; {@code more}: another file follows.
+   * The result for an intact file. {@code signature} is the creator's signature of the digest, for
+   * a caller that knows the key; {@code more} is true if another file follows.
    */
   public record Whole(Bytes sha256, Bytes signature, boolean more) implements End {}
 
-  /** The file is valid up to this byte. */
+  /** The result for a file that is valid only up to the given offset. */
   public record Broken(long offset, String reason) implements End {}
 
-  /** {@code in} should be buffered. */
+  /** Creates a reader. {@code in} should be buffered. */
   public BundleReader(InputStream in, SwarmId swarm, EntryCodec entries) {
     this.records = new BundleRecords(in);
     this.swarm = swarm;
@@ -61,7 +61,7 @@ public final class BundleReader {
   }
 
   /**
-   * Reads to the end or to the first fault.
+   * Reads to the end or to the first error.
    *
    * @throws IOException if the file cannot be read at all
    */
@@ -69,7 +69,10 @@ public final class BundleReader {
     return read(visitor, head -> Optional.empty());
   }
 
-  /** Reads a bundle that may be encrypted; {@code keys} finds the frame key of such a one. */
+  /**
+   * Reads a bundle that may be encrypted; {@code keys} looks up the frame key of an encrypted
+   * bundle.
+   */
   public End read(Visitor visitor, Function<BundleHead, Optional<Bytes>> keys) throws IOException {
     try {
       BundleHead head = records.head();
@@ -91,7 +94,7 @@ public final class BundleReader {
         give(BundlePiece.read(record, entries, cipher), visitor);
       }
     } catch (InvalidProtocolBufferException e) {
-      // The position in the record would not help.
+      // Omit the parser's message: a position within the record would not help the user.
       return new Broken(records.recordAt(), "a record is malformed");
     } catch (InvalidBytes refusal) {
       return new Broken(records.recordAt(), refusal.getMessage());
@@ -99,7 +102,7 @@ public final class BundleReader {
   }
 
   private static void give(BundlePiece piece, Visitor visitor) {
-    // The maker's heads matter only for a comparison, not for a caller that reads everything.
+    // Skip the creator's heads: only reconciliation needs them.
     piece.proof().ifPresent(visitor::proof);
     if (!piece.entries().isEmpty()) {
       visitor.entries(piece.entries());

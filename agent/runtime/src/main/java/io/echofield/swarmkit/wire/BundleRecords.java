@@ -18,11 +18,14 @@ import java.security.MessageDigest;
 import java.util.Optional;
 
 /**
- * Reads a bundle record by record, with the digest over everything before. Sizes are checked before
- * anything is parsed. One thread.
+ * Reads a bundle record by record, keeping a running digest. Sizes are checked before anything is
+ * parsed. Not thread-safe.
  */
 final class BundleRecords {
-  /** Further wrapped keys are ignored: each costs a key agreement. */
+  /**
+   * Maximum number of wrapped keys to read. Further ones are ignored, since each costs a key
+   * agreement.
+   */
   private static final int WRAPPED_KEYS_MAX = 4;
 
   private final InputStream in;
@@ -30,7 +33,7 @@ final class BundleRecords {
   private long offset;
   private long recordAt;
 
-  /** {@code in} should be buffered. */
+  /** Creates a reader. {@code in} should be buffered. */
   BundleRecords(InputStream in) {
     this.in = in;
   }
@@ -98,7 +101,7 @@ final class BundleRecords {
   }
 
   /**
-   * Returns the maker's signature at this place.
+   * Returns the signature in a checkpoint or end record, after checking its digest.
    *
    * @param before {@link #digest} before the record was read
    */

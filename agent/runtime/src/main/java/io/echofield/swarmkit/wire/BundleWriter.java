@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 /**
  * Writes a bundle: the manifest first, then heads, head signatures and entries in any order, then
  * {@link #end}. With a key it encrypts all of these except the roster, which a member may need to
- * learn that key. One thread.
+ * learn that key. Not thread-safe.
  */
 public final class BundleWriter {
-  /** Most bytes of entries in one record; the rest is for the fields around them. */
+  /** Maximum size of the entries in one record, leaving room for the surrounding fields. */
   private static final int ENTRIES_BYTES_MAX = BundleFormat.RECORD_BYTES_MAX - 4_096;
 
   private static final int ENTRY_OVERHEAD_BYTES = 4;
@@ -41,7 +41,7 @@ public final class BundleWriter {
   private int waitingBytes;
   private long writtenBytes;
 
-  /** {@code out} should be buffered; it is not closed here. */
+  /** Starts an unencrypted bundle. {@code out} should be buffered; the writer does not close it. */
   public BundleWriter(
       OutputStream out, SwarmHash hash, SwarmId swarm, Signer maker, BundleManifest manifest)
       throws IOException {
@@ -116,7 +116,7 @@ public final class BundleWriter {
     end(false);
   }
 
-  /** Like {@link #end()}; {@code more}: another file follows. */
+  /** Like {@link #end()}. Set {@code more} if another file follows. */
   public void end(boolean more) throws IOException {
     flushEntries();
     record(BundleRecord.newBuilder().setEnd(signed(more)).build());
@@ -132,9 +132,7 @@ public final class BundleWriter {
         .build();
   }
 
-  /**
-   * Returns the number of bytes written, without entries that are still collected for their record.
-   */
+  /** Returns the number of bytes written, excluding buffered entries. */
   public long bytes() {
     return writtenBytes;
   }
@@ -156,8 +154,9 @@ public final class BundleWriter {
   }
 
   /**
-   * Copied by hand, because a parsed and re-encoded message may differ from the authors' bytes.
-   * Compressed if that is shorter: signatures and salts do not shrink, the rest does.
+   * Returns the record payload for a list of entries. They are copied verbatim, because a parsed
+   * and re-encoded message may differ from the authors' bytes. Compressed if that is shorter:
+   * signatures and salts do not shrink, the rest does.
    */
   private static byte[] payload(List<Entry> some) {
     byte[] entries = EntryLists.entries(some);

@@ -22,7 +22,7 @@ import io.echofield.swarmkit.wire.v1.StoredLive;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts a change of the journal to a write, and refuses an invalid one. Pure. */
+/** Converts a change of the journal to a write, and refuses an invalid one. Has no side effects. */
 final class ChangeFromProto {
   private ChangeFromProto() {}
 
@@ -84,7 +84,8 @@ final class ChangeFromProto {
     try {
       return new Write.Cursor(new LinkName(proto.getLink()), arrival(proto.getArrival(), 0));
     } catch (IllegalArgumentException e) {
-      // The exception's message contains the name, which a reason must not.
+      // Omit the exception's message: it contains the name, and rejection reasons must not contain
+      // values.
       throw new InvalidBytes("link name illegal");
     }
   }

@@ -13,7 +13,7 @@ import io.echofield.swarmkit.wire.v1.LiveOf;
 import io.echofield.swarmkit.wire.v1.Remove;
 import io.echofield.swarmkit.wire.v1.StoredLive;
 
-/** Converts a write to a change of the journal. Pure. */
+/** Converts a write to a change of the journal. Has no side effects. */
 final class ChangeToProto implements Write.Visitor<Change> {
   @Override
   public Change append(Write.Append append) {

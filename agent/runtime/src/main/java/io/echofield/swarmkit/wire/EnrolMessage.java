@@ -24,7 +24,7 @@ public sealed interface EnrolMessage {
     public static final int NONCE_BYTES = 8;
   }
 
-  /** Canonical bytes of roster entries, in the order of versions. */
+  /** The response to a key request: the canonical bytes of roster entries, ordered by version. */
   record KeyAnswer(int rosterVersion, List<Bytes> entries) implements EnrolMessage {
     public KeyAnswer {
       entries = List.copyOf(entries);
@@ -32,10 +32,11 @@ public sealed interface EnrolMessage {
   }
 
   /**
-   * The data of a machine that joins.
+   * The decrypted content of a join request, which describes the joining machine.
    *
-   * @param swarm its current closed swarm; empty if there is none
-   * @param session of its agent, or 0 if none runs; earlier releases send none
+   * @param swarm the machine's current closed swarm, if any
+   * @param session the session of the machine's agent, or 0 if none is running; earlier releases
+   *     send none
    */
   record Wish(
       String name,
@@ -97,7 +98,7 @@ public sealed interface EnrolMessage {
           false);
     }
 
-    /** Omits the key: this text may end in a log. */
+    /** Omits the key, because the result may be logged. */
     @Override
     public String toString() {
       return error.isEmpty() ? "grant for " + title : "refusal: " + error;

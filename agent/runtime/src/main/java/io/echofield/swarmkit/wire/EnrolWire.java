@@ -17,11 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Encodes enrolment messages as {@code EFE1} and a protobuf message. Unknown fields are skipped. No
- * state; any thread.
+ * Encodes enrolment messages as {@code EFE1} and a protobuf message. Unknown fields are skipped.
+ * Stateless.
  */
 public final class EnrolWire {
-  /** No frame begins like this: frames begin with their version. */
+  /**
+   * Prefix of every enrolment message. It cannot be mistaken for a frame, which starts with its
+   * version.
+   */
   private static final Bytes MAGIC = Bytes.copyOf("EFE1".getBytes(StandardCharsets.US_ASCII));
 
   private static final int PUBLIC_KEY_BYTES = 32;
@@ -66,7 +69,7 @@ public final class EnrolWire {
     return MAGIC.concat(Bytes.copyOf(enrolment.build().toByteArray()));
   }
 
-  /** Decodes a payload that {@link #isEnrolment}. */
+  /** Decodes a payload for which {@link #isEnrolment} is true. */
   public static Decoded<EnrolMessage> decode(Bytes payload) {
     return InvalidBytes.decode("enrolment message malformed", () -> readMessage(payload));
   }

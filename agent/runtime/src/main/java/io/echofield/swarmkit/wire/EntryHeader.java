@@ -7,8 +7,8 @@ import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Entry;
 
 /**
- * The first three fields of an entry's canonical bytes: author, epoch and seq, in this order,
- * minimal, always all three.
+ * The first three fields of an entry's canonical bytes: author, epoch and seq, always present, in
+ * this order and minimally encoded.
  *
  * <p>15 to 19 bytes. A DELTA carries only the bytes after the header, because its reader can
  * recreate the header.
@@ -26,7 +26,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
   private static final int SEQ_AT = EPOCH_AT + 5;
   private static final int SEQ_VARINT_BYTES_MAX = 5;
 
-  /** Returns the header of the entry at this place of a log. */
+  /** Returns the header of the entry at this position in a log. */
   static Bytes write(LogId log, long seq) {
     if (seq < 1 || seq > Entry.SEQ_MAX) {
       throw new IllegalArgumentException(
@@ -66,9 +66,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
     return seq(canonical, new LogId(author, epoch));
   }
 
-  /**
-   * Returns the fields of the header, which must not come again after it, as a bit for each number.
-   */
+  /** Returns a bit mask of the header's field numbers, which must not occur again after it. */
   static long fields() {
     return StrictSyntax.bit(1) | StrictSyntax.bit(2) | StrictSyntax.bit(3);
   }

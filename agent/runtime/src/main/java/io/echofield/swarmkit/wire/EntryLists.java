@@ -21,7 +21,8 @@ import java.util.List;
  * <p>Both may have their entries compressed, as a raw DEFLATE stream of the fields that would
  * otherwise be in the message.
  *
- * <p>One refused entry refuses the message; digests show what is missing, and it comes again.
+ * <p>One invalid entry invalidates the whole message. Digests then reveal the missing entries, and
+ * peers resend them.
  */
 final class EntryLists {
   private static final int ENTRIES_FIELD = 1;
@@ -45,7 +46,7 @@ final class EntryLists {
         });
   }
 
-  /** The same, compressed where that is shorter. */
+  /** Returns the bytes of an ENTRIES message, compressed if that is shorter. */
   static byte[] entriesShort(List<Entry> entries) {
     byte[] plain = entries(entries);
     return write(out -> writeShort(out, plain, ENTRIES_DEFLATED_FIELD));
@@ -65,7 +66,7 @@ final class EntryLists {
         });
   }
 
-  /** The same, compressed where that is shorter. */
+  /** Returns the bytes of a DELTA message, compressed if that is shorter. */
   static byte[] deltaShort(List<Entry> entries) {
     byte[] plain = rests(entries);
     return write(
@@ -136,7 +137,7 @@ final class EntryLists {
     return entries;
   }
 
-  /** Returns an entry, or refuses the message or record that holds it. */
+  /** Decodes an entry. An invalid one invalidates the message or record that contains it. */
   static Entry decode(Bytes canonical, EntryCodec codec) throws InvalidBytes {
     return Decoding.orThrow(
         codec.decode(canonical), reason -> new InvalidBytes("entry: " + reason));
@@ -181,7 +182,7 @@ final class EntryLists {
           slices.inflate(entriesField);
         }
       } catch (InvalidProtocolBufferException e) {
-        // A peer wrote the bytes: the position in them would not help.
+        // Omit the parser's message: a position in a peer's bytes would not help.
         throw new InvalidBytes("message malformed");
       } catch (IOException e) {
         throw new IllegalStateException("unexpected I/O error on a byte array", e);
@@ -208,7 +209,7 @@ final class EntryLists {
       try {
         return PartsWire.fromProto(io.echofield.swarmkit.wire.v1.LogId.parseFrom(log));
       } catch (InvalidProtocolBufferException e) {
-        // As above.
+        // Omit the parser's message: a position in a peer's bytes would not help.
         throw new InvalidBytes("message malformed");
       }
     }

@@ -12,12 +12,12 @@ import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 
 /**
- * Encodes and decodes the canonical bytes of entries, as the head comment of {@code entry.proto}
+ * Encodes and decodes the canonical bytes of entries, as the header comment of {@code entry.proto}
  * defines them.
  *
  * <p>Decoding depends only on the bytes, so that all nodes store the same entries. It is strict: it
  * refuses a form that another reader could understand differently, and any field or body that this
- * version does not know. Immutable, any thread.
+ * version does not know. Immutable.
  */
 public record EntryWire(SwarmHash hash) implements EntryCodec {
   private static final byte SIGNATURE_TAG = 0x7a;
@@ -81,7 +81,10 @@ public record EntryWire(SwarmHash hash) implements EntryCodec {
         signed);
   }
 
-  /** Checks that a signature is present exactly if the kind requires it, and at its only place. */
+  /**
+   * Checks that a signature is present if and only if the kind requires it, and that it is the last
+   * field.
+   */
   private static boolean checkSignatureField(
       io.echofield.swarmkit.wire.v1.Entry proto, byte[] array, Body body) throws InvalidBytes {
     boolean signed = !proto.getSignature().isEmpty();

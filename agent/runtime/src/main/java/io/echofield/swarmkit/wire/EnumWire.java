@@ -3,11 +3,11 @@ package io.echofield.swarmkit.wire;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads an enum by the switch that writes it, so that the two directions cannot differ. */
+/** Decodes an enum by inverting its encoding function, so that the two directions cannot differ. */
 final class EnumWire {
   private EnumWire() {}
 
-  /** Returns the one of {@code values} that is written as {@code proto}. */
+  /** Returns the constant in {@code values} that is encoded as {@code proto}. */
   static <E, P> Optional<E> find(P proto, E[] values, Function<E, P> toProto) {
     for (E value : values) {
       if (toProto.apply(value).equals(proto)) {

@@ -54,7 +54,7 @@ final class FrameBodies {
         default -> throw new InvalidBytes("message kind not in this version");
       };
     } catch (InvalidProtocolBufferException e) {
-      // A peer wrote the bytes: the position in them would not help.
+      // Omit the parser's message: a position in a peer's bytes would not help.
       throw new InvalidBytes("message malformed");
     }
   }

@@ -10,28 +10,30 @@ package io.echofield.swarmkit.wire;
 final class FrameBounds {
   static final int LEASES_MAX = 64;
 
-  /** Other nodes in one beacon. */
+  /** Maximum number of relayed nodes in one beacon. */
   static final int FAR_MAX = 64;
 
   static final int HEADS_ITEMS_MAX = 1_024;
 
-  /** Head signatures beside the heads in one HEAD. */
+  /** Maximum number of head signatures in one HEAD message. */
   static final int HEAD_SIGNATURES_MAX = 64;
 
   /**
-   * Entries in one DELTA or ENTRIES. One with a time takes 22 bytes there, so the frame is full
-   * earlier.
+   * Maximum number of entries in one DELTA or ENTRIES message. An entry with a timestamp takes 22
+   * bytes there, so the frame's size limit is reached first.
    */
   static final int ENTRIES_MAX = 4_096;
 
   static final int RANGES_MAX = 4_096;
 
-  /** IDs in all ranges of one message: more 8-byte IDs do not fit a frame. */
+  /**
+   * Maximum number of IDs in all ranges of one message. More 8-byte IDs do not fit into a frame.
+   */
   static final int RANGES_IDS_MAX = 8_192;
 
   /**
-   * Longest key of a space: HEADS are ordered by 10 bytes of log and 32 of the item's hash, LIVE by
-   * 6 bytes of time and 32 of the ID.
+   * Maximum length of a range bound, which is that of the longest sort key: HEADS are ordered by 10
+   * bytes of log and 32 of the item's hash, LIVE by 6 bytes of time and 32 of the ID.
    */
   static final int RANGE_UPPER_BYTES_MAX = 42;
 
@@ -41,7 +43,7 @@ final class FrameBounds {
 
   private FrameBounds() {}
 
-  /** Checks a message of this node. */
+  /** Checks the item count of an outgoing message. */
   static void require(int items, int max, String what) {
     if (items > max) {
       throw new IllegalArgumentException(

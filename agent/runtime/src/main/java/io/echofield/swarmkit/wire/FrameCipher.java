@@ -8,25 +8,30 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Encrypts frames for all links. The first 10 bytes, with version and sender, stay readable; the
- * tag and the ciphertext of the rest follow, and there is no MAC (F-20). Any thread.
+ * tag and the ciphertext of the rest follow, and there is no MAC (F-20). Thread-safe.
  */
 public final class FrameCipher {
   /** An encrypted frame is this much longer than a plain one. */
   static final int EXTRA_BYTES = AesSiv.TAG_BYTES - FrameEnvelope.MAC_FIELD_BYTES;
 
-  /** Version 2, sender 8. */
+  /** Size of the unencrypted header: 2 bytes for the version and 8 for the sender. */
   static final int HEADER_BYTES = 10;
 
   private static final Bytes PLAIN = Bytes.ofHex("08011206");
   private static final Bytes ENCRYPTED = Bytes.ofHex("08021206");
 
-  /** Links pass past health on beside the node, and should not decrypt each frame to find it. */
+  /**
+   * Prefix of encrypted health history frames. They are handled outside the core, and this prefix
+   * identifies them without decryption.
+   */
   private static final Bytes ENCRYPTED_HISTORY = Bytes.ofHex("08031206");
 
-  /** Begins each packet of a transfer. */
+  /** Prefix of every transfer packet. */
   static final Bytes TRANSFER = Bytes.ofHex("08041200");
 
-  /** More keys than a node tries on one frame. */
+  /**
+   * Size limit of the cipher cache; more than the number of keys that a node tries on one frame.
+   */
   private static final int CIPHERS_MAX = 32;
 
   private final Map<Bytes, AesSiv> ciphers = new ConcurrentHashMap<>();
@@ -38,7 +43,7 @@ public final class FrameCipher {
     return payload.size() > HEADER_BYTES && (payload.startsWith(ENCRYPTED) || isHistory(payload));
   }
 
-  /** Whether a payload begins like a packet of a transfer, which is no frame. */
+  /** Whether a payload starts like a transfer packet, which is not a frame. */
   public static boolean isTransfer(Bytes payload) {
     return payload.startsWith(TRANSFER);
   }
@@ -52,7 +57,7 @@ public final class FrameCipher {
     return new Author(frame.slice(PLAIN.size(), HEADER_BYTES));
   }
 
-  /** {@code covered}: a frame of this node without its MAC. */
+  /** Encrypts an outgoing frame. {@code covered} is the frame without its MAC. */
   Bytes encrypt(Bytes frameKey, Bytes covered, boolean history) {
     Bytes header =
         (history ? ENCRYPTED_HISTORY : ENCRYPTED).concat(covered.slice(PLAIN.size(), HEADER_BYTES));
@@ -60,7 +65,7 @@ public final class FrameCipher {
         cipher(frameKey).encrypt(header, covered.slice(HEADER_BYTES, covered.size())));
   }
 
-  /** Returns the frame without a MAC; empty if this is not its key. */
+  /** Decrypts a frame and returns it without a MAC; empty if the key does not match. */
   Optional<Bytes> decrypt(Bytes frameKey, Bytes frame) {
     return cipher(frameKey)
         .decrypt(frame.slice(0, HEADER_BYTES), frame.slice(HEADER_BYTES, frame.size()))

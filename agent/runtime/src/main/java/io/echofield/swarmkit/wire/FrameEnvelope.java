@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * The fields of a frame around its body, read by hand so that the body's bytes stay unchanged.
  *
- * @param sender as the frame names it
+ * @param sender the sender that the frame claims
  * @param kind field number of the body
  * @param body bytes of the body message
  * @param signature 64 bytes, or empty
@@ -28,10 +28,10 @@ record FrameEnvelope(
 
   static final int SIGNATURE_BYTES = 64;
 
-  /** Tag, length, 64 bytes. */
+  /** Size of the signature field: tag, length and 64 bytes. */
   static final int SIGNATURE_FIELD_BYTES = 66;
 
-  /** Tag and 8 bytes, the last of every frame. */
+  /** Size of the MAC field at the end of every frame: tag and 8 bytes. */
   static final int MAC_FIELD_BYTES = 9;
 
   static final byte SIGNATURE_TAG = 0x72;
@@ -47,7 +47,7 @@ record FrameEnvelope(
     try {
       return new Reader(CodedInputStream.newInstance(covered), covered).read();
     } catch (InvalidProtocolBufferException e) {
-      // A peer wrote the bytes: the position in them would not help.
+      // Omit the parser's message: a position in a peer's bytes would not help.
       throw new InvalidBytes("frame malformed");
     } catch (IOException e) {
       throw new IllegalStateException("unexpected I/O error on a byte array", e);

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.wire;
 
 import java.util.function.Supplier;
 
-/** Supplies the keys for frames, which may change at any time. Any thread. */
+/** Supplies the keys for frames, which may change at any time. Thread-safe. */
 @FunctionalInterface
 public interface FrameKeySource extends Supplier<FrameKeys> {
   /**
@@ -11,6 +11,6 @@ public interface FrameKeySource extends Supplier<FrameKeys> {
    */
   default void acceptedHeard() {}
 
-  /** Called when an encrypted frame is valid here, although this node does not encrypt yet. */
+  /** Called when a valid encrypted frame arrives, although this node does not encrypt yet. */
   default void encryptedHeard() {}
 }

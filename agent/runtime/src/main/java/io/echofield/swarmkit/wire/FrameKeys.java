@@ -23,7 +23,10 @@ public record FrameKeys(
     this(current, accepted, earlier, false);
   }
 
-  /** Returns the key that no removed member has: during a change it is not the current one yet. */
+  /**
+   * Returns the newest key, which no removed member has. During a key rotation it is not the
+   * current key yet.
+   */
   Bytes newest() {
     return accepted.isEmpty() ? current : accepted.get(accepted.size() - 1);
   }
@@ -38,7 +41,7 @@ public record FrameKeys(
     return new FrameKeys(key, List.of(), List.of());
   }
 
-  /** Omits the keys: this text may end in a log. */
+  /** Omits the keys, because the result may be logged. */
   @Override
   public String toString() {
     return "frame keys";

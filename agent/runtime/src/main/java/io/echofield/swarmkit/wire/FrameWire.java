@@ -17,35 +17,44 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes and decodes frames, as the head comment of {@code frame.proto} defines them: version,
- * sender, body, optional signature, MAC. If the keys say so, {@link FrameCipher} replaces the MAC.
+ * Encodes and decodes frames, as the header comment of {@code frame.proto} defines them: version,
+ * sender, body, optional signature, MAC. If encryption is enabled, {@link FrameCipher} replaces the
+ * MAC.
  *
  * <p>Decoding checks size, MAC, version, syntax and ranges in this order, so that bytes from
  * outside the swarm are never parsed. Unknown fields of messages are skipped; entries are strict.
- * Immutable, any thread.
+ * Immutable.
  */
 public final class FrameWire implements FrameCodec {
   /**
-   * Version 2, sender 8, body tag and length 4, log 15, first seq 6, MAC 9: the most bytes beside
-   * the entries of a DELTA.
+   * Maximum overhead of a DELTA frame in bytes: version 2, sender 8, body tag and length 4, log 15,
+   * first seq 6, MAC 9.
    */
   static final int OVERHEAD_BYTES = 44;
 
   /**
-   * Version 2, sender 8, body tag and length 3, ID 9, total 3, offset 3, tag and length of the
-   * bytes 3, MAC 9: the most bytes beside a fragment.
+   * Maximum overhead of a fragment frame in bytes: version 2, sender 8, body tag and length 3, ID
+   * 9, total 3, offset 3, tag and length of the data 3, MAC 9.
    */
   private static final int FRAG_OVERHEAD_BYTES = 40;
 
-  /** Version 2, sender 8, body tag and length 4, MAC 9: the most bytes beside a body. */
+  /**
+   * Maximum size of a frame's envelope in bytes: version 2, sender 8, body tag and length 4, MAC 9.
+   */
   static final int ENVELOPE_BYTES = 23;
 
-  /** Largest radio frame. What fits it is found by compressing, which takes 20 µs per entry. */
+  /**
+   * Frame size, that of the largest radio frame, up to which trial compression determines how many
+   * entries fit. That takes 20 µs per entry.
+   */
   private static final int FILLED_FRAME_BYTES_MAX = 1_024;
 
   private static final int FRAME_BYTES_MIN = 2 + FrameEnvelope.MAC_FIELD_BYTES;
 
-  /** An empty ENTRIES, and the tag of the field {@code history}. */
+  /**
+   * The bytes that identify a health history frame: an empty ENTRIES, then the tag of the field
+   * {@code history}.
+   */
   private static final Bytes HISTORY_MARK = Bytes.ofHex("3a006a");
 
   private final SwarmHash hash;
@@ -69,7 +78,9 @@ public final class FrameWire implements FrameCodec {
     this(hash, fixed(frameKey), self, entries, false, Optional.empty());
   }
 
-  /** Creates the same codec with changing keys, which it reads for each frame. */
+  /**
+   * Creates a codec that writes uncompressed frames and fetches the current keys for each frame.
+   */
   public FrameWire(SwarmHash hash, FrameKeySource keys, Author self, EntryCodec entries) {
     this(hash, keys, self, entries, false, Optional.empty());
   }
@@ -129,7 +140,7 @@ public final class FrameWire implements FrameCodec {
     return frame;
   }
 
-  /** Returns a frame with an encoded part of a message about past health. */
+  /** Returns a frame that carries an encoded part of a health history message. */
   Bytes withHistory(byte[] part) {
     Bytes covered =
         unsigned(
@@ -150,8 +161,8 @@ public final class FrameWire implements FrameCodec {
   }
 
   /**
-   * During a change of keys the old one encrypts only the roster, which brings members the new one
-   * (K-18).
+   * Encrypts a frame or appends its MAC. During a key rotation, the old key encrypts only the
+   * roster, which delivers the new key to members (K-18).
    */
   private Bytes protect(Bytes covered, boolean history, boolean roster) {
     FrameKeys now = keys.get();
@@ -165,12 +176,12 @@ public final class FrameWire implements FrameCodec {
     return new TransferWire(keys);
   }
 
-  /** Returns what encryption adds to each frame at present. */
+  /** Returns the number of bytes that encryption currently adds to each frame. */
   int extraBytes() {
     return keys.get().encrypted() ? FrameCipher.EXTRA_BYTES : 0;
   }
 
-  /** Whether a payload begins like a frame with a part of a message about past health. */
+  /** Whether a payload starts like a health history frame. */
   public static boolean hasHistory(Bytes payload) {
     int end = FrameCipher.HEADER_BYTES + HISTORY_MARK.size();
     return FrameCipher.isEncrypted(payload)
@@ -220,8 +231,8 @@ public final class FrameWire implements FrameCodec {
    * {@inheritDoc}
    *
    * <p>A small frame gets as many entries as fit when compressed. A large one is filled by the
-   * uncompressed size: one more frame costs little beside its content, and counting would cost as
-   * much as compressing.
+   * uncompressed size: one more frame costs little compared with its content, and counting would
+   * cost as much as compressing.
    */
   @Override
   public int deltaFits(List<Entry> run, int frameBytesMax) {
@@ -262,7 +273,10 @@ public final class FrameWire implements FrameCodec {
     return new Frame(envelope.sender(), message, envelope.signature(), signedPart);
   }
 
-  /** Returns a member's frame in plain bytes without its MAC, and refuses any other. */
+  /**
+   * Authenticates a frame and returns its plaintext without the MAC. Rejects frames from outside
+   * the swarm.
+   */
   Bytes covered(Bytes frame) throws InvalidBytes {
     Limits.require(frame.size() <= FRAME_BYTES_MAX, "frame too large");
     Limits.require(frame.size() >= FRAME_BYTES_MIN, "frame too short");

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes the state of a node's repairs for the store. Pure, any thread. */
+/** Encodes the state of a node's repairs for the store. Stateless. */
 final class HealingWire {
   private HealingWire() {}
 

@@ -25,30 +25,33 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The flat JSON on the health topic, for people and standard tools. No node decides anything by it;
+ * The flat JSON on the health topic, for people and standard tools. Nodes base no decisions on it;
  * a will is at most a hint.
  *
  * <p>One object, UTF-8, no spaces, no line end. The order of fields is fixed; readings that were
  * not taken are omitted; readings unknown to this class follow by name. Numbers are plain decimals
- * without trailing zeros. Pure, any thread.
+ * without trailing zeros. Stateless.
  */
 public final class HealthJson {
-  /** Longest document that {@link #offlineHint} looks at, in bytes; a longer one is no hint. */
+  /**
+   * Maximum size of a document that is parsed, for example by {@link #offlineHint}. Larger ones are
+   * ignored.
+   */
   static final int HINT_BYTES_MAX = 4_096;
 
   private static final int VERSION = 1;
 
-  /** The gateway that reports another node. */
+  /** The JSON field that names the gateway reporting on another node. */
   private static final String VIA = "via";
 
   private static final long SESSION_MAX = 0xffff_ffffL;
 
-  /** Usual readings, the most important first. */
+  /** The standard readings, most important first. */
   private static final List<String> USUAL_READINGS =
       List.of("disk_pct", "mem_pct", "load1", "temp_c", "battery_pct");
 
   /**
-   * Fields of the document itself; a reading with such a name is omitted, or the field would come
+   * Fields of the document itself; a reading with such a name is omitted, or the field would appear
    * twice.
    */
   private static final Set<String> OWN_FIELDS =
@@ -71,27 +74,27 @@ public final class HealthJson {
 
   private HealthJson() {}
 
-  /** A node that is offline by its will or shutdown notice. */
+  /** A hint, from a node's MQTT will or shutdown notice, that it is offline. */
   public record OfflineHint(NodeId node, long session) {}
 
   /**
    * The report of a gateway about another node.
    *
    * @param wallMillis time of the newest report that the gateway had
-   * @param session of the node; 0 if none is named
+   * @param session the node's session; 0 if the document has none
    */
   public record Via(NodeId node, NodeId via, long wallMillis, boolean offline, long session) {}
 
   /**
    * Returns the document of one health cycle.
    *
-   * @param version of this node's program; omitted if empty
+   * @param version this node's software version; omitted if empty
    */
   public static Bytes report(NodeId node, HealthReport report, long session, String version) {
     return report(node, report, session, version, Optional.empty());
   }
 
-  /** Returns the same for another node, which this gateway reports. */
+  /** Returns the health document that this gateway publishes for another node. */
   public static Bytes reportVia(
       NodeId gateway, NodeId node, HealthReport report, long session, String version) {
     return report(node, report, session, version, Optional.of(gateway));
@@ -134,16 +137,15 @@ public final class HealthJson {
   }
 
   /**
-   * Returns a document without its last fields, so that it has at most this size: one that is too
-   * large for the link would not arrive at all. A document without such fields is returned
-   * unchanged.
+   * Drops trailing fields until the document fits the size limit, since a document too large for
+   * the link would not arrive at all. Returns it unchanged if no field can be dropped.
    */
   public static Bytes within(Bytes document, int bytesMax) {
     if (document.size() <= bytesMax) {
       return document;
     }
     byte[] bytes = document.toArray();
-    // Texts escape quotes with a backslash, so a comma and a quote always separate fields.
+    // JSON strings escape quotes with a backslash, so a comma and a quote always separate fields.
     for (int end = bytesMax - 1; end > 0; end--) {
       if (bytes[end] == ',' && bytes[end + 1] == '"') {
         bytes[end] = '}';
@@ -169,10 +171,10 @@ public final class HealthJson {
   }
 
   /**
-   * Returns the same for another node that a gateway no longer hears. It names no session, so that
-   * no node takes it for a will.
+   * Returns the offline document that a gateway publishes for an unreachable node. It has no
+   * session, so that no node mistakes it for a will.
    *
-   * @param wallMillis of the last report, milliseconds since 1970
+   * @param wallMillis time of the last report, in epoch milliseconds
    */
   public static Bytes offlineVia(NodeId gateway, NodeId node, long wallMillis) {
     return write(
@@ -211,7 +213,7 @@ public final class HealthJson {
                                 read.session())));
   }
 
-  /** Reads a document about this node, whoever wrote it; empty for anything else. */
+  /** Parses a health document about the given node, from any publisher; empty for anything else. */
   public static Optional<HealthDocument> document(NodeId node, Bytes json) {
     return read(json).filter(read -> read.node().equals(node.text())).flatMap(HealthJson::document);
   }
@@ -233,7 +235,7 @@ public final class HealthJson {
     }
   }
 
-  /** Some fields of a document; missing ones are empty or 0. */
+  /** The parsed fields of a health document. Missing ones are empty or 0. */
   private record Read(String node, String state, String ts, String via, long session) {}
 
   /** Reads a document; empty if it is too long or not an object about a node. */
@@ -244,7 +246,7 @@ public final class HealthJson {
     try (JsonParser parser = JSON.createParser(json.toArray())) {
       return read(parser);
     } catch (IOException e) {
-      // Anyone may publish on this topic: other content is no hint.
+      // Anyone may publish on this topic, so ignore invalid JSON.
       return Optional.empty();
     }
   }
@@ -291,7 +293,7 @@ public final class HealthJson {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
-  /** Returns a document: the fields that every one begins with, and further ones. */
+  /** Returns a document with the common leading fields, followed by the given ones. */
   private static Bytes write(
       NodeId node, long wallMillis, HealthState state, int score, Fields further) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();

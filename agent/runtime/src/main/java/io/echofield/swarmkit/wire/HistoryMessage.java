@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 
 /**
- * A request for past health, or the reply to one. Fields as in {@code history.proto}; times are
+ * A request for health history, or the reply to one. Fields as in {@code history.proto}; times are
  * whole seconds, in milliseconds.
  */
 public record HistoryMessage(
@@ -16,7 +16,10 @@ public record HistoryMessage(
     long fromMillis,
     long untilMillis,
     Bytes summaries) {
-  /** Named as in the schema. All but the first two are refusals. */
+  /**
+   * The message types, named as in the schema. All except {@code REQUEST} and {@code ANSWER} are
+   * refusals.
+   */
   public enum Kind {
     REQUEST,
     ANSWER,
@@ -26,7 +29,7 @@ public record HistoryMessage(
     LIMIT
   }
 
-  /** Returns the reply to this request, about the part of its period from a time on. */
+  /** Returns the reply to this request, covering its period from {@code sinceMillis} onwards. */
   public HistoryMessage reply(Kind reply, Author asker, long sinceMillis, Bytes content) {
     return new HistoryMessage(
         reply, asker, about, paid, clockMillis, sinceMillis, untilMillis, content);

@@ -13,15 +13,18 @@ import io.echofield.swarmkit.wire.v1.HistoryPart;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes messages about past health, and the frames that carry them. Immutable, any thread. */
+/** Encodes health history messages and the frames that carry them. Immutable. */
 public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verifier verifier) {
-  /** Largest message with its signature. */
+  /** Maximum size of a message, including its signature. */
   public static final int MESSAGE_BYTES_MAX = 32_768;
 
-  /** How many nodes may pass a message on. */
+  /** Maximum number of times that a message may be forwarded. */
   public static final int HOPS_MAX = 8;
 
-  /** Version 2, sender 8, ENTRIES 2, tag and length 4, fields of the part 22, MAC 9. */
+  /**
+   * Overhead of a history frame in bytes: version 2, sender 8, ENTRIES 2, tag and length 4, fields
+   * of the part 22, MAC 9.
+   */
   private static final int OVERHEAD_BYTES = 47;
 
   private static final int PUBLIC_KEY_BYTES = 32;
@@ -30,7 +33,10 @@ public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verif
   /** A part of a message, as {@code sender} sent it on a link. */
   public record Part(Author sender, Author next, int hops, int total, int offset, Bytes bytes) {}
 
-  /** A message whose signature is still to be checked; {@code bytes}: all of it. */
+  /**
+   * A decoded message whose signature has not been verified yet. {@code bytes} is its complete
+   * encoding.
+   */
   public record Signed(HistoryMessage message, Author author, Bytes publicKey, Bytes bytes) {}
 
   /** Returns a message of this node with its signature. */
@@ -52,7 +58,7 @@ public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verif
     return content.concat(signer.sign(hash.historySignInput(content)));
   }
 
-  /** Reads the result of {@link #sign}, of any node. */
+  /** Decodes a message that any node produced with {@link #sign}. */
   public Decoded<Signed> decode(Bytes bytes) {
     return InvalidBytes.decode("history message malformed", () -> readSigned(bytes));
   }
@@ -87,7 +93,7 @@ public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verif
     return new Signed(message, author, key, bytes);
   }
 
-  /** Whether its author signed a message for this swarm. */
+  /** Whether a message has a valid signature by its author for this swarm. */
   public boolean isValid(Signed signed) {
     Bytes content = content(signed.bytes());
     Bytes signature = signed.bytes().slice(content.size(), signed.bytes().size());
@@ -116,7 +122,7 @@ public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verif
     return all;
   }
 
-  /** Reads a frame that {@link FrameWire#hasHistory}; checks its MAC first. */
+  /** Authenticates and decodes a frame for which {@link FrameWire#hasHistory} is true. */
   public Decoded<Part> part(Bytes frame) {
     return InvalidBytes.decode("history part malformed", () -> readPart(frame));
   }

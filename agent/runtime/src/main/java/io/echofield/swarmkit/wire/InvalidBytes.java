@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Decoded;
 
 /**
- * Reports invalid bytes from elsewhere; the message is the reason that is counted and shown.
+ * Thrown for invalid input bytes; the message is the reason that is counted and shown.
  *
  * <p>Does not leave this package: every codec turns it into {@code Decoded.Rejected}. Has no stack
  * trace, because invalid input is not a bug. Reasons contain no values, so that there are few
@@ -23,7 +23,8 @@ final class InvalidBytes extends Exception {
   /**
    * Returns the parser's value, or the reason for refusing the bytes.
    *
-   * @param malformed the reason if protobuf cannot parse them; the position in them would not help
+   * @param malformed the reason to report if protobuf cannot parse the bytes; the parser's own
+   *     message would not help
    */
   static <T, E extends Exception> Decoded<T> decode(String malformed, Parser<T, E> parser)
       throws E {

@@ -9,7 +9,7 @@ public enum KeyPurpose {
   FRAMES("frames"),
   FILES("files"),
   TRANSFERS("transfers"),
-  /** The frame key before this one, in the roster. */
+  /** Encrypts the previous frame key in the roster. */
   CHAIN("chain");
 
   /** Length of the ID by which a file names its key. */

@@ -20,7 +20,9 @@ final class Limits {
     return Integer.toUnsignedLong(field);
   }
 
-  /** Returns an unsigned 32-bit field that must be between both ends, inclusive. */
+  /**
+   * Returns an unsigned 32-bit field that must be between {@code min} and {@code max}, inclusive.
+   */
   static int between(int field, int min, int max, String what) throws InvalidBytes {
     long value = unsigned(field);
     if (value < min || value > max) {
@@ -61,7 +63,10 @@ final class Limits {
     return new Author(exactly(field, Author.BYTES, what));
   }
 
-  /** Returns a text with at most so many bytes of UTF-8, which protobuf has checked. */
+  /**
+   * Returns a string field after checking its size in UTF-8 bytes. Protobuf has already validated
+   * the encoding.
+   */
   static String text(String text, ByteString utf8, int bytesMax, String what) throws InvalidBytes {
     if (utf8.size() > bytesMax) {
       throw new InvalidBytes(what + " too long");
@@ -69,7 +74,7 @@ final class Limits {
     return text;
   }
 
-  /** Refuses a list with more than so many items. */
+  /** Rejects a list with more than {@code max} items. */
   static void count(int items, int max, String what) throws InvalidBytes {
     if (items > max) {
       throw new InvalidBytes("too many " + what);
@@ -87,9 +92,9 @@ final class Limits {
   }
 
   /**
-   * Returns a number of this node as an unsigned 32-bit field.
+   * Converts an outgoing value to an unsigned 32-bit field.
    *
-   * @throws IllegalArgumentException if it does not fit: the caller is wrong
+   * @throws IllegalArgumentException if the value does not fit, which is a bug in the caller
    */
   static int uint32(long value, String what) {
     if (value < 0 || value > UINT32_MAX) {

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts parsed messages without entries, and refuses values out of range. Pure. */
+/**
+ * Converts parsed messages without entries, and refuses values out of range. Has no side effects.
+ */
 final class MessageFromProto {
   private static final long NEXT_SECONDS_MAX = 86_400;
 
@@ -63,7 +65,10 @@ final class MessageFromProto {
         manner(proto));
   }
 
-  /** A time above a day, or a role of a later release, is read as none. */
+  /**
+   * Reads a beacon's interval, feed role and traits. An interval above a day, or a role from a
+   * later release, is treated as absent.
+   */
   private static Message.Beacon.Manner manner(Beacon proto) {
     Feeding feeding =
         EnumWire.find(proto.getFeeding(), Feeding.values(), MessageToProto::feeding)
@@ -84,7 +89,8 @@ final class MessageFromProto {
   }
 
   /**
-   * Only people read the version: one that this program does not accept must not cost the beacon.
+   * Returns the version, or an empty string if it is invalid. It is only for display, so it must
+   * not invalidate the beacon.
    */
   private static String version(String text) {
     return Message.Beacon.isVersion(text) ? text : "";

@@ -7,11 +7,11 @@ import java.util.Map;
 /**
  * The fields of a protobuf message by their numbers, as far as {@link StrictSyntax} needs them.
  *
- * <p>Protobuf's descriptors say the same, but loading them costs a node 4 MB of memory. {@code
- * EntryShapeTest} compares the two.
+ * <p>Protobuf's descriptors hold the same information, but loading them costs a node 4 MB of
+ * memory. {@code EntryShapeTest} compares the two.
  */
 record MessageShape(Map<Integer, Field> fields) {
-  /** The shape of a value that is no message. */
+  /** The shape of a value that is not a message. */
   static final MessageShape NONE = new MessageShape(Map.of());
 
   /** The type of a value; {@code BYTES} also stands for a string. */
@@ -56,12 +56,12 @@ record MessageShape(Map<Integer, Field> fields) {
       return new Field(type, Use.REPEATED, inner);
     }
 
-    /** Whether it is a list of numbers, which all stand behind one tag. */
+    /** Whether this is a packed list of numbers, which share one tag. */
     boolean isPacked() {
       return use == Use.REPEATED && type.wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED;
     }
 
-    /** Whether its tag may come more than once. */
+    /** Whether the field's tag may occur more than once. */
     boolean recurs() {
       return use == Use.REPEATED && !isPacked();
     }

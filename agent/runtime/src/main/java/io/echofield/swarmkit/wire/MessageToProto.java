@@ -16,7 +16,7 @@ import io.echofield.swarmkit.wire.v1.Want;
 
 /**
  * Converts a message to the kind and bytes of its frame body. A number that does not fit causes an
- * {@link IllegalArgumentException}. Pure.
+ * {@link IllegalArgumentException}. Has no side effects.
  *
  * @param compressing whether entries are compressed where that is shorter
  */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Converts the parts that frames and the store share: log IDs, head signatures, health reports.
- * Pure.
+ * Converts the parts that frames and the store share: log IDs, head signatures, health reports. Has
+ * no side effects.
  */
 final class PartsWire {
   static final int SCORE_MAX = 100;

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 
 /**
  * Converts the profile in a beacon. Only people read it, so a profile that breaks a rule is ignored
- * without refusing the beacon. Pure.
+ * without refusing the beacon. Has no side effects.
  */
 public final class ProfileWire {
-  /** Largest profile in a beacon, in bytes. */
+  /** Maximum size of a profile in a beacon. */
   public static final int BYTES_MAX = 2_048;
 
-  /** Longest line of help, in bytes. */
+  /** Maximum size of a help text. */
   public static final int HELP_BYTES_MAX = 100;
 
   private static final int LABELS_MAX = 16;
@@ -26,14 +26,17 @@ public final class ProfileWire {
   private static final int PARAMETERS_MAX = 16;
   private static final int WORD_BYTES_MAX = 32;
 
-  /** Browsers follow no other address. */
+  /**
+   * Matches an empty or HTTP(S) dashboard URL, so that browsers are never sent to any other kind of
+   * address.
+   */
   private static final Pattern PAGE = Pattern.compile("(https?://[!-~]{1,192})?");
 
   private ProfileWire() {}
 
   /**
-   * Shortens a profile to the size for a beacon: removes help texts from the last action on, then
-   * the facts about the machine, then actions.
+   * Shortens a profile to fit into a beacon: removes help texts, starting with the last action,
+   * then the facts about the machine, then actions.
    */
   public static NodeProfile fit(NodeProfile profile) {
     NodeProfile fitting = profile;

@@ -9,12 +9,16 @@ import java.util.List;
 
 /**
  * Encodes the upper bounds of ranges, each without the bytes that it shares with the one before:
- * see {@code Ranges.bounds} in {@code sync.proto}. Every list has only one form. Pure.
+ * see {@code Ranges.bounds} in {@code sync.proto}. Every list has only one form. Has no side
+ * effects.
  */
 final class RangeBoundsWire {
   private static final int END = 0;
 
-  /** Marks the long form; free for this, because only the end has no bytes of its own. */
+  /**
+   * Marker byte of the long form. It is not a valid short form, because only the end marker has an
+   * empty suffix.
+   */
   private static final int LONG_FORM = 0x10;
 
   private static final int SHORT_MAX = 15;
@@ -22,7 +26,7 @@ final class RangeBoundsWire {
   private RangeBoundsWire() {}
 
   /**
-   * Writes the bounds, which ascend.
+   * Encodes the upper bounds, which must be in ascending order.
    *
    * @throws IllegalArgumentException if one is too long
    */

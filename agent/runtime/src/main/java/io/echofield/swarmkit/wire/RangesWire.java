@@ -12,13 +12,13 @@ import java.util.List;
 
 /**
  * Encodes RANGES: the kinds, bounds, fingerprints and IDs of all ranges, each in one field, as
- * {@code sync.proto} defines. Strict: one summary has only one form. Pure.
+ * {@code sync.proto} defines. Strict: one summary has only one form. Has no side effects.
  */
 final class RangesWire {
   /**
-   * Space 2, session, counter and salt 6 each; tag and length of the kinds 3, and an incomplete
-   * byte of them; of bounds, fingerprints, counts and IDs 4 each; length of an ID 2: the most bytes
-   * beside the ranges.
+   * Maximum overhead of a RANGES message in bytes: 2 for the space; 6 each for session, counter and
+   * salt; 3 for the tag and length of the kinds, plus one partly used byte; 4 each for the tag and
+   * length of bounds, fingerprints, counts and IDs; 2 for the ID length.
    */
   static final int OVERHEAD_BYTES = 42;
 
@@ -31,7 +31,7 @@ final class RangesWire {
   private RangesWire() {}
 
   /**
-   * Converts a message.
+   * Converts a RANGES message to protobuf.
    *
    * @throws IllegalArgumentException if there are too many ranges or IDs, or a bound or an ID has a
    *     wrong length

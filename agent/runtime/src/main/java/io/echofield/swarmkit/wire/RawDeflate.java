@@ -7,33 +7,36 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * Compresses and expands raw DEFLATE streams (RFC 1951), for bundles and frames. Pure, any thread.
+ * Compresses and expands raw DEFLATE streams (RFC 1951), for bundles and frames. Stateless.
  *
  * <p>A stream always expands to the same content, but the same content may give different streams:
  * they differ between builds of zlib, and so between machines.
  */
 final class RawDeflate {
-  /** Largest content of a stream, in bytes; expansion stops there and refuses the stream. */
+  /** Maximum decompressed size. Decompression stops at this size and rejects the stream. */
   static final int CONTENT_BYTES_MAX = 65_536;
 
   /**
-   * Level for frames. Status writes and creates become as short as with {@link #SMALL}, within 2 %,
-   * in two thirds of its time, 8 to 17 ns per byte as measured.
+   * Compression level for frames. For status and create entries, the output is within 2 % of that
+   * of {@link #SMALL} and takes two thirds of the time (measured: 8 to 17 ns per byte).
    */
   static final int QUICK = 4;
 
-  /** Level for data that is written once and kept. */
+  /** Compression level for data that is written once and kept. */
   static final int SMALL = 6;
 
   private static final int PIECE_BYTES = 8_192;
 
-  /** Entries rarely shrink to less than a third. */
+  /**
+   * Expected expansion factor, for the initial buffer size. Entries rarely shrink to less than a
+   * third.
+   */
   private static final int USUAL_RATIO = 4;
 
   private RawDeflate() {}
 
   /**
-   * Returns a stream with this content.
+   * Compresses the content.
    *
    * @param level {@link #QUICK} or {@link #SMALL}
    */
@@ -54,11 +57,11 @@ final class RawDeflate {
   }
 
   /**
-   * Returns the content of a stream.
+   * Decompresses a stream.
    *
-   * @param what the compressed data, for the reason of a refusal
-   * @throws InvalidBytes if the stream does not end with the bytes, holds more than {@link
-   *     #CONTENT_BYTES_MAX} or is invalid
+   * @param what describes the data in error messages
+   * @throws InvalidBytes if the stream is invalid, truncated or followed by other data, or expands
+   *     to more than {@link #CONTENT_BYTES_MAX}
    */
   static byte[] inflated(byte[] deflated, String what) throws InvalidBytes {
     Inflater inflater = new Inflater(true);
@@ -81,7 +84,7 @@ final class RawDeflate {
       Limits.require(inflater.getRemaining() == 0, "something follows in " + what);
       return Arrays.copyOf(content, length);
     } catch (DataFormatException e) {
-      // The position in the stream would not help.
+      // Omit zlib's message: a position in the stream would not help.
       throw new InvalidBytes(what + " is malformed");
     } finally {
       inflater.end();

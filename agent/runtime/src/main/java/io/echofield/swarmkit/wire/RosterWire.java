@@ -14,17 +14,17 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Converts roster items to protobuf and back. Pure. */
+/** Converts roster items to protobuf and back. Has no side effects. */
 final class RosterWire {
   static final int PUBLIC_KEY_BYTES = 32;
 
   /** Highest version and key version: they must fit the core's int. */
   static final int VERSION_MAX = Integer.MAX_VALUE;
 
-  /** Most items in one roster version. */
+  /** Maximum number of items in one roster version. */
   static final int ITEMS_MAX = 65_535;
 
-  /** Most bytes of a wrapped swarm key. */
+  /** Maximum size of a wrapped swarm key. */
   static final int WRAPPED_BYTES_MAX = 256;
 
   private RosterWire() {}

@@ -16,7 +16,7 @@ import java.util.Optional;
  * Converts the state of logs and peers for the store.
  *
  * <p>Bytes from a store may be damaged: they are refused like those of a peer. Fields of a later
- * version are skipped. Pure, any thread.
+ * version are skipped. Stateless.
  */
 final class StateWire {
   private StateWire() {}

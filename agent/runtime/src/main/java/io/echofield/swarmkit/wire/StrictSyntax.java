@@ -7,8 +7,8 @@ import io.echofield.swarmkit.wire.MessageShape.Field;
  * Checks protobuf bytes against their schema, and refuses any that readers could understand
  * differently.
  *
- * <p>It refuses unknown fields, wrong wire types, a repeated field that may come once, two fields
- * of one choice, varints that are longer than needed or exceed their type, explicit default values,
+ * <p>It refuses unknown fields, wrong wire types, duplicates of a singular field, two fields of one
+ * {@code oneof}, varints that are longer than needed or exceed their type, explicit default values,
  * unpacked lists of numbers, and truncated data. Fields may come in any order. The depth is limited
  * by the schema, which has no recursive message.
  */
@@ -26,7 +26,7 @@ final class StrictSyntax {
   /**
    * Checks the bytes from {@code from} to the end as fields of a message of this type.
    *
-   * @param seen fields before {@code from}, a bit for each number
+   * @param seen bit mask of the field numbers that occurred before {@code from}
    */
   static void check(MessageShape type, byte[] bytes, int from, long seen) throws InvalidBytes {
     new StrictSyntax(bytes, from).message(type, bytes.length, seen);

@@ -21,10 +21,11 @@ final class TaskReference {
     if (body instanceof Body.RosterItem) {
       return task.equals(TaskId.ROSTER.bytes());
     }
-    // An S-kind names the whole ID; the others may name only the key.
+    // Individually signed entries (S-kinds) need the full task ID; others may use just the task
+    // key.
     boolean named =
         task.size() == TaskId.BYTES || (task.size() == TaskKey.BYTES && !body.isSkind());
-    // The roster's key belongs to roster items alone.
+    // The roster's task key is reserved for roster items.
     return named && !task.startsWith(TaskKey.ROSTER.bytes());
   }
 }

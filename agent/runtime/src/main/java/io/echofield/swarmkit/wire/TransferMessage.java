@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 /**
  * A message of a transfer, as {@code transfer.proto} defines it.
  *
- * @param hops how often it was passed on
+ * @param hops number of times that the message was forwarded
  */
 public record TransferMessage(
     Author from, Author to, int hops, TaskId task, int attempt, Content content) {
@@ -15,15 +15,15 @@ public record TransferMessage(
   public static final int REQUEST_BYTES_MAX = 1 << 20;
   public static final int PART_BYTES_MAX = 32_768;
 
-  /** A request names a file by so many bytes of its ID. */
+  /** Length of the file ID prefix that identifies a file in a request. */
   public static final int FILE_PREFIX_BYTES = 8;
 
-  /** Returns an answer to its author. */
+  /** Returns a reply to the sender of this message. */
   public TransferMessage reply(Content answer) {
     return new TransferMessage(to, from, 0, task, attempt, answer);
   }
 
-  /** What a message says. */
+  /** The body of a transfer message. */
   public sealed interface Content {}
 
   /** Asks for a range of the stream. */
@@ -36,13 +36,13 @@ public record TransferMessage(
     }
   }
 
-  /** Bytes of the stream. */
+  /** A chunk of the transferred stream. */
   public record Part(int round, long offset, Bytes bytes) implements Content {}
 
   /** Names the file that the source has for this task. */
   public record Offer(long size, Bytes file, Bytes signature) implements Content {}
 
-  /** The reader has the file, or gives up because of a {@code fault} that is not empty. */
+  /** Reports that the receiver has the file or, if {@code fault} is not empty, why it gave up. */
   public record Receipt(String fault) implements Content {}
 
   /** Why a request is not served. */

@@ -20,17 +20,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Encodes the packets of transfers. They are encrypted in every swarm, because logs have secrets.
- * Any thread.
+ * Encodes the packets of transfers. They are encrypted in every swarm, because logs may contain
+ * secrets. Thread-safe.
  */
 public final class TransferWire {
-  /** Mark 4, tag 16, and 62 for the fields around the bytes of a part. */
+  /** Overhead of a data packet in bytes: prefix 4, tag 16, and 62 for the other fields. */
   public static final int PART_OVERHEAD_BYTES = 82;
 
   private static final int HASH_BYTES = 32;
   private static final int CIPHERS_MAX = 8;
 
-  /** The list of hashes comes on top of the content. */
+  /** Maximum length of a transfer stream, which holds the list of hashes as well as the file. */
   private static final long STREAM_BYTES_MAX = 2 * TransferMessage.FILE_BYTES_MAX;
 
   private final Supplier<FrameKeys> keys;
@@ -84,7 +84,7 @@ public final class TransferWire {
     }
   }
 
-  /** Reads a packet of a member; accepts any bytes. */
+  /** Decrypts and decodes a packet. Invalid input is rejected without an exception. */
   public Decoded<TransferMessage> decode(Bytes packet) {
     return InvalidBytes.decode("transfer malformed", () -> read(decrypt(packet)));
   }

@@ -56,8 +56,8 @@ public final class WireText {
   }
 
   /**
-   * Shows bytes in hex, as commands do, and escapes strings, so that no member can steer a
-   * terminal.
+   * Shows bytes in hex, as commands do, and escapes strings, so that no member can inject terminal
+   * control sequences.
    */
   private static void print(com.google.protobuf.Message message, String indent, StringBuilder out) {
     message

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes the writes of one turn of the node as one record of the journal.
+ * Encodes one batch of writes as one journal record.
  *
- * <p>The order is kept. One unreadable write refuses the whole record, because a turn is written
- * completely or not at all. Immutable, any thread.
+ * <p>The order is preserved. One invalid write invalidates the whole record, because batches are
+ * atomic. Immutable.
  */
 public record WriteWire(EntryCodec entries) {
 

@@ -1,8 +1,8 @@
 /**
- * Records of the core as protobuf bytes and back: entries, frames, what the store keeps, and the
- * JSON for standard tools.
+ * Encodes and decodes the core's records: entries, frames and stored state as protobuf, and health
+ * as JSON for standard tools.
  *
- * <p>The only importer of the generated classes. Bytes that others gave are refused with a reason,
+ * <p>Only this package imports the generated classes. Invalid input is rejected with a reason,
  * never with an exception.
  */
 package io.echofield.swarmkit.wire;

@@ -14,31 +14,34 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Lets Java's HTTP client use {@link Proxies}. Any thread. */
+/** Lets Java's HTTP client use {@link Proxies}. Thread-safe. */
 public record ClientProxies(Proxies proxies) {
-  /** Status of a proxy that wants a user name and a password. */
+  /** HTTP status with which a proxy requests authentication. */
   public static final int LOGIN_WANTED = 407;
 
-  /** Status with which some proxies answer to a wrong password. */
+  /** HTTP status that some proxies return for a wrong password. */
   static final int LOGIN_REFUSED = 401;
 
-  /** Other statuses of proxies that do not pass a request on. */
+  /** Other HTTP statuses with which proxies refuse to forward a request. */
   private static final Set<Integer> REFUSALS = Set.of(403, 500, 502, 503, 504);
 
-  /** What the client says if a proxy refuses a tunnel; OutgoingProxyIT shows that it does. */
+  /**
+   * The HTTP client's error message when a proxy refuses a tunnel. OutgoingProxyIT verifies the
+   * wording.
+   */
   private static final Pattern REFUSED = Pattern.compile("Tunnel failed, got: ([0-9]{3})");
 
   static {
-    // Unless this is empty, the JDK sends a proxy no password for HTTPS. curl does.
+    // Unless this property is empty, the JDK, unlike curl, sends no proxy password for HTTPS.
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-    // Lets a request ask for the end of its connection. The JDK reads this once, too.
+    // Allow the "Connection: close" header. The JDK reads both properties only once.
     System.getProperties().putIfAbsent("jdk.httpclient.allowRestrictedHeaders", "connection");
   }
 
   /**
-   * Returns the proxy for a request; empty: it is made directly.
+   * Returns the proxy for a request; empty for a direct connection.
    *
-   * @throws ProxyException if there is one that the client would ignore
+   * @throws ProxyException if the proxy is a SOCKS proxy, which the HTTP client would ignore
    */
   public Optional<ProxyServer> find(URI target) throws ProxyException {
     String host = host(target);
@@ -49,7 +52,7 @@ public record ClientProxies(Proxies proxies) {
     return proxy;
   }
 
-  /** Returns why a proxy did not pass a request on; empty if it did, or if there is none. */
+  /** Returns the proxy error behind a failed request; empty if no proxy caused the failure. */
   public Optional<ProxyException> refusal(URI target, Throwable failure) {
     Matcher refused = REFUSED.matcher(String.valueOf(failure.getMessage()));
     if (refused.find()) {
@@ -61,14 +64,14 @@ public record ClientProxies(Proxies proxies) {
   }
 
   /**
-   * Returns why a proxy answered with this status; empty if it did not. Without TLS the server may
-   * have answered so too, except with {@link #LOGIN_WANTED}.
+   * Returns the proxy error that an HTTP status indicates, if any. Without TLS, any status except
+   * {@link #LOGIN_WANTED} may also come from the server.
    */
   public Optional<ProxyException> refusalBy(URI target, int status) {
     if (status == LOGIN_WANTED) {
       return refusal(target, status);
     }
-    // Some proxies answer to a wrong password as if they were the server.
+    // Some proxies reject a wrong password with 401 instead of 407.
     boolean possible = REFUSALS.contains(status) || (status == LOGIN_REFUSED && hasLogin(target));
     return possible && target.getScheme().equals("http")
         ? refusal(target, status)
@@ -93,7 +96,8 @@ public record ClientProxies(Proxies proxies) {
     try {
       return find(target).map(reason);
     } catch (ProxyException e) {
-      return Optional.of(e.isOnlyWay() ? e : e.alsoDirectly(e)); // so the request went directly
+      // An unusable proxy from the environment means that the request was sent directly.
+      return Optional.of(e.isOnlyWay() ? e : e.alsoDirectly(e));
     }
   }
 
@@ -114,9 +118,9 @@ public record ClientProxies(Proxies proxies) {
   }
 
   /**
-   * Adds the account of the proxy to a request; the client sends it to nobody else. If it only sent
-   * the account when asked, a proxy that closes the connection with its question would break the
-   * request off.
+   * Adds the proxy credentials to a request; the client sends them only to the proxy. They are sent
+   * pre-emptively, because a proxy that closes the connection after its challenge would abort the
+   * request.
    */
   public static void login(ProxyServer proxy, HttpRequest.Builder request) {
     if (!proxy.userName().isEmpty()) {

@@ -11,22 +11,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The hosts that are reached without a proxy, as {@code no_proxy} lists them: names with all names
- * below them, addresses, and networks. Compares texts and asks no name service.
+ * The hosts that are reached without a proxy, as listed in {@code no_proxy}: domains with their
+ * subdomains, addresses and networks. Makes no DNS lookups.
  *
- * <p>The forms are those of curl (lib/noproxy.c), and of Go's package httpproxy those with a port.
+ * <p>The syntax is that of curl (lib/noproxy.c), plus ports as in Go's package httpproxy.
  */
 public final class DirectHosts {
   private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
 
-  /** Groups: 1 or 2 the host, 3 the port. */
+  /** Matches a host (group 1 or 2) with a port (group 3). */
   private static final Pattern WITH_PORT =
       Pattern.compile("(?:\\[([^\\]]*)]|([^:\\[\\]]*)):([0-9]{1,5})");
 
   private static final Pattern NETWORK = Pattern.compile("([^/]+)/([0-9]{1,3})");
   private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
 
-  /** Only these: Java would ask the name service about 1.2.3.400. */
+  /** Matches only valid IPv4 addresses, because Java would look up 1.2.3.400 in DNS. */
   private static final Pattern IPV4 = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
 
   private static final Pattern IPV6 = Pattern.compile("[0-9a-f.]*:[0-9a-f:.]*");
@@ -39,12 +39,12 @@ public final class DirectHosts {
   }
 
   /**
-   * One entry.
+   * One entry of the {@code no_proxy} list.
    *
-   * @param name without a dot at either end; empty: any
-   * @param network empty if this is a name
-   * @param bits of the network that count
-   * @param port 0: any
+   * @param name domain without a leading or trailing dot; empty matches any host
+   * @param network network address; empty if the entry is a domain
+   * @param bits prefix length of the network
+   * @param port the port to match, or 0 for any port
    */
   private record Entry(String name, Bytes network, int bits, int port) {
     boolean contains(String host, Bytes address, int hostPort) {
@@ -64,18 +64,18 @@ public final class DirectHosts {
     }
   }
 
-  /** Reads a list with commas or blanks between its entries; leaves out those without a meaning. */
+  /** Parses a list separated by commas or spaces, and ignores invalid entries. */
   public static DirectHosts of(String text) {
     return new DirectHosts(
         SEPARATOR.splitAsStream(text).flatMap(word -> entry(word).stream()).toList());
   }
 
-  /** The addresses of one network. */
+  /** Returns a list that matches the addresses of one network. */
   static DirectHosts network(InetAddress address, int bits) {
     return new DirectHosts(List.of(new Entry("", Bytes.copyOf(address.getAddress()), bits, 0)));
   }
 
-  /** Whether an entry has a meaning. */
+  /** Whether the string is a valid {@code no_proxy} entry. */
   public static boolean isEntry(String text) {
     return entry(text).isPresent();
   }
@@ -124,7 +124,7 @@ public final class DirectHosts {
     return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
   }
 
-  /** Returns the bytes of an address; empty for a name, about which it asks nobody. */
+  /** Returns the bytes of an IP address literal; empty for a host name, which is not resolved. */
   static Optional<Bytes> address(String text) {
     if (!IPV4.matcher(text).matches() && !IPV6.matcher(text).matches()) {
       return Optional.empty();
@@ -132,7 +132,7 @@ public final class DirectHosts {
     try {
       return Optional.of(Bytes.copyOf(InetAddress.getByName(text).getAddress()));
     } catch (UnknownHostException e) {
-      return Optional.empty(); // such as 1::2::3
+      return Optional.empty(); // The literal is malformed, such as 1::2::3.
     }
   }
 }

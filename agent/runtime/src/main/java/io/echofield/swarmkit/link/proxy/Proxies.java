@@ -16,24 +16,24 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Chooses the proxy for each connection of a node to others: the configured one, or else that of
- * the environment, as curl does. Any thread.
+ * Chooses the proxy for each outgoing connection: the configured one, or else one from the
+ * environment variables, as curl does. Thread-safe.
  *
- * <p>Connections to this machine itself use none. The configured proxy does not serve addresses in
- * this machine's own networks either, where the brokers of a site are.
+ * <p>Connections to this machine never use a proxy. The configured proxy is also bypassed for
+ * addresses in local subnets, where the brokers of a site are.
  */
 public final class Proxies {
-  /** Everything is reached directly. */
+  /** An instance that never uses a proxy. */
   public static final Proxies NONE = new Proxies(name -> Optional.empty());
 
-  /** The variables that may list the hosts without a proxy, in their order. */
+  /** The environment variables that list hosts to reach without a proxy, in order of precedence. */
   public static final List<String> EXCEPTIONS = List.of("no_proxy", "NO_PROXY");
 
   private static final String ALL = "all_proxy";
 
   /**
-   * Variables for schemes that curl does not know, or for which it has another one: an encrypted
-   * connection looks like HTTPS to a proxy.
+   * Fallback proxy variables for schemes that curl does not know or maps to another variable. To a
+   * proxy, any encrypted connection looks like HTTPS.
    */
   private static final Map<String, String> RELATED =
       Map.of("ws", "http_proxy", "wss", "https_proxy", "mqtts", "https_proxy");
@@ -46,7 +46,7 @@ public final class Proxies {
   private final Optional<DirectHosts> exceptions;
   private final boolean evenLocal;
 
-  /** {@code variables}: the environment. */
+  /** Creates an instance that looks up environment variables with the given function. */
   public Proxies(Function<String, Optional<String>> variables) {
     this(variables, Optional.empty(), () -> new char[0], Optional.empty(), false);
   }
@@ -65,7 +65,7 @@ public final class Proxies {
   }
 
   /**
-   * With one proxy for everything.
+   * Returns a copy that uses the given proxy for all schemes.
    *
    * @param secret its password, read for each connection if the proxy has a user; may throw an
    *     {@link UncheckedIOException}
@@ -74,20 +74,25 @@ public final class Proxies {
     return new Proxies(variables, Optional.of(proxy), secret, exceptions, evenLocal);
   }
 
-  /** With these exceptions instead of those of the environment. */
+  /**
+   * Returns a copy that bypasses the proxy for these hosts instead of those in {@code no_proxy}.
+   */
   public Proxies except(DirectHosts hosts) {
     return new Proxies(variables, configured, password, Optional.of(hosts), evenLocal);
   }
 
-  /** With the variables used for this machine itself too, as curl does. */
+  /**
+   * Returns a copy that also applies the proxy variables to connections to this machine, as curl
+   * does.
+   */
   public Proxies evenLocal() {
     return new Proxies(variables, configured, password, exceptions, true);
   }
 
   /**
-   * Returns the proxy for a connection; empty: it is made directly.
+   * Returns the proxy for a connection; empty for a direct connection.
    *
-   * @param scheme of the address: {@code https}, {@code mqtts}
+   * @param scheme URL scheme, such as {@code https} or {@code mqtts}
    * @param host a name, or an address without brackets
    * @throws ProxyException if a variable names a proxy that cannot be used, or the password cannot
    *     be read
@@ -131,7 +136,7 @@ public final class Proxies {
             .contains(host, port);
   }
 
-  /** Whether only this machine itself can answer there. An address with a zone is its neighbour. */
+  /** Whether the host is a loopback name or address, or a link-local address with a zone ID. */
   private static boolean isLocal(String host) {
     String name = host.toLowerCase(Locale.ROOT);
     Optional<Bytes> address = DirectHosts.address(name);
@@ -143,7 +148,7 @@ public final class Proxies {
             .isPresent();
   }
 
-  /** Whether this is an address in a network to which this machine itself belongs. */
+  /** Whether the host is an address in one of this machine's subnets. */
   private static boolean isNeighbour(String host) {
     try {
       return NetworkInterface.networkInterfaces()
@@ -152,11 +157,14 @@ public final class Proxies {
           .map(own -> DirectHosts.network(own.getAddress(), own.getNetworkPrefixLength()))
           .anyMatch(network -> network.contains(host, 0));
     } catch (SocketException e) {
-      return false; // no_proxy remains
+      return false; // The no_proxy list still applies.
     }
   }
 
-  /** Returns the variables that may name the proxy, in their order. */
+  /**
+   * Returns the environment variables that may specify the proxy for a scheme, in order of
+   * precedence.
+   */
   public static List<String> names(String scheme) {
     List<String> names = new ArrayList<>();
     names.add(scheme + "_proxy");

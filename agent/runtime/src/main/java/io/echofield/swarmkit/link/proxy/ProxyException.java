@@ -14,7 +14,9 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 
-/** A proxy does not connect this node to a host. The message is the reason, for an operator. */
+/**
+ * Thrown when a connection through a proxy fails. The message gives the reason, for an operator.
+ */
 public final class ProxyException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -24,12 +26,12 @@ public final class ProxyException extends IOException {
   private static final int LOGIN_PAGE = 511;
   private static final int SERVER_FAULT_MIN = 500;
 
-  /** Addresses and names that mean nothing outside (RFC 1918, 4193, 6762, 8375). */
+  /** Private addresses and domains (RFC 1918, 4193, 6762, 8375). */
   private static final DirectHosts INSIDE =
       DirectHosts.of(
           "10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7 .local .home.arpa .internal .lan");
 
-  /** What happens if nobody answers. */
+  /** The exceptions that indicate an unreachable server. */
   private static final List<Class<? extends Exception>> SILENCE =
       List.of(
           ConnectException.class,
@@ -56,23 +58,26 @@ public final class ProxyException extends IOException {
     this(reason, next, lasting, proxy.isConfigured(), cause);
   }
 
-  /** Returns what may help. */
+  /** Returns advice for the operator. */
   public String next() {
     return next;
   }
 
-  /** Whether someone has to change something first. */
+  /** Whether retrying cannot succeed until a setting is changed. */
   public boolean isLasting() {
     return lasting;
   }
 
-  /** Whether the configuration names the proxy, so that this node must not do without it. */
+  /**
+   * Whether the proxy is set in the configuration, so that the node must not fall back to a direct
+   * connection.
+   */
   public boolean isOnlyWay() {
     return onlyWay;
   }
 
   /**
-   * Returns the reason after a direct connection failed too.
+   * Returns the exception to report after the direct fallback connection failed too.
    *
    * @return the failure itself if the server answered: then the proxy is not needed
    */
@@ -94,18 +99,21 @@ public final class ProxyException extends IOException {
         failure);
   }
 
-  /** The text in a variable is no proxy that this version can use. */
+  /** Returns the error for an environment variable with an invalid or unsupported proxy. */
   static ProxyException unusable(String variable, String reason) {
     return new ProxyException(
         "$" + variable + " " + reason, "correct that variable", true, false, null);
   }
 
-  /** The password of the configured proxy is missing. */
+  /** Returns the error for a proxy password that cannot be read. */
   static ProxyException unreadable(UncheckedIOException e) {
     return new ProxyException(e.getMessage(), "make the file readable", true, true, e);
   }
 
-  /** Java's HTTP client knows no SOCKS. */
+  /**
+   * Returns the error for an HTTP request with a SOCKS proxy, which Java's HTTP client does not
+   * support.
+   */
   static ProxyException socksForHttp(ProxyServer proxy, String scheme, String host) {
     return new ProxyException(
         proxy,
@@ -120,7 +128,7 @@ public final class ProxyException extends IOException {
         null);
   }
 
-  /** There is no connection to the proxy itself. */
+  /** Returns the error for a proxy that cannot be reached. */
   public static ProxyException unreached(ProxyServer proxy, IOException e) {
     String name = "the proxy " + proxy.address();
     String reason;
@@ -136,7 +144,7 @@ public final class ProxyException extends IOException {
     return new ProxyException(proxy, reason, "check " + proxy.place(), false, e);
   }
 
-  /** The proxy answered late, or not as one. */
+  /** Returns the error for a proxy that timed out or sent an invalid response. */
   static ProxyException unanswered(ProxyServer proxy, String host, int port, IOException e) {
     String target = HttpText.hostPort(host, port);
     return e instanceof SocketTimeoutException
@@ -155,9 +163,9 @@ public final class ProxyException extends IOException {
   }
 
   /**
-   * The proxy refused.
+   * Returns the error for a request that the proxy refused.
    *
-   * @param status of HTTP, or the one that means the same as an answer of SOCKS
+   * @param status the HTTP status, or the HTTP equivalent of a SOCKS reply
    */
   static ProxyException refused(ProxyServer proxy, int status, String host, int port) {
     String name = "the proxy " + proxy.address();
@@ -200,7 +208,8 @@ public final class ProxyException extends IOException {
           false,
           null);
     }
-    // A proxy of the environment is followed by a direct attempt.
+    // Only a configured proxy needs this advice: with one from the environment, the node tries a
+    // direct connection anyway.
     String directly = "if this machine reaches " + host + " directly, add it to no_proxy";
     if (status >= SERVER_FAULT_MIN) {
       return new ProxyException(

@@ -7,15 +7,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A proxy that connects this node to others.
+ * The address and credentials of an outgoing proxy.
  *
  * @param host a name, or an address without brackets
- * @param userName empty: no login
- * @param variable of the environment that names it; empty: the configuration does
+ * @param userName empty if the proxy needs no login
+ * @param variable the environment variable that specifies the proxy; empty if the configuration
+ *     does
  */
 public record ProxyServer(
     Kind kind, String host, int port, String userName, String password, String variable) {
-  /** How to speak to a proxy. */
+  /** The proxy protocol. */
   public enum Kind {
     HTTP("http"),
     SOCKS("socks5");
@@ -27,25 +28,28 @@ public record ProxyServer(
     }
   }
 
-  /** What to write, for people who wrote something else. */
+  /** Examples of valid proxy addresses, for error messages. */
   public static final String FORMS =
       "write it like http://proxy.example.org:3128 or socks5://192.0.2.7:1080";
 
-  /** As in curl, for a variable without a port. */
+  /** The default proxy port, as in curl. */
   static final int PORT_DEFAULT = 1080;
 
   private static final int PORT_MAX = 65_535;
 
-  /** Groups: 1 the scheme, 2 the login, 3 the host, 4 the port. Only the last @ ends the login. */
+  /**
+   * Matches a proxy address. Groups: 1 the scheme, 2 the login, 3 the host, 4 the port. Only the
+   * last @ ends the login.
+   */
   private static final Pattern FORM =
       Pattern.compile(
           "(?:([A-Za-z][A-Za-z0-9+.-]*)://)?(?:([^/]*)@)?(\\[[0-9a-fA-F:.]+]|[^:/@\\[\\]\\s]+)"
               + "(?::([0-9]{1,5}))?/?");
 
   /**
-   * Reads a proxy as curl does. No reason for a refusal contains the login.
+   * Parses a proxy address as curl does. Error messages never contain the credentials.
    *
-   * @param variable that contains the text; empty: the configuration does
+   * @param variable the environment variable that the text comes from; empty for the configuration
    */
   public static Decoded<ProxyServer> parse(String text, String variable) {
     Matcher form = FORM.matcher(text);
@@ -86,22 +90,22 @@ public record ProxyServer(
     return kind.scheme;
   }
 
-  /** Whether an operator named it for this node, so that there is no other way out. */
+  /** Whether the proxy comes from the node's configuration, which rules out a direct fallback. */
   public boolean isConfigured() {
     return variable.isEmpty();
   }
 
-  /** Returns the setting or variable that names it, as a person writes it. */
+  /** Returns the setting or environment variable that specifies this proxy, for messages. */
   String place() {
     return isConfigured() ? "`proxy` in the configuration" : "$" + variable;
   }
 
-  /** Returns the login as HTTP has it. */
+  /** Returns the credentials as an HTTP Basic authorisation value. */
   String basicLogin() {
     return HttpText.basicLogin(userName, password);
   }
 
-  /** {@code host:port}, an IPv6 address in brackets. */
+  /** Returns {@code host:port}, with an IPv6 address in brackets. */
   public String address() {
     return HttpText.hostPort(host, port);
   }

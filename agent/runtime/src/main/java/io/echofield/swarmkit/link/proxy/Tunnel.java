@@ -24,7 +24,7 @@ public final class Tunnel {
   private static final int SOCKS_VERSION = 5;
   private static final int SOCKS_TEXT_MAX = 255;
 
-  /** Answers of SOCKS 5: section 6 of RFC 1928. */
+  /** The SOCKS 5 reply "connection not allowed by ruleset" (RFC 1928, section 6). */
   private static final int NOT_ALLOWED = 2;
 
   private final Socket socket;
@@ -38,12 +38,12 @@ public final class Tunnel {
   }
 
   /**
-   * Makes a connection to a proxy one to a host. Closing the socket from another thread ends this
-   * call.
+   * Opens a tunnel to a host over an existing connection to a proxy. Closing the socket from
+   * another thread ends this call.
    *
    * @param socket connected to the proxy
    * @param host a name, or an address without brackets
-   * @param millisMax for the whole answer
+   * @param millisMax timeout for the proxy's complete response
    * @throws ProxyException if the proxy refuses, or answers late or wrongly
    */
   public static void open(Socket socket, ProxyServer proxy, String host, int port, int millisMax)
@@ -74,7 +74,7 @@ public final class Tunnel {
             + "\r\n\r\n";
     socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
     StringBuilder head = new StringBuilder();
-    // Byte by byte: what follows belongs to the host.
+    // Read byte by byte, because the data after the headers comes from the target host.
     while (head.indexOf("\r\n\r\n", Math.max(0, head.length() - 4)) < 0) {
       if (head.length() > HEAD_BYTES_MAX) {
         throw new IOException("its answer is too long");
@@ -99,7 +99,7 @@ public final class Tunnel {
     try {
       requireSocks();
     } catch (SocketTimeoutException e) {
-      throw noSocks(); // an HTTP proxy waits for the end of the line
+      throw noSocks(); // An HTTP proxy would still be waiting for the end of the request line.
     }
     int method = read();
     if (method == 2 && hasLogin) {
@@ -141,7 +141,7 @@ public final class Tunnel {
           case 4 -> 16;
           default -> read();
         };
-    for (int i = 0; i < length + 2; i++) { // the proxy's own address and port
+    for (int i = 0; i < length + 2; i++) { // Skip the bound address and port.
       unused = read();
     }
   }

@@ -1,2 +1,2 @@
-/** The proxies through which a node reaches others, and how it connects through them. */
+/** Selection of outgoing proxies, and connections through them. */
 package io.echofield.swarmkit.link.proxy;

@@ -23,8 +23,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 /**
  * Presents one certificate to every server that asks for one.
  *
- * <p>The JDK's own class keeps it back if the server names other authorities. The server then only
- * reports a missing certificate, and nobody learns that it wants another one.
+ * <p>The JDK's key manager withholds the certificate if the server lists other CAs. The server then
+ * reports only a missing certificate, which hides that it requires a different one.
  */
 final class ClientKey extends X509ExtendedKeyManager {
   private static final String ALIAS = "link";
@@ -41,7 +41,7 @@ final class ClientKey extends X509ExtendedKeyManager {
   /**
    * Reads a certificate and its key.
    *
-   * @param certificates PEM; may hold those of authorities too, in any order
+   * @param certificates PEM file; may also contain CA certificates, in any order
    * @param privateKey PEM; may be the same file
    */
   static Decoded<ClientKey> read(Path certificates, Path privateKey) {
@@ -85,7 +85,7 @@ final class ClientKey extends X509ExtendedKeyManager {
               .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
       return Optional.of(key).filter(own -> belongs(own, other));
     } catch (GeneralSecurityException e) {
-      return Optional.empty(); // a key of another kind
+      return Optional.empty(); // The key uses a different algorithm.
     }
   }
 
@@ -107,7 +107,7 @@ final class ClientKey extends X509ExtendedKeyManager {
     }
   }
 
-  /** Returns the certificate and those of its authorities, each after the one that it signed. */
+  /** Returns the certificate chain, starting with this node's certificate. */
   private static List<X509Certificate> chain(X509Certificate own, List<X509Certificate> all) {
     List<X509Certificate> chain = new ArrayList<>(List.of(own));
     Optional<X509Certificate> next = Optional.of(own);
@@ -127,7 +127,7 @@ final class ClientKey extends X509ExtendedKeyManager {
     return chain[0];
   }
 
-  /** Returns whether a server asked for a certificate, so that it does speak TLS. */
+  /** Returns whether a server requested a client certificate, which proves that it speaks TLS. */
   boolean isAsked() {
     return asked;
   }
@@ -167,7 +167,7 @@ final class ClientKey extends X509ExtendedKeyManager {
 
   @Override
   public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
-    return null; // for clients only
+    return null; // This key manager is for clients only.
   }
 
   @Override

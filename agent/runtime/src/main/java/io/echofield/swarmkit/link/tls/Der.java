@@ -3,9 +3,7 @@ package io.echofield.swarmkit.link.tls;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Encodes the few DER elements (ITU-T X.690) that certificates and keys need. No state; any thread.
- */
+/** Encodes the few DER elements (ITU-T X.690) that certificates and keys need. Stateless. */
 public final class Der {
   public static final int BOOLEAN = 0x01;
   public static final int INTEGER = 0x02;
@@ -27,7 +25,7 @@ public final class Der {
     if (length < 0x80) {
       out.write(length);
     } else {
-      int bytes = 4 - Integer.numberOfLeadingZeros(length) / 8; // the shortest form is required
+      int bytes = 4 - Integer.numberOfLeadingZeros(length) / 8; // DER requires the shortest form.
       out.write(0x80 | bytes);
       for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8) {
         out.write(length >> shift);

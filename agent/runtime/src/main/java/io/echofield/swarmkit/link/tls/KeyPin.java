@@ -15,32 +15,33 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /**
  * Trusts a single key. The handshake itself proves that the server has it.
  *
- * <p>Extends the extended class, because the JDK adds its own check of host name and dates to a
- * plain {@code X509TrustManager}.
+ * <p>Extends {@code X509ExtendedTrustManager}, because the JDK adds its own check of host name and
+ * dates to a plain {@code X509TrustManager}.
  */
 public final class KeyPin extends X509ExtendedTrustManager {
   /**
-   * Attempts in which a server with several {@link ServerKeys} is expected to offer the right one.
+   * Number of attempts within which a server with several {@link ServerKeys} should offer the
+   * pinned key.
    */
   private static final int ATTEMPTS_PER_ROUND = 4;
 
-  /** Enough to tell the keys of one server apart. */
+  /** Number of pin bytes sent to request a key; enough to distinguish the keys of one server. */
   private static final int REQUEST_BYTES = 4;
 
   private final Bytes pin;
   private final AtomicInteger refusals = new AtomicInteger();
   private final AtomicBoolean justRefused = new AtomicBoolean();
 
-  /** {@code pin}: the hash of the key, or its first bytes. */
+  /** Creates a trust manager for the key whose hash equals or starts with {@code pin}. */
   KeyPin(Bytes pin) {
     this.pin = pin;
   }
 
-  /** The server has another key. */
+  /** Thrown when the server's key does not match the pin. */
   static final class WrongKeyException extends CertificateException {
     private static final long serialVersionUID = 1L;
 
-    /** Whether a whole round of attempts has met wrong keys. */
+    /** Whether every attempt of a full round was offered a wrong key. */
     final boolean repeated;
 
     WrongKeyException(boolean repeated) {
@@ -55,8 +56,8 @@ public final class KeyPin extends X509ExtendedTrustManager {
   }
 
   /**
-   * Returns the server name that asks for the pinned key, once after each wrong key. Not always,
-   * because a proxy may route by the real name.
+   * Returns the SNI name that requests the pinned key, once after each mismatch. It is not sent
+   * otherwise, because a proxy may route by the real host name.
    */
   Optional<String> takeRequest() {
     return justRefused.getAndSet(false) ? Optional.of(requestFor(pin)) : Optional.empty();

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /** Reads the certificates or the private key of a PEM file. */
 public final class PemFile {
-  /** Largest file; a machine's complete list of authorities has a quarter of this size. */
+  /** Maximum size of a PEM file. A complete system CA bundle is a quarter of this size. */
   public static final int BYTES_MAX = 1 << 20;
 
   private static final Pattern CERTIFICATE =
@@ -34,8 +34,8 @@ public final class PemFile {
   /**
    * A private key.
    *
-   * @param kind of its traditional form, such as {@code RSA}; empty in PKCS8
-   * @param der in that form
+   * @param kind key type in the traditional format, such as {@code RSA}; empty for PKCS8
+   * @param der the DER encoding of the key
    */
   record Key(String kind, Bytes der) {}
 
@@ -85,7 +85,7 @@ public final class PemFile {
         return new Decoded.Accepted<>(new Key(kind, Bytes.copyOf(der)));
       }
     } catch (IllegalArgumentException e) {
-      // damaged
+      // Invalid Base64 is reported below as a damaged key.
     }
     return rejected(file + " holds a damaged private key", "copy the file again");
   }

@@ -5,15 +5,15 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The little of ASN.1 that turns a private key in its traditional form into PKCS8, which the JDK
- * reads. Source: RFC 5208 section 5 and RFC 5280 section 4.1.
+ * Converts a private key from its traditional format to PKCS8, which the JDK reads. Source: RFC
+ * 5208 section 5 and RFC 5280 section 4.1.
  */
 final class Pkcs8Converter {
   private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
 
   private Pkcs8Converter() {}
 
-  /** Whether the bytes are one sequence, without a missing or an additional byte. */
+  /** Whether the bytes are exactly one complete DER sequence. */
   static boolean isComplete(byte[] der) {
     try {
       ByteBuffer in = ByteBuffer.wrap(der);

@@ -12,9 +12,9 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/** A server's key with its certificate, and the host names and addresses in that. */
+/** A server's private key, its certificate, and the host names and addresses in the certificate. */
 public record ServerKey(PrivateKey secret, X509Certificate certificate, List<String> hosts) {
-  /** Position of the name in the JDK's pairs of type and name. */
+  /** Index of the name in the JDK's (type, name) pairs for subject alternative names. */
   private static final int NAME_INDEX = 1;
 
   /** Returns all keys in a PKCS12 file. */
@@ -43,7 +43,7 @@ public record ServerKey(PrivateKey secret, X509Certificate certificate, List<Str
     return KeyPin.pinOf(certificate.getPublicKey());
   }
 
-  /** Leaves out the secret. */
+  /** Returns a description without the private key. */
   @Override
   public String toString() {
     return "key " + pin().base64Url();

@@ -25,34 +25,43 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Chooses among the keys of a server that has taken over from another machine. Any thread.
+ * Chooses among the keys of a server that has taken over from another machine. Thread-safe.
  *
- * <p>An MQTT client that was offered a wrong key names the right one. Any other client gets the
- * inherited key whose certificate names the host that it dialled, and otherwise the server's own.
- * If it does not complete that handshake, its next attempt gets the next key. So members also
- * connect by names that the server does not know, and through port forwarding.
+ * <p>An MQTT client that was offered a wrong key requests the right one by SNI. Any other client
+ * gets the inherited key whose certificate names the host that it dialled, and otherwise the
+ * server's own. If it does not complete that handshake, its next attempt gets the next key. So
+ * members also connect by names that the server does not know, and through port forwarding.
  */
 public final class ServerKeys extends X509ExtendedKeyManager {
-  /** A PKCS12 file beside the server's own, with the same password. */
+  /**
+   * Name of the PKCS12 file with the inherited keys. It is next to the server's own key store and
+   * has the same password.
+   */
   public static final String INHERITED_NAME = "broker-inherited.p12";
 
-  /** Beyond this number the oldest is forgotten, which may cost its client one more attempt. */
+  /**
+   * Maximum number of remembered key offers. Evicting the oldest may cost its client one more
+   * attempt.
+   */
   private static final int OFFERS_MAX = 512;
 
   /**
-   * An open handshake counts as refused after this time: the JDK's HTTPS server does not close its
-   * engine.
+   * Time after which an unfinished handshake is considered failed. Needed because the JDK's HTTPS
+   * server does not close its engine.
    */
   private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * A handshake that has begun.
+   * A TLS handshake in progress.
    *
-   * @param client its address; empty if that is unknown
-   * @param local the address that it has reached; empty if that is unknown
+   * @param client the client's address; empty if unknown
+   * @param local the local address that the client connected to; empty if unknown
    */
   public record Handshake(String client, String local, BooleanSupplier hasFailed) {
-    /** Returns what an engine alone shows. A fatal alert invalidates its session. */
+    /**
+     * Returns a handshake without addresses, tracked through the engine alone. A fatal alert
+     * invalidates the engine's session.
+     */
     static Handshake of(SSLEngine engine) {
       long beginNanos = System.nanoTime();
       return new Handshake(
@@ -67,14 +76,16 @@ public final class ServerKeys extends X509ExtendedKeyManager {
 
   private record Caller(String address, String dialled) {}
 
-  /** {@code refusals}: how many offers in a row were refused before this one. */
+  /**
+   * A key offered to a client. {@code refusals} counts the consecutive refused offers before it.
+   */
   private record Offer(int key, int refusals, Handshake handshake) {}
 
-  // fixed; the server's own key is the first, and an alias is an index
+  // Immutable. The server's own key comes first, and a key's alias is its index.
   private final List<ServerKey> keys;
   private final Function<SSLEngine, Handshake> handshakes;
 
-  // guarded by this
+  // Guarded by this.
   private final Map<Caller, Offer> offers = BoundedMap.lru(OFFERS_MAX);
 
   public ServerKeys(List<ServerKey> keys, Function<SSLEngine, Handshake> handshakes) {
@@ -106,7 +117,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
     }
     Handshake handshake = handshakes.apply(engine);
     Caller caller = new Caller(handshake.client(), name.orElse(handshake.local()));
-    // Without this object's lock, because it takes that of an earlier engine.
+    // Do not hold this object's lock here: checking the last handshake locks an earlier engine.
     Offer offer =
         lastOffer(caller)
             .map(last -> after(last, handshake))
@@ -116,8 +127,8 @@ public final class ServerKeys extends X509ExtendedKeyManager {
   }
 
   /**
-   * Repeats a key once all were refused: clients behind one address may take turns, so that each
-   * gets the key of the other.
+   * Returns the next key to offer. Repeats a key once all were refused, because clients behind one
+   * address may alternate so that each keeps getting the other's key.
    */
   private Offer after(Offer last, Handshake handshake) {
     if (!last.handshake().hasFailed().getAsBoolean()) {

@@ -26,10 +26,10 @@ import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Defines which servers a link trusts and what it presents to them, and creates its TLS sockets.
- * Any thread.
+ * Thread-safe.
  */
 public final class Tls {
-  /** Returns what decides whether a server is trusted; null: the authorities of this machine. */
+  /** Supplies the trust managers, or null for the system's CAs. */
   private interface Trust {
     TrustManager[] managers() throws IOException, GeneralSecurityException;
   }
@@ -47,7 +47,7 @@ public final class Tls {
   private final Optional<String> alpn;
   private final Optional<KeyPin> pin;
 
-  // the last connection
+  // state of the most recent connection
   private volatile Optional<ClientKey> presented = Optional.empty();
   private volatile SSLSocket socket;
 
@@ -85,7 +85,7 @@ public final class Tls {
 
   /** Trusts every server, for a probe that sends nothing secret. Weak keys pass too. */
   public static Tls anyKey() {
-    return pinned(Bytes.EMPTY); // every hash begins with it
+    return pinned(Bytes.EMPTY); // The empty pin is a prefix of every hash.
   }
 
   /**
@@ -110,19 +110,21 @@ public final class Tls {
   /**
    * Presents a certificate to servers that ask for one.
    *
-   * @param certificates PEM, with those of its authorities if servers need them
+   * @param certificates PEM file, including the CA certificates if servers need them
    * @param key PEM; both are read for each connection, so that a changed file takes effect
    */
   public Tls presenting(Path certificates, Path key) {
     return new Tls(trust, contexts, Optional.of(new ClientFiles(certificates, key)), alpn, pin);
   }
 
-  /** Returns why {@link #presenting} cannot load these files now, a semicolon, and what to do. */
+  /**
+   * Returns why {@link #presenting} cannot load these files, as "problem; advice"; empty if it can.
+   */
   public static Optional<String> clientFault(Path certificates, Path key) {
     return ClientKey.read(certificates, key).fold(good -> Optional.empty(), Optional::of);
   }
 
-  /** Lets sockets ask for this protocol by ALPN, such as {@code x-amzn-mqtt-ca}. */
+  /** Returns a copy whose sockets request this ALPN protocol, such as {@code x-amzn-mqtt-ca}. */
   public Tls speaking(String protocol) {
     return new Tls(trust, contexts, client, Optional.of(protocol), pin);
   }
@@ -205,7 +207,7 @@ public final class Tls {
    */
   public TlsClient client() {
     SSLSocket last = socket;
-    // The JDK only knows these from a server that asked for a certificate.
+    // The JDK knows the peer's signature algorithms only if the server requested a certificate.
     boolean asked =
         presented.filter(ClientKey::isAsked).isPresent()
             || (last != null
@@ -215,7 +217,7 @@ public final class Tls {
     return new TlsClient(presented.map(ClientKey::certificate), asked, alpn);
   }
 
-  /** Returns the context for the next connection; it does not ask for a protocol. */
+  /** Returns the context for the next connection, without ALPN. */
   public SSLContext context() throws IOException {
     try {
       if (client.isEmpty()) {
@@ -259,13 +261,13 @@ public final class Tls {
     private static final long serialVersionUID = 1L;
     private final boolean ofClient;
 
-    /** {@code reason}: what is wrong with the file, a semicolon, and what to do. */
+    /** Creates the exception. {@code reason} has the form "problem; advice". */
     FileException(boolean ofClient, String reason) {
       super(reason);
       this.ofClient = ofClient;
     }
 
-    /** Whether it has this link's own certificate or key, not those of authorities. */
+    /** Whether the file holds the client certificate or key, rather than CA certificates. */
     boolean isOfClient() {
       return ofClient;
     }

@@ -7,14 +7,14 @@ import java.util.Optional;
 /**
  * What a link presented to a server, to explain why a connection failed.
  *
- * @param certificate absent: none
+ * @param certificate the client certificate, if any
  * @param asked whether the server asked for a certificate, as far as known
  * @param alpn the protocol that the link asked for
  */
 public record TlsClient(
     Optional<X509Certificate> certificate, boolean asked, Optional<String> alpn) {
 
-  /** Returns {@code ", which expired on DATE"}, or an empty text if the certificate is valid. */
+  /** Returns {@code ", which expired on DATE"}, or an empty string if the certificate is valid. */
   String expiry() {
     return certificate
         .map(own -> own.getNotAfter().toInstant())

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * Why there is no secure connection, in words for an operator. Pure.
+ * A TLS failure, explained for an operator.
  *
- * @param next what may help; empty if the reason contains it
+ * @param next advice for the operator; empty if the reason includes it
  */
 public record TlsFault(String reason, String next) {
   /** The JDK's message for a certificate with other names: "No name matching mast found". */
@@ -36,7 +36,7 @@ public record TlsFault(String reason, String next) {
   private static final String REGISTER = "renew the certificate, or register it there";
 
   /**
-   * Returns empty if the exception has nothing to do with TLS.
+   * Explains a TLS failure. Returns empty if the exception is unrelated to TLS.
    *
    * @param server kind of server that is expected, such as "broker"
    * @param address of that server
@@ -46,15 +46,18 @@ public record TlsFault(String reason, String next) {
   }
 
   /**
-   * Whether the next attempt may meet the right key, because the server may have several {@link
-   * ServerKeys}.
+   * Whether the next attempt may be offered the right key, because the server may have several
+   * {@link ServerKeys}.
    */
   public static boolean mayOfferAnotherKey(Throwable e) {
     return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
         .anyMatch(cause -> cause instanceof WrongKeyException wrong && !wrong.repeated);
   }
 
-  /** {@code client}: what the link presented; absent: unknown. */
+  /**
+   * Explains a TLS failure, using what the link presented to the server if {@code client} is
+   * present.
+   */
   public static Optional<TlsFault> of(
       IOException e, String server, String address, Optional<TlsClient> client) {
     String pinInstead = "; for a " + server + " of your own swarm, give its key as pin=KEY";
@@ -174,7 +177,7 @@ public record TlsFault(String reason, String next) {
                 REGISTER));
   }
 
-  /** The server closed the connection in the middle of the handshake. */
+  /** Explains why a server closed the connection during the handshake. */
   public static TlsFault ofBreak(String server, TlsClient client) {
     return client.certificate().isEmpty()
         ? new TlsFault(

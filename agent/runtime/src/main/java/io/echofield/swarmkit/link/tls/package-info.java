@@ -1,2 +1,2 @@
-/** By what links know the servers that they speak to over TLS. */
+/** TLS for links: server verification, client certificates and error messages. */
 package io.echofield.swarmkit.link.tls;

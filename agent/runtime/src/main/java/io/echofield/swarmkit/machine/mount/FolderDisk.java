@@ -14,27 +14,32 @@ import java.util.stream.Stream;
 /**
  * The disk that a folder belongs to: the one that {@code /etc/fstab} names for it, or the one on
  * which it was used before. While that disk is not mounted, nothing may be written to the folder:
- * the files would fill another disk and disappear below the mount. One thread at a time.
+ * the files would fill another disk and disappear below the mount. Not thread-safe.
  */
 public final class FolderDisk {
-  /** Whoever starts a container writes one of these files into it. */
+  /**
+   * Whether this process runs in a container. Container runtimes create one of these marker files.
+   */
   private static final boolean IN_CONTAINER =
       Stream.of("/run/systemd/container", "/run/.containerenv", "/.dockerenv")
           .anyMatch(mark -> Files.exists(Path.of(mark)));
 
-  /** As in the kernel: a longer chain of symbolic links is a loop. */
+  /**
+   * Maximum number of symbolic links to follow. As in the kernel, a longer chain is treated as a
+   * loop.
+   */
   private static final int LINKS_MAX = 40;
 
-  // fixed
+  // Set at construction.
   private final Path folder;
   private final Path proc;
   private final Path fstab;
   private final boolean inContainer;
 
-  // since the folder was used
+  // the mount point on which the folder was last used
   private Optional<Path> used = Optional.empty();
 
-  /** Reads the mounts of this machine. */
+  /** Creates an instance that reads this machine's mount tables. */
   public FolderDisk(Path folder) {
     this(folder, Path.of("/proc"), Path.of("/etc/fstab"), IN_CONTAINER);
   }
@@ -57,7 +62,7 @@ public final class FolderDisk {
       return point + " is not mounted";
     }
 
-    /** Returns what to do about it. */
+    /** Returns advice on how to mount the disk. */
     public String next() {
       return isPlanned
           ? "mount it: sudo mount "
@@ -68,15 +73,16 @@ public final class FolderDisk {
   }
 
   /**
-   * Returns the disk of the folder if it is not mounted. Makes an automatic mount happen, and waits
-   * for it.
+   * Returns the disk of the folder if it is not mounted. Triggers an automount if there is one, and
+   * waits for it.
    */
   public Optional<Missing> missing() {
     MountTable now = MountTable.now(proc);
     Path real = resolved(folder, any -> false);
     Optional<Mount> mount = now.of(real);
     if (mount.filter(Mount::automatic).isPresent()) {
-      boolean unused = Files.exists(real.resolve(".")); // looking into it mounts it
+      // Accessing the folder triggers the automount.
+      boolean unused = Files.exists(real.resolve("."));
       mount = MountTable.now(proc).of(real);
       if (mount.filter(Mount::automatic).isPresent()) {
         return Optional.of(new Missing(mount.get().point(), false));
@@ -100,10 +106,12 @@ public final class FolderDisk {
     return planned(resolved(folder, any -> false), MountTable.now(proc)).isPresent();
   }
 
-  /** Returns the mount point that the table of file systems has above a folder, except the root. */
+  /**
+   * Returns the mount point in {@code /etc/fstab} that contains a folder, unless it is the root.
+   */
   private Optional<Path> planned(Path real, MountTable now) {
     return MountTable.listed(fstab, inContainer)
-        // Touches no other disk, which may not answer.
+        // Stop resolving at mount points, because another disk may hang.
         .map(path -> resolved(path, now::has))
         .of(real)
         .map(Mount::point)
@@ -118,7 +126,7 @@ public final class FolderDisk {
   /**
    * Returns a path without symbolic links, whether or not it exists.
    *
-   * @param end where to stop: the rest of the path stays as it is
+   * @param end matches the path at which to stop resolving; the rest is appended unchanged
    */
   private static Path resolved(Path path, Predicate<Path> end) {
     Deque<Path> rest = new ArrayDeque<>();
@@ -149,7 +157,7 @@ public final class FolderDisk {
           ? Optional.of(Files.readSymbolicLink(path))
           : Optional.empty();
     } catch (IOException e) {
-      return Optional.empty(); // just replaced
+      return Optional.empty(); // The symbolic link was replaced concurrently.
     }
   }
 }

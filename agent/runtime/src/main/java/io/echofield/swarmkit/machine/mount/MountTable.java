@@ -18,10 +18,13 @@ import java.util.regex.Pattern;
 public final class MountTable {
   private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
-  /** A device, or what identifies one. */
+  /** Matches an fstab source that is a block device, by path, UUID, label or ID. */
   private static final Pattern DISK = Pattern.compile("^/dev/|^(PART)?(UUID|LABEL)=|^ID=");
 
-  /** Most bytes read: machines with containers have hundreds of mounts of 200 bytes. */
+  /**
+   * Maximum number of bytes read from a mount table. Machines with containers have hundreds of
+   * mounts of 200 bytes each.
+   */
   private static final int BYTES_MAX = 1_048_576;
 
   private final List<Mount> all;
@@ -31,14 +34,14 @@ public final class MountTable {
   }
 
   /**
-   * One mount.
+   * An entry of the mount table.
    *
    * @param automatic whether the first access will mount something here
    * @param device its file system's major and minor number, such as {@code 8:1}; empty if unknown
    */
   public record Mount(Path point, boolean readOnly, boolean automatic, String device) {}
 
-  /** Returns what is mounted now. Format: proc(5), {@code /proc/pid/mountinfo}. */
+  /** Returns the current mounts. Format: proc(5), {@code /proc/pid/mountinfo}. */
   public static MountTable now(Path proc) {
     List<Mount> found = new ArrayList<>();
     String text = text(proc.resolve("self/mountinfo"));
@@ -49,7 +52,8 @@ public final class MountTable {
         dash++;
       }
       if (dash + 3 < words.length) {
-        // Not the options of the mount: a hardened service sees system folders read-only.
+        // Use the superblock's options, not the mount's: a hardened service sees system folders as
+        // read-only.
         boolean readOnly = has(words[dash + 3], "ro");
         boolean automatic = words[dash + 1].equals("autofs");
         path(words[4])
@@ -59,22 +63,22 @@ public final class MountTable {
     return new MountTable(found);
   }
 
-  /** Returns what the table of file systems mounts at each start of the machine. */
+  /** Returns the fstab entries that are mounted at boot. */
   public static MountTable planned(Path fstab) {
     return read(fstab, words -> !has(words[3], "noauto"));
   }
 
   /**
-   * Returns all that the table of file systems can mount, also what is mounted later or by hand.
+   * Returns all fstab entries, including those that are mounted later or manually.
    *
-   * @param inContainer whether this is a container. Its table may be that of a machine: systemd
-   *     then mounts no disk either
+   * @param inContainer whether to skip block devices. A container may have a host's fstab, and
+   *     systemd does not mount its disks either
    */
   public static MountTable listed(Path fstab, boolean inContainer) {
     return read(fstab, words -> !inContainer || !DISK.matcher(words[0]).find());
   }
 
-  /** Reads the lines that name a folder and have these words. Format: fstab(5). */
+  /** Reads the fstab(5) lines that have an absolute mount point and match the predicate. */
   private static MountTable read(Path fstab, Predicate<String[]> wanted) {
     List<Mount> found = new ArrayList<>();
     for (String line : text(fstab).split("\n")) {
@@ -90,7 +94,7 @@ public final class MountTable {
     return new MountTable(found);
   }
 
-  /** Returns the table with other mount points. */
+  /** Returns a copy with the function applied to each mount point. */
   MountTable map(UnaryOperator<Path> change) {
     return new MountTable(
         all.stream()
@@ -148,7 +152,10 @@ public final class MountTable {
     return List.of(options.split(",")).contains(option);
   }
 
-  /** Empty if this process cannot name the place: a damaged table, or letters of another locale. */
+  /**
+   * Parses a mount point. Returns empty if it is not a valid path, because the table is damaged or
+   * uses another locale's characters.
+   */
   private static Optional<Path> path(String text) {
     String plain =
         OCTAL

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Notices a missing disk below a path. The folder under its mount point is then visible, with files
- * that belong to something else. Any thread.
+ * Detects that the disk of a path is not mounted. The folder underneath its mount point is then
+ * visible, with unrelated files. Thread-safe.
  */
 public final class Mounts {
   private final Path proc;
   private final Path fstab;
   private final Map<Path, Path> remembered = new ConcurrentHashMap<>();
 
-  /** Uses the mounts of this machine. */
+  /** Creates an instance that reads this machine's mount tables. */
   public Mounts() {
     this(Path.of("/proc"), Path.of("/etc/fstab"));
   }
@@ -33,7 +33,7 @@ public final class Mounts {
     }
   }
 
-  /** Returns the mount point above a path whose disk is missing; empty if none is. */
+  /** Returns the expected mount point of a path if its disk is not mounted; otherwise empty. */
   public Optional<Path> missing(Path path) {
     MountTable now = MountTable.now(proc);
     if (now.isEmpty()) {

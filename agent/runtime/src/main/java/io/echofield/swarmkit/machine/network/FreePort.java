@@ -23,7 +23,7 @@ public final class FreePort {
       try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         return socket.getLocalPort();
       } catch (BindException e) {
-        // The next one may be free.
+        // The port is in use; try another one.
       }
     }
   }

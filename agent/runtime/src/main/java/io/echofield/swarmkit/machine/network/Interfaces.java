@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
 /**
- * Restarts the network interfaces of this machine. Any thread.
+ * Restarts the network interfaces of this machine. Thread-safe.
  *
  * <p>When an interface goes down, the kernel drops its routes and restores only those to its own
  * network. A static default route would be lost, in any table. So this class remembers the routes
@@ -30,18 +30,18 @@ public final class Interfaces {
   private final Path folder;
   private final Lock restarting = new ReentrantLock();
 
-  /** Guarded by the lock. */
+  /** The saved routes and addresses of each interface. Guarded by {@link #restarting}. */
   private final Map<String, NetworkSetup> remembered = new TreeMap<>();
 
-  /** Uses the interfaces of this machine. */
+  /** Creates an instance for this machine's interfaces. */
   public Interfaces() {
     this(Path.of("/"));
   }
 
   /**
-   * Uses the interfaces of this machine with other programs and settings.
+   * Creates an instance that looks for network managers under another root directory.
    *
-   * @param root contains etc, run and usr
+   * @param root the directory that contains etc, run and usr
    */
   public Interfaces(Path root) {
     this.root = root;
@@ -139,7 +139,7 @@ public final class Interfaces {
     return text.isEmpty() ? 0 : Integer.decode(text);
   }
 
-  /** Returns an empty text if the interface is down or gone. */
+  /** Reads a sysfs attribute of an interface; an empty string if the interface is down or gone. */
   private String text(String name, String file) {
     return KernelFiles.whole(folder.resolve(name).resolve(file)).strip();
   }

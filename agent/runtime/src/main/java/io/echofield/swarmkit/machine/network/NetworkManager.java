@@ -19,7 +19,7 @@ record NetworkManager(List<String> down, List<String> up) {
    * Returns the program that controls an interface, if there is one.
    *
    * @param index the interface's number
-   * @param root contains run, sbin and usr
+   * @param root the directory that contains run, sbin and usr
    */
   static Optional<NetworkManager> of(String name, String index, Path root, long deadlineNanos)
       throws IOException, InterruptedException {

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * What an interface loses when it goes down: its routes in all tables, and its fixed IPv6
+ * What an interface loses when it goes down: its routes in all tables, and its static IPv6
  * addresses. The rules that choose a table stay, even if they name the interface.
  *
  * @param mark summary of the routes as the kernel lists them, to notice changes cheaply
- * @param routes of IPv4 and IPv6, those without a gateway first
- * @param addresses of IPv6 with their prefix length
+ * @param routes IPv4 and IPv6 routes, those without a gateway first
+ * @param addresses IPv6 addresses with their prefix length
  */
 record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
-  /** Words about a route's state that {@code ip} prints but does not accept. */
+  /** Route status flags that {@code ip} prints but does not accept. */
   private static final Set<String> STATES =
       new TreeSet<>(List.of("linkdown", "dead", "offload", "trap", "rt_offload", "rt_trap"));
 
@@ -35,7 +35,7 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   private static final long READ_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /**
-   * One route.
+   * An entry of a routing table.
    *
    * @param words as {@code ip route} prints and accepts them; they name the interface only if there
    *     are several next hops
@@ -81,9 +81,9 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   }
 
   /**
-   * Returns target, gateway, mask and metric of each route, without the columns that count its use.
-   * For IPv4 these are the routes of the main table; for the other tables the kernel lists only
-   * targets, and those of all interfaces.
+   * Returns a fingerprint of the routes: the target, gateway, mask and metric of each, without
+   * usage counters. For IPv4 these are the routes of the main table; for the other tables the
+   * kernel lists only targets, and those of all interfaces.
    */
   static String mark(String name) {
     return lines("/proc/net/route", name).map(words -> pick(words, 1, 2, 6, 7)).toList()
@@ -139,14 +139,14 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
     String all = ip(deadlineNanos, "-o", family, "route", "show", "table", "all");
     Stream<String> lines = all.lines();
     if (all.length() >= Program.OUTPUT_BYTES_MAX) {
-      // The output was cut. The list of one interface is shorter, but does not name the interface
-      // and lacks the routes with several next hops.
+      // The output was truncated. The list of one interface is shorter, but does not name the
+      // interface and lacks the routes with several next hops.
       String own = ip(deadlineNanos, "-o", family, "route", "show", "table", "all", "dev", name);
       lines = own.lines().map(line -> line + " dev " + name);
     }
     return lines
         .filter(line -> !line.contains("proto kernel") && !line.contains("proto ra"))
-        // A program that sets temporary routes sets them again.
+        // Skip temporary routes: the program that added them will renew them.
         .filter(line -> !line.contains(" expires "))
         .map(line -> words(line, name))
         .filter(words -> !words.isEmpty())
@@ -161,7 +161,7 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   private static List<String> words(String line, String name) {
     List<String> words = new ArrayList<>(List.of(line.replace('\\', ' ').strip().split("\\s+")));
     words.removeIf(STATES::contains);
-    // The number of a next hop is lost with the link; the line contains the hop itself too.
+    // A next-hop ID is lost when the link goes down; the line also contains the hop itself.
     cut(words, "nhid");
     if (!isThrough(words, name)) {
       return List.of();
@@ -191,7 +191,7 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
    */
   int restore(String name, long deadlineNanos) throws IOException, InterruptedException {
     for (String address : addresses) {
-      // While the kernel looks for a duplicate, no route can have the address as its source.
+      // Skip duplicate address detection, during which no route can use the address as its source.
       ip(deadlineNanos, "-6", "addr", "replace", address, "dev", name, "nodad");
     }
     List<Route> missing = new ArrayList<>(routes);

@@ -22,10 +22,13 @@ public record OwnNetwork(
   /**
    * An address of this machine.
    *
-   * @param prefixBits how many bits all addresses in its network have in common
+   * @param prefixBits prefix length of the subnet
    */
   public record Address(InetAddress address, int prefixBits) {
-    /** Whether other machines need no more than the address to connect to it. */
+    /**
+     * Whether the address is neither link-local nor loopback, so that other machines can use it as
+     * it is.
+     */
     boolean isPlain() {
       return !address.isLinkLocalAddress() && !address.isLoopbackAddress();
     }

@@ -22,17 +22,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The networks of this machine, in the order in which other machines most likely reach it there.
+ * This machine's networks, ordered by how likely other machines can reach it through them.
  *
  * <p>First come networks with a default route, then other physical ports, then virtual networks
  * such as a VPN. Last are bridges that connect only containers and virtual machines on this
  * machine: Docker, Podman, libvirt and LXC create them, often with the same addresses on every
  * machine.
  *
- * <p>Only Linux tells them apart. Elsewhere all are virtual networks, in the order of the system.
+ * <p>Only Linux reports the kind of a network. On other systems all are treated as virtual and keep
+ * the system's order.
  */
 public final class OwnNetworks {
-  /** Where a network leads, the most useful to other machines first. */
+  /** The kinds of network, from most to least useful to other machines. */
   private enum Reach {
     DEFAULT_ROUTE,
     PHYSICAL,
@@ -42,7 +43,7 @@ public final class OwnNetworks {
 
   private record Ranked(OwnNetwork network, Reach reach, long metric) {}
 
-  // Bits of the kernel: RTF_UP, RTF_REJECT, IFF_BROADCAST, IFF_NOARP, IFA_F_TEMPORARY
+  // Kernel flags: RTF_UP, RTF_REJECT, IFF_BROADCAST, IFF_NOARP, IFA_F_TEMPORARY
   private static final int ROUTE_UP = 0x1;
   private static final int ROUTE_REJECTS = 0x200;
   private static final int BROADCAST = 0x2;
@@ -74,9 +75,9 @@ public final class OwnNetworks {
         networks.stream().map(network -> ranked(network, defaults)).sorted(BEST_FIRST).toList();
   }
 
-  /** Reads the present networks of this machine. There are none if the system does not tell. */
+  /** Returns this machine's current networks; none if they cannot be read. */
   public static OwnNetworks now() {
-    // Each container adds an interface without an address of its own.
+    // Skip interfaces without an address: each container adds one.
     return now(OwnNetworks::hasAddress);
   }
 
@@ -105,7 +106,7 @@ public final class OwnNetworks {
     for (InterfaceAddress found : device.getInterfaceAddresses()) {
       addresses.add(new Address(found.getAddress(), found.getNetworkPrefixLength()));
     }
-    // Java lists the latest address first, which may move to another machine.
+    // Java lists the newest address first, but that may be a floating address.
     Collections.reverse(addresses);
     return new OwnNetwork(
         device.getName(),
@@ -142,7 +143,7 @@ public final class OwnNetworks {
     return pick(ranked -> true, Address::isPlain);
   }
 
-  /** Within the networks of one kind, IPv4 addresses are first. */
+  /** Returns the matching addresses, ordered by kind of network and then with IPv4 first. */
   private List<InetAddress> pick(Predicate<Ranked> networks, Predicate<Address> addresses) {
     List<InetAddress> picked = new ArrayList<>();
     for (Reach reach : Reach.values()) {
@@ -173,7 +174,7 @@ public final class OwnNetworks {
       return Reach.PHYSICAL;
     }
     if (KernelFiles.whole(folder.resolve("uevent")).contains("DEVTYPE=vxlan")) {
-      // It uses a physical port, but has a network of its own.
+      // A VXLAN uses a physical port, but is a separate network.
       return Reach.VIRTUAL;
     }
     // A bridge, bond or VLAN has the address of the ports below it.
@@ -183,7 +184,10 @@ public final class OwnNetworks {
     return Files.exists(folder.resolve("bridge")) || isDummy(folder) ? Reach.INSIDE : Reach.VIRTUAL;
   }
 
-  /** Dummy interfaces only hold addresses, such as those of all services of a cluster. */
+  /**
+   * Whether this is a dummy interface. Dummy interfaces only hold addresses, such as those of all
+   * services of a cluster.
+   */
   private static boolean isDummy(Path folder) {
     String flags = KernelFiles.whole(folder.resolve("flags")).strip();
     int silent = BROADCAST | NO_ARP;
@@ -199,17 +203,18 @@ public final class OwnNetworks {
   /** Returns the lowest metric of the default routes through each interface. */
   private Map<String, Long> defaultRoutes() {
     Map<String, Long> metrics = new TreeMap<>();
-    // Target, its prefix, source, its prefix, gateway, metric, references, uses, flags, interface
+    // Columns: target, its prefix, source, its prefix, gateway, metric, references, uses, flags,
+    // interface
     for (String[] route : lines("ipv6_route", 10)) {
       if (route[0].equals(ANY_6) && route[1].equals("00") && isUsable(route[8])) {
         metrics.merge(route[9], Long.parseLong(route[5], 16), Math::min);
       }
     }
     Map<String, Long> metrics4 = new TreeMap<>();
-    // Interface, target, gateway, flags, references, uses, metric, mask
+    // Columns: interface, target, gateway, flags, references, uses, metric, mask
     for (String[] route : lines("route", 8)) {
       if (route[1].equals(ANY_4) && route[7].equals(ANY_4) && isUsable(route[3])) {
-        // The kernel prints the largest ones as negative numbers.
+        // The kernel prints very large metrics as negative numbers.
         metrics4.merge(route[0], Long.parseLong(route[6]) & UNSIGNED, Math::min);
       }
     }
@@ -224,7 +229,7 @@ public final class OwnNetworks {
   /** Returns the IPv6 addresses that the kernel replaces regularly, for privacy. */
   private Set<InetAddress> temporary() {
     Set<InetAddress> found = new HashSet<>();
-    // Address, interface number, prefix, scope, flags, interface
+    // Columns: address, interface number, prefix, scope, flags, interface
     for (String[] line : lines("if_inet6", 6)) {
       if ((Integer.parseInt(line[4], 16) & TEMPORARY) != 0) {
         try {

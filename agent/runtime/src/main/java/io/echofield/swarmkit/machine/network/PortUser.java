@@ -23,7 +23,9 @@ public record PortUser(String program, long pid, Optional<String> unit) {
   private static final String LISTENS = "0A";
   private static final Pattern UNIT = Pattern.compile("/([A-Za-z0-9_.@-]+[.]service)$");
 
-  /** Returns the program; empty if none listens on this port, or the system does not tell. */
+  /**
+   * Returns the program that listens on a port; empty if there is none or it cannot be determined.
+   */
   public static Optional<PortUser> of(int port) {
     return of(ProcessTable.PROC, port);
   }
@@ -32,7 +34,7 @@ public record PortUser(String program, long pid, Optional<String> unit) {
     List<String> sockets = new ArrayList<>();
     for (String table : List.of("net/tcp", "net/tcp6")) {
       for (String[] words : KernelFiles.rows(proc.resolve(table))) {
-        // Number, own address and port, those of the other side, state, ..., inode
+        // Columns: number, local address and port, remote address and port, state, ..., inode
         if (words.length > 9
             && words[3].equals(LISTENS)
             && Integer.parseInt(words[1].substring(words[1].indexOf(':') + 1), 16) == port) {
@@ -70,7 +72,7 @@ public record PortUser(String program, long pid, Optional<String> unit) {
         }
       }
     } catch (IOException e) {
-      // It ended, or belongs to another user.
+      // The process has ended or belongs to another user.
       return false;
     }
     return false;

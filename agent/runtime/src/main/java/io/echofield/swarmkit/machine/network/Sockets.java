@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 
-/** What every user of a plain socket needs. */
+/** Utility methods for sockets. */
 public final class Sockets {
   private Sockets() {}
 
@@ -41,7 +41,7 @@ public final class Sockets {
         socket.close();
       }
     } catch (IOException e) {
-      // A socket that fails to close is closed.
+      // The socket is closed even if close() throws.
     }
   }
 }

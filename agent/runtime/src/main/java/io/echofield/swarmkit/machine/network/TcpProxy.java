@@ -14,12 +14,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A network cable on loopback that tests and demos can cut. It listens on its own port and forwards
- * every connection to the target.
+ * A loopback TCP proxy with which tests and demos simulate network failures. It listens on its own
+ * port and forwards every connection to the target.
  *
  * <p>{@link #cut} closes the listener and all connections, so both ends notice at once, as with an
  * unplugged cable. {@link #heal} listens on the same port again. {@link #swallow} simulates a
- * silent failure: no data arrives, and neither end gets an error. Any thread. Uses two threads per
+ * silent failure: no data arrives, and neither end gets an error. Thread-safe. Uses two threads per
  * connection.
  */
 public final class TcpProxy implements AutoCloseable {
@@ -27,29 +27,30 @@ public final class TcpProxy implements AutoCloseable {
   private static final int CONNECT_MILLIS_MAX = 2_000;
   private static final int ACCEPT_ENDS_MILLIS_MAX = CONNECT_MILLIS_MAX + 1_000;
 
-  /** A slow cable makes up for a thread that woke up to this much too late. */
+  /** Maximum late wake-up of a forwarding thread for which the rate limiter compensates. */
   private static final long LATE_NANOS_MAX = 5_000_000;
 
-  /** Further faults of a cable, such as those of a proxy or a cellular network. */
+  /** Injects additional faults, such as those of a proxy or a cellular network. */
   public interface Faults {
     /**
-     * Returns the filter for both directions of a new connection. Further callers wait meanwhile.
+     * Returns the filter for both directions of a new connection. No other connection is accepted
+     * during this call.
      *
      * @throws IOException to close the connection
      */
     Filter filter(Socket caller, Socket target) throws IOException;
   }
 
-  /** Decides what a connection forwards. Two threads call it. */
+  /** Decides what a connection forwards. Called concurrently by the threads of both directions. */
   public interface Filter {
     /**
-     * Whether these bytes are forwarded. With a count of 0: whether the other end learns that this
-     * one is closed.
+     * Whether to forward these bytes. If {@code count} is 0, whether to forward the closing of the
+     * connection.
      */
     boolean forwards(byte[] data, int count);
   }
 
-  // fixed
+  // Set at construction.
   private final Faults faults;
   private final InetSocketAddress target;
   private final int port;
@@ -65,7 +66,7 @@ public final class TcpProxy implements AutoCloseable {
 
   private volatile boolean swallowing;
 
-  /** In each direction of each connection; 0: unlimited. */
+  /** Rate limit for each direction of each connection; 0 for no limit. */
   private volatile long bytesPerSecond;
 
   private TcpProxy(InetSocketAddress target, Faults faults, ServerSocket listener) {
@@ -75,12 +76,12 @@ public final class TcpProxy implements AutoCloseable {
     this.port = listener.getLocalPort();
   }
 
-  /** Returns a connected cable to a port of this machine. */
+  /** Starts a proxy to a loopback port. */
   public static TcpProxy to(int targetPort) throws IOException {
     return to(targetPort, (caller, target) -> (data, count) -> true);
   }
 
-  /** Returns a connected cable that has these faults. */
+  /** Starts a proxy to a loopback port that injects the given faults. */
   public static TcpProxy to(int targetPort, Faults faults) throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     TcpProxy cable = new TcpProxy(new InetSocketAddress(loopback, targetPort), faults, listen(0));
@@ -88,7 +89,7 @@ public final class TcpProxy implements AutoCloseable {
     return cable;
   }
 
-  /** Returns the port on which the cable listens. */
+  /** Returns the port on which the proxy listens. */
   public int port() {
     return port;
   }
@@ -103,12 +104,15 @@ public final class TcpProxy implements AutoCloseable {
     return bytesBack.get();
   }
 
-  /** Makes the cable slow. The kernel's buffers then fill, as those of a modem do. */
+  /**
+   * Limits the throughput in bytes per second. The kernel's buffers then fill up, like those of a
+   * modem.
+   */
   public void limit(long perSecond) {
     bytesPerSecond = perSecond;
   }
 
-  /** Returns after the listener and both ends of all connections are closed. */
+  /** Closes the listener and both ends of all connections, and returns when they are closed. */
   public void cut() {
     Thread ending;
     synchronized (this) {
@@ -130,7 +134,7 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Reconnects the cable. Closes connections that lost data to {@link #swallow}.
+   * Resumes forwarding. Closes connections that lost data to {@link #swallow}.
    *
    * @throws IOException if another program has taken the port
    */
@@ -171,7 +175,7 @@ public final class TcpProxy implements AutoCloseable {
       try {
         connect(accepting, accepting.accept());
       } catch (IOException e) {
-        // After a cut, the loop's condition ends it. Any other error concerns one caller only.
+        // After a cut, the loop condition ends the loop. Any other error affects only one client.
         Thread.onSpinWait();
       }
     }
@@ -196,7 +200,7 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
-  /** Registers a connection. Closes it and returns false if the cable was cut meanwhile. */
+  /** Registers a connection. Closes it and returns false if the proxy was cut meanwhile. */
   private synchronized boolean keep(ServerSocket accepting, Socket near, Socket far) {
     if (listener != accepting) {
       Sockets.close(near);
@@ -224,7 +228,7 @@ public final class TcpProxy implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // One end is gone or the cable was cut; the code below closes the other end.
+      // One end is gone or the proxy was cut; the code below closes the other end.
       Sockets.close(from);
     } finally {
       Sockets.close(from);
@@ -234,7 +238,10 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
-  /** Waits as long as these bytes take on the cable; returns when it is free again. */
+  /**
+   * Sleeps for the transmission time of these bytes, and returns the time at which the transmission
+   * ends.
+   */
   private long pace(int count, long freeNanos) {
     long rate = bytesPerSecond;
     if (rate == 0) {

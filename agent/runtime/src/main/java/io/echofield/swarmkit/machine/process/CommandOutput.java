@@ -8,15 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a command of {@code echofield run} has printed. Machines store and send it as one {@link
- * #text}, which people can read too (G-9). Pure.
+ * The output of a command run with {@code echofield run}. Nodes store and send it as a single
+ * human-readable {@link #text} (G-9). Immutable.
  *
  * @param out standard output, byte for byte
  * @param errors standard error
- * @param complete false if a part of either is missing
+ * @param complete false if either stream was truncated
  */
 public record CommandOutput(Bytes out, String errors, boolean complete) {
-  /** Replaces the middle of a stream that is too long. */
+  /** The marker that replaces the middle of a truncated stream. */
   public static final String GAP = "\n[... the middle is left out ...]\n";
 
   private static final String MARK = "\n--- end of standard output";
@@ -30,7 +30,7 @@ public record CommandOutput(Bytes out, String errors, boolean complete) {
     return new CommandOutput(Bytes.copyOf(out.getBytes(UTF_8)), "", complete);
   }
 
-  /** Reads a {@link #text}. */
+  /** Parses the result of {@link #text}. */
   public static CommandOutput read(String text) {
     int mark = text.lastIndexOf(MARK);
     Matcher end = END.matcher(text).region(Math.max(0, mark), text.length());
@@ -44,7 +44,7 @@ public record CommandOutput(Bytes out, String errors, boolean complete) {
         end.group(2) == null);
   }
 
-  /** Returns standard output, with a replacement for each byte that is no UTF-8. */
+  /** Returns standard output as a string, with replacement characters for invalid UTF-8. */
   public String outText() {
     return new String(out.toArray(), UTF_8);
   }
@@ -53,9 +53,12 @@ public record CommandOutput(Bytes out, String errors, boolean complete) {
     return !plain(outText(), true).out.equals(out);
   }
 
-  /** Returns standard output alone if that says all; otherwise a line and standard error follow. */
+  /**
+   * Returns the stored form: standard output, followed if necessary by a separator line and
+   * standard error.
+   */
   public String text() {
-    // A cut may divide a character, which is no reason to make the rest unreadable.
+    // Truncation may split a character; that is no reason to encode the whole output as Base64.
     boolean encoded = complete && isBinary();
     if (!encoded && complete && errors.isEmpty() && !outText().contains(MARK)) {
       return outText();

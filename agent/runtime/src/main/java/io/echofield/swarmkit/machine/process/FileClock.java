@@ -16,19 +16,19 @@ import java.util.concurrent.TimeUnit;
  * Corrects the dates of files that this machine wrote before its clock was set.
  *
  * <p>A board without a battery-backed clock starts with an old date and sets it forward by weeks
- * when it finds a network. What it recorded until then would seem to be weeks old.
+ * when it finds a network. Files written before that would seem to be weeks old.
  *
- * @param startMillis the machine's start by the wall clock as it is set now
- * @param uptimeMillis since then
- * @param readings what the clock showed at some moments since then, in any order
+ * @param startMillis boot time according to the current wall clock
+ * @param uptimeMillis time since boot
+ * @param readings wall-clock timestamps taken at various moments since boot, in any order
  */
 public record FileClock(long startMillis, long uptimeMillis, List<Long> readings) {
   private static final long TOLERANCE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
-  /** Empty when the machine starts, so that the kernel dated every entry since. */
+  /** A folder that is empty at boot, so that all timestamps in it are from the current boot. */
   private static final Path RUN = Path.of("/run");
 
-  /** Reads the clock and what it showed before, at the start and when services started. */
+  /** Reads the current time, and the timestamps left at boot and when services started. */
   public static FileClock read() throws IOException {
     long uptime = Uptime.millis();
     List<Long> readings = new ArrayList<>();
@@ -46,19 +46,19 @@ public record FileClock(long startMillis, long uptimeMillis, List<Long> readings
       Object time = Files.getAttribute(entry, "unix:ctime", LinkOption.NOFOLLOW_LINKS);
       return Optional.of(((FileTime) time).toMillis());
     } catch (IOException e) {
-      return Optional.empty(); // it vanished, and the others tell the same
+      return Optional.empty(); // The entry was deleted; the remaining entries are enough.
     }
   }
 
   /**
-   * Returns the date of a file by the clock as it is set now. A date between an earlier reading and
-   * that plus the uptime is from this run of the machine, so it cannot be before the start.
+   * Converts a file's timestamp to the current wall clock. A timestamp between an earlier reading
+   * and that reading plus the uptime is from the current boot, so it cannot precede the boot time.
    */
   public long correct(long fileMillis) {
     if (fileMillis >= startMillis) {
       return fileMillis;
     }
-    // Of several readings the earliest makes the file the youngest, which keeps it.
+    // Use the earliest matching reading: it makes the file youngest, so it is not deleted early.
     return readings.stream()
         .filter(reading -> reading < startMillis - TOLERANCE_MILLIS)
         .filter(reading -> reading <= fileMillis && fileMillis - reading <= uptimeMillis)

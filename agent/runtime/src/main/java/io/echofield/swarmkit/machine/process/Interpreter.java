@@ -20,26 +20,29 @@ import java.util.regex.Pattern;
  * execvp(3).
  *
  * @param words the program and at most one argument, as for the kernel
- * @param converts whether the script is not plain UTF-8 with LF, so that a copy must run
+ * @param converts whether the script is not plain UTF-8 with LF, so that a converted copy must run
+ *     instead
  */
 record Interpreter(List<String> words, boolean converts) {
-  /** Runs a script that names no interpreter, as under cron. */
+  /** The shell for scripts without a {@code #!} line, as in cron. */
   static final String SHELL = "/bin/sh";
 
   private static final int HEAD_BYTES = 8_192;
   private static final int COPY_BYTES_MAX = 4 << 20;
 
-  /** Linux before 5.1 reads no more of the line. */
+  /** Maximum length of a {@code #!} line that Linux before 5.1 reads. */
   private static final int LINE_BYTES_MAX = 127;
 
-  /** A mistyped {@code #!}. With the usual shell it does no harm. */
+  /**
+   * Matches a mistyped {@code #!} line, except for {@code /bin/sh}, which is the default anyway.
+   */
   private static final Pattern SLIP =
       Pattern.compile("(?:#\\s+!\\s*|!#?\\s*|#)/(?!bin/sh$)[\\w/]{0,64}bin/.*");
 
   /**
-   * Reads the beginning of a program.
+   * Returns the interpreter that must be invoked explicitly to run a program.
    *
-   * @return empty if the kernel starts it as its author meant
+   * @return empty if the kernel can start the program correctly
    * @throws IOException if its interpreter cannot run; the message says what to do
    */
   static Optional<Interpreter> of(Path program) throws IOException {
@@ -76,7 +79,7 @@ record Interpreter(List<String> words, boolean converts) {
     return converts ? Optional.of(new Interpreter(List.of(SHELL), true)) : Optional.empty();
   }
 
-  /** Returns the interpreter of a script, also if the kernel would find it. */
+  /** Returns the interpreter of a script, even if the kernel would find it. */
   static Interpreter ofScript(Path script) throws IOException {
     return of(script, true).orElse(new Interpreter(List.of(SHELL), false));
   }
@@ -89,7 +92,7 @@ record Interpreter(List<String> words, boolean converts) {
         place + "there is no interpreter " + interpreter + "; install it, or correct the line";
     try {
       Path path = Path.of(interpreter);
-      // That of root's script may be hidden from this user.
+      // The interpreter of a script that root runs may be hidden from this user.
       if (Files.isRegularFile(path) || ThisUser.isBlindTo(path)) {
         return path;
       }
@@ -99,7 +102,10 @@ record Interpreter(List<String> words, boolean converts) {
     throw new IOException(missing);
   }
 
-  /** Returns the command that runs a script; {@code folder} takes its copy, if it needs one. */
+  /**
+   * Returns the command that runs a script. A converted copy, if needed, is written to {@code
+   * folder}.
+   */
   List<String> command(List<String> script, WorkFolder folder) throws IOException {
     Path file = Path.of(script.get(0));
     if (converts) {
@@ -120,7 +126,10 @@ record Interpreter(List<String> words, boolean converts) {
     }
   }
 
-  /** A compiled program has a zero in its first line, and need not be readable. */
+  /**
+   * Whether a program is a binary: it has a zero byte in its first line, or nothing can be read
+   * from it.
+   */
   private static boolean isCompiled(byte[] head) {
     return head.length == 0 || FileText.lenient(head).split("\n", 2)[0].contains("\0");
   }

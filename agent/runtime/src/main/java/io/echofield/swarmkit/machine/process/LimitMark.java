@@ -13,15 +13,15 @@ import java.util.stream.Stream;
  * inherited even with a new session and an empty environment, and has had no effect since Linux
  * 2.4.25. Source: getrlimit(2).
  *
- * @param agent process number of the agent that runs the program
- * @param run number of the program among those that the agent ran
+ * @param agent PID of the agent that runs the program
+ * @param run sequence number of the program run within that agent
  */
 record LimitMark(long agent, long run) {
   private static final long SIGN = 8_461;
   private static final long NUMBERS = 10_000_000;
   private static final String TITLE = "Max file locks";
 
-  /** The program that sets limits: part of util-linux, as setsid is. */
+  /** The path of {@code prlimit}, if it works. Like {@code setsid}, it is part of util-linux. */
   private static final Optional<Path> TOOL =
       Stream.of("/usr/bin/prlimit", "/bin/prlimit")
           .map(Path::of)
@@ -32,7 +32,7 @@ record LimitMark(long agent, long run) {
     run %= NUMBERS;
   }
 
-  /** Returns the command so that it starts with this mark, if the machine supports it. */
+  /** Wraps the command so that it starts with this mark, if the machine supports it. */
   List<String> on(List<String> command) {
     List<String> whole = new ArrayList<>();
     TOOL.ifPresent(tool -> whole.addAll(List.of(tool.toString(), option())));
@@ -44,7 +44,10 @@ record LimitMark(long agent, long run) {
     return "--locks=" + ((SIGN * NUMBERS + agent) * NUMBERS + run) + ":";
   }
 
-  /** Tries the program once, because a sandbox may forbid it, and then it could start nothing. */
+  /**
+   * Whether {@code prlimit} can run. A sandbox may forbid it, and then no wrapped command could
+   * start.
+   */
   private static boolean works(Path tool) {
     if (!Files.isExecutable(tool) || limit(ProcessHandle.current().pid()).isEmpty()) {
       return false;

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 
 /**
  * Records what a running script prints, so that others can watch it (Y-9). The log consists of
- * chunks: the file descriptor, the length, and up to 255 bytes. Any thread.
+ * chunks: the file descriptor, the length, and up to 255 bytes. Thread-safe.
  */
 public final class LiveOutput {
-  /** Recording ends when the log has reached this size. */
+  /** Log size at which recording stops. */
   public static final int BYTES_MAX = Program.LONG_OUTPUT_BYTES_MAX;
 
   public static final int STDOUT = 1;
@@ -19,7 +19,7 @@ public final class LiveOutput {
   private static final int HEADER_BYTES = 2;
   private static final int CHUNK_BYTES_MAX = 255;
 
-  // guarded by this
+  // Guarded by this.
   private byte[] log = new byte[0];
   private int size;
 
@@ -48,7 +48,7 @@ public final class LiveOutput {
   /**
    * Decodes a range of a log that begins with a chunk.
    *
-   * @return how many bytes it has used; the rest is an incomplete chunk
+   * @return the number of bytes consumed; the rest is an incomplete chunk
    */
   public static int decode(Bytes range, Consumer<Piece> pieces) {
     ByteArrayOutputStream piece = new ByteArrayOutputStream();

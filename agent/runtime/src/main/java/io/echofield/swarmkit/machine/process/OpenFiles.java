@@ -25,8 +25,8 @@ public final class OpenFiles {
   /**
    * A regular file that a process has open.
    *
-   * @param key the same for every name of the file
-   * @param path where it is, or was
+   * @param key identifies the file, and is the same for all its hard links
+   * @param path the file's current or last path
    * @param deleted whether it has no name any more but still uses space
    * @param written whether it is open for writing
    * @param process name of the program, never its arguments
@@ -47,7 +47,7 @@ public final class OpenFiles {
 
   /**
    * Returns the files that are open for writing, as far as they are found before the deadline. They
-   * are listed by key, because a file of an overlay may seem to be on another file system than its
+   * are indexed by file key, because on overlayfs a file may report a different device from its
    * folder.
    */
   public static Map<Object, Use> written(long deadlineNanos) {
@@ -64,7 +64,7 @@ public final class OpenFiles {
       if (System.nanoTime() - deadlineNanos >= 0) {
         break;
       }
-      // None if it ended, or belongs to another user. The others still count.
+      // The list is empty if the process has ended or belongs to another user.
       for (Path file : KernelFiles.list(ProcessTable.PROC.resolve(pid + "/fd"), "*")) {
         use(pid, file, device).ifPresent(uses::add);
       }
@@ -97,7 +97,7 @@ public final class OpenFiles {
               pid,
               name));
     } catch (IOException e) {
-      // Closed a moment ago.
+      // The descriptor was closed concurrently.
       return Optional.empty();
     }
   }

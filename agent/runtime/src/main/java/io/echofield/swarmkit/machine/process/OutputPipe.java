@@ -25,14 +25,14 @@ record OutputPipe(Process process, InputStream output) {
     if (!CAT.canExecute()) {
       return usual(builder);
     }
-    // Java cannot make such a pipe, so this opens that of a silent process again.
+    // Java cannot create such a pipe, so reopen the stdout pipe of an idle helper process.
     Process lender = new ProcessBuilder(CAT.getPath()).start();
     try {
       lender.getInputStream().close();
       File pipe = ProcessTable.PROC.resolve(lender.pid() + "/fd/1").toFile();
       if (!pipe.canWrite()
           || lender.toHandle().parent().filter(ProcessHandle.current()::equals).isEmpty()) {
-        return usual(builder); // also if /proc is that of another PID namespace
+        return usual(builder); // This also happens if /proc belongs to another PID namespace.
       }
       InputStream output = new FileInputStream(pipe);
       try {

@@ -19,10 +19,10 @@ final class OutputReader implements Runnable {
   private final Thread thread;
   private final ObjIntConsumer<byte[]> copy;
 
-  /** Replaces the part that is left out. */
+  /** The marker that replaces the omitted middle of the output. */
   private final byte[] gap;
 
-  // guarded by this
+  // Guarded by this.
   private final ByteArrayOutputStream beginning = new ByteArrayOutputStream();
   private final byte[] end;
   private int endBytes;
@@ -42,7 +42,10 @@ final class OutputReader implements Runnable {
     return started(new OutputReader(from, Program.OUTPUT_BYTES_MAX, "\n", (bytes, length) -> {}));
   }
 
-  /** Keeps more, for people to read. {@code copy} gets each buffer and its length. */
+  /**
+   * Starts a reader with the larger limit for user-visible output. {@code copy} receives each
+   * buffer and its length.
+   */
   static OutputReader ofLong(InputStream from, ObjIntConsumer<byte[]> copy) {
     return started(new OutputReader(from, Program.LONG_OUTPUT_BYTES_MAX, CommandOutput.GAP, copy));
   }
@@ -60,7 +63,7 @@ final class OutputReader implements Runnable {
         keep(buffer, read);
       }
     } catch (IOException e) {
-      // The stream was closed with the process: what came before counts.
+      // The stream was closed when the process ended; keep the output read so far.
       return;
     }
   }
@@ -89,7 +92,7 @@ final class OutputReader implements Runnable {
   /** Returns the output so far, after a short wait for the rest of a program that has ended. */
   byte[] bytes(long waitMillis) {
     boolean interrupted = false;
-    // In steps: a pause of this whole process, in which nothing was read, must not use up the wait.
+    // Wait in short steps, so that a pause of the whole JVM does not use up the timeout.
     for (long left = waitMillis; left > 0 && thread.isAlive(); left -= STEP_MILLIS) {
       try {
         thread.join(STEP_MILLIS);

@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 
 /** Keeps a script from being ended while it installs packages, which would leave them broken. */
 public final class PackageLocks {
-  /**
-   * These files are locked while packages are installed or removed; relative to the root folder.
-   */
+  /** The lock files of the package managers, relative to the root folder. */
   public static final List<String> FILES =
       List.of(
           "var/lib/dpkg/lock-frontend",
@@ -26,8 +24,8 @@ public final class PackageLocks {
 
   /**
    * Like {@link ProcessTree#await}, but the deadline and an interrupt apply only once no process
-   * has such a file open, or {@link Program#INSTALLATION_NANOS_MAX} after the deadline. If the
-   * script ends meanwhile, neither applies.
+   * has a package lock file open, or {@link Program#INSTALLATION_NANOS_MAX} after the deadline. If
+   * the script ends meanwhile, neither applies.
    */
   static boolean await(ProcessTree tree, long deadlineNanos) throws InterruptedException {
     InterruptedException stop = null;
@@ -43,7 +41,8 @@ public final class PackageLocks {
       }
       until = System.nanoTime() + LOOK_NANOS;
       boolean installs = until - deadlineNanos < Program.INSTALLATION_NANOS_MAX && installs(tree);
-      // One more round after the installation: the script may have closed the file by ending.
+      // Wait one more round after the installation: the lock may be free because the script is
+      // exiting.
       if (!installs && !installed) {
         break;
       }
@@ -56,8 +55,9 @@ public final class PackageLocks {
   }
 
   /**
-   * Returns whether packages are being installed, and pauses the shells that wait for that, so that
-   * their next line does not run. One that reads the installer's output must go on.
+   * Returns whether packages are being installed, and suspends the shells that wait for the
+   * installer, so that their next command does not run. A shell that reads the installer's output
+   * must keep running.
    */
   private static boolean installs(ProcessTree tree) {
     List<ProcessHandle> alive = tree.alive();
@@ -88,7 +88,7 @@ public final class PackageLocks {
     try {
       return FILES.stream().anyMatch(Files.readSymbolicLink(descriptor.toPath())::endsWith);
     } catch (IOException e) {
-      return false; // closed a moment ago
+      return false; // The descriptor was closed concurrently.
     }
   }
 }

@@ -17,24 +17,26 @@ import java.util.stream.Stream;
 public final class ProcessTable {
   public static final Path PROC = Path.of("/proc");
 
-  /** Unit of processor time and start times. */
+  /** Length of a clock tick, the unit of CPU times and start times in /proc. */
   public static final long TICK_MILLIS = 10;
 
   private static final int FAMILY_MAX = 1_000;
   private static final int GROUP_DEPTH_MAX = 4;
 
-  /** The first process of a container may take 1 to 4 s to remove a killed one. */
+  /**
+   * Maximum wait for killed processes to be reaped. A container's init process may take 1 to 4 s.
+   */
   private static final long REAP_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   private ProcessTable() {}
 
   /**
-   * One process.
+   * The status of a process, from {@code /proc/PID/stat}.
    *
-   * @param name of its program, at most 15 characters
+   * @param name the program name, at most 15 characters
    * @param state R, S, D, T, Z or X
-   * @param cpuTicks processor time used so far
-   * @param startTicks time between the machine's start and its own, in 1/100 s
+   * @param cpuTicks CPU time used so far
+   * @param startTicks start time of the process since boot, in 1/100 s
    */
   public record Stat(
       long pid,
@@ -45,7 +47,10 @@ public final class ProcessTable {
       long session,
       long cpuTicks,
       long startTicks) {
-    /** A zombie has ended, although {@code kill -0} succeeds. */
+    /**
+     * Whether the process has ended. This includes zombies, although {@code kill -0} succeeds for
+     * them.
+     */
     public boolean isDead() {
       return state == 'Z' || state == 'X';
     }
@@ -62,13 +67,17 @@ public final class ProcessTable {
     return pids;
   }
 
-  /** Returns a file of a process; an empty text if it has ended or this user may not see it. */
+  /**
+   * Reads a file in {@code /proc/PID}; an empty string if the process has ended or access is
+   * denied.
+   */
   static String read(long pid, String file) {
     return KernelFiles.whole(PROC.resolve(pid + "/" + file));
   }
 
   /**
-   * Returns what differs after each boot. A container has its host's ID, but a new first process.
+   * Returns an ID that changes with each boot. It includes the start time of PID 1, because a
+   * container shares its host's boot ID.
    */
   public static String boot() {
     return KernelFiles.whole(PROC.resolve("sys/kernel/random/boot_id")).strip() + "/" + bootTicks();
@@ -79,14 +88,14 @@ public final class ProcessTable {
     return stat(1).map(Stat::startTicks).orElse(0L);
   }
 
-  /** Returns empty if there is no such process. */
+  /** Returns the status of a process; empty if it does not exist. */
   public static Optional<Stat> stat(long pid) {
     String line = read(pid, "stat");
     return line.isEmpty() ? Optional.empty() : Optional.of(stat(pid, line));
   }
 
   /**
-   * Reads a line of /proc. The name is in parentheses and may itself contain spaces and
+   * Parses {@code /proc/PID/stat}. The name is in parentheses and may itself contain spaces and
    * parentheses. Source: proc(5).
    */
   static Stat stat(long pid, String line) {
@@ -103,14 +112,13 @@ public final class ProcessTable {
         Long.parseLong(fields[19]));
   }
 
-  /** Returns the existing ones of these processes, in the same order. */
+  /** Returns the status of each process that exists, in the given order. */
   public static List<Stat> stats(List<Long> pids) {
     return pids.stream().map(ProcessTable::stat).flatMap(Optional::stream).toList();
   }
 
   /**
-   * Returns the processes that are still alive. A later process with the same number is not one of
-   * them.
+   * Returns the processes that are still alive. A new process that reuses a PID is not included.
    */
   public static List<Stat> remaining(List<Stat> old) {
     return old.stream()
@@ -122,7 +130,7 @@ public final class ProcessTable {
         .toList();
   }
 
-  /** Returns the living process with the noted number and start time; empty if it has ended. */
+  /** Returns the live process that a string "PID START_TICKS" identifies; empty if it has ended. */
   public static Optional<Stat> sameAs(String note) {
     if (!note.matches("[0-9]{1,9} [0-9]{1,18}")) {
       return Optional.empty();
@@ -132,13 +140,13 @@ public final class ProcessTable {
         .filter(now -> !now.isDead() && now.startTicks() == Long.parseLong(words[1]));
   }
 
-  /** Whether a process uses the same process numbers as this one. */
+  /** Whether a process is in the same PID namespace as this one. */
   static boolean isInOurContainer(long pid) {
     try {
       Path ours = Files.readSymbolicLink(PROC.resolve("self/ns/pid"));
       return Files.readSymbolicLink(PROC.resolve(pid + "/ns/pid")).equals(ours);
     } catch (IOException e) {
-      return false; // it ended, or belongs to another user
+      return false; // The process has ended or belongs to another user.
     }
   }
 
@@ -151,7 +159,7 @@ public final class ProcessTable {
       String file = Files.readSymbolicLink(PROC.resolve(pid + "/exe")).toString();
       return Optional.of(Path.of(file.replaceFirst(" \\(deleted\\)$", "")));
     } catch (IOException e) {
-      // Only its owner may see it, but its command usually begins with the name.
+      // Only the owner may read the exe link, but the command line usually starts with the program.
       return arguments(pid).stream().findFirst().flatMap(ProcessTable::named);
     }
   }
@@ -164,7 +172,7 @@ public final class ProcessTable {
   }
 
   /**
-   * Returns the words of a process's command, for comparison only: never show them, because they
+   * Returns a process's command-line arguments, for comparison only: never show them, because they
    * may contain secrets.
    */
   public static List<String> arguments(long pid) {
@@ -188,7 +196,7 @@ public final class ProcessTable {
       String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
       return text.isEmpty() ? List.of() : Stream.of(text.split(" ")).map(Long::valueOf).toList();
     } catch (IOException e) {
-      // It ended, or the kernel was built without this file.
+      // The process has ended, or the kernel was built without this file.
       return ProcessHandle.of(pid).stream()
           .flatMap(ProcessHandle::children)
           .map(ProcessHandle::pid)
@@ -219,7 +227,7 @@ public final class ProcessTable {
     }
   }
 
-  /** Returns the number of the user who started a process; empty if it has ended. */
+  /** Returns the ID of the user who started a process; empty if it has ended. */
   public static Optional<Integer> user(long pid) {
     return KernelFiles.word(read(pid, "status"), "Uid:", 0).map(Integer::parseUnsignedInt);
   }
@@ -237,7 +245,7 @@ public final class ProcessTable {
     return (own + shared) * 1_024;
   }
 
-  /** Asks a process to end. */
+  /** Sends SIGTERM to a process. */
   public static void end(Stat process) {
     ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
   }
@@ -248,7 +256,7 @@ public final class ProcessTable {
     }
   }
 
-  /** Waits a few seconds until even the process numbers are free. */
+  /** Waits up to a few seconds for the processes to be reaped. */
   public static void awaitGone(List<Stat> processes) throws InterruptedException {
     long until = System.nanoTime() + REAP_NANOS_MAX;
     while (processes.stream().anyMatch(ProcessTable::isListed) && System.nanoTime() - until < 0) {

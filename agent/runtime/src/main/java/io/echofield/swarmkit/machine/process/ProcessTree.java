@@ -34,7 +34,7 @@ final class ProcessTree {
     this.leader = leader;
     this.marker = marker;
     this.limit = limit;
-    // A short program may be gone already; all that came from it is younger than this agent.
+    // If the program has already exited, use the agent's start time: all descendants started later.
     this.startTicks =
         ProcessTable.stat(leader.pid())
             .or(() -> ProcessTable.stat(ProcessHandle.current().pid()))
@@ -58,13 +58,13 @@ final class ProcessTree {
   /**
    * Kills the processes that a finished program left behind.
    *
-   * @return their names
+   * @return the names of the killed processes
    */
   List<String> clear() throws InterruptedException {
     if (alive().isEmpty()) {
       return List.of();
     }
-    // The last program of a pipe may be about to end.
+    // The last program of a pipeline may be about to end.
     TimeUnit.MILLISECONDS.sleep(LAST_ONES_MILLIS);
     List<String> left = names();
     kill();
@@ -91,7 +91,10 @@ final class ProcessTree {
     }
   }
 
-  /** Like {@link #clear}, but first waits this long for them, and then asks them to end. */
+  /**
+   * Like {@link #clear}, but first waits up to {@code nanos} for the processes to exit, and sends
+   * SIGTERM before SIGKILL.
+   */
   List<String> finish(long nanos) throws InterruptedException {
     long until = System.nanoTime() + nanos;
     while (!isGone()) {
@@ -106,8 +109,8 @@ final class ProcessTree {
   }
 
   /**
-   * Asks all processes to end, and kills those that are still alive after this time. An interrupt
-   * does not shorten it, and stays set.
+   * Sends SIGTERM to all processes, and kills those still alive after the grace period. An
+   * interrupt does not shorten the wait, and the interrupt flag stays set.
    */
   void end(long graceMillis) {
     boolean interrupted = Thread.interrupted();
@@ -127,7 +130,7 @@ final class ProcessTree {
     }
   }
 
-  /** Stops a process until {@link #end} has asked it to end. */
+  /** Suspends a process with SIGSTOP until {@link #end} has sent SIGTERM. */
   void pause(ProcessHandle process) {
     paused.add(process);
     signal("STOP", process);
@@ -137,12 +140,15 @@ final class ProcessTree {
     ProgramFile.succeeds(List.of(Interpreter.SHELL, "-c", "kill -" + name + " " + process.pid()));
   }
 
-  /** Looks twice: a process that forks and ends during one look hides its child from it. */
+  /**
+   * Whether all processes have exited. Scans twice, because one scan can miss the child of a
+   * process that forks and exits meanwhile.
+   */
   private boolean isGone() {
     return Stream.generate(this::alive).limit(2).allMatch(List::isEmpty);
   }
 
-  /** Kills until none is left: while one dies, another may fork. */
+  /** Kills all processes, repeating until none is left, since one may fork while another dies. */
   void kill() {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MILLIS);
     List<ProcessHandle> alive = alive();

@@ -15,24 +15,27 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs programs of this machine without a shell, with standard input closed and an empty
- * environment, and ends all their processes afterwards. A <i>script</i> is any program that people
- * give a node: it gets the {@link ScriptEnvironment} and its {@link Interpreter}.
+ * environment, and ends all their processes afterwards. A <i>script</i> is any program that a user
+ * supplies: it gets the {@link ScriptEnvironment} and its {@link Interpreter}.
  *
  * <p>A program may fork, leave its session, ignore signals and write without end. It is asked to
  * end at the deadline, or when the calling thread is interrupted ({@link Stopped}), and killed
  * {@link #GRACE_MILLIS} later, together with every process that it started.
  */
 public final class Program {
-  /** Longest output that is kept, in bytes. Of a longer one, the beginning and the end are kept. */
+  /** Maximum size of the captured output. Longer output keeps its beginning and its end. */
   public static final int OUTPUT_BYTES_MAX = 65_536;
 
-  /** The same for output that people read: that of an order, and logs. */
+  /** Maximum size of captured output that users read, such as that of orders and logs. */
   public static final int LONG_OUTPUT_BYTES_MAX = 1_000_000;
 
-  /** A script with a deadline further ahead lasts until its last process has ended. */
+  /**
+   * A deadline further ahead than this means no timeout: the script runs until its last process
+   * exits.
+   */
   private static final long ENDLESS_NANOS = TimeUnit.DAYS.toNanos(10 * 365);
 
-  /** Time between the request to end (TERM) and KILL. */
+  /** Time between SIGTERM and SIGKILL. */
   public static final long GRACE_MILLIS = 5_000;
 
   /**
@@ -44,15 +47,15 @@ public final class Program {
   public static final long OVERTIME_MILLIS_MAX = GRACE_MILLIS + 4_000;
 
   /**
-   * Environment variable of all processes that must end with the program; its value differs for
-   * each run.
+   * Environment variable that marks all processes that must end with the program; its value differs
+   * for each run.
    */
   static final String MARKER = "ECHOFIELD_PROGRAM";
 
-  /** The same for processes that may keep running. */
+  /** Environment variable that marks processes which may outlive the program. */
   static final String LAUNCH_MARKER = "ECHOFIELD_LAUNCH";
 
-  /** Folders with programs, as its {@code PATH}. */
+  /** The {@code PATH} of started programs. */
   static final String SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** How long the children of an order's script may outlast it, within its deadline. */
@@ -64,12 +67,12 @@ public final class Program {
   private Program() {}
 
   /**
-   * How a program ended.
+   * The result of running a program.
    *
    * @param exit its exit code, 128 + N after signal N
    * @param output standard output and error, at most {@link #OUTPUT_BYTES_MAX}
-   * @param late whether it did not end in time and was killed
-   * @param livesOn whether it did not end in time but is a service and keeps running
+   * @param late whether the program timed out and was killed
+   * @param livesOn whether the program passed its deadline but is a service and keeps running
    * @param strays the names of the processes that it left behind and that were killed
    * @param errors standard error after {@link #runApart}, which keeps it out of {@code output}
    */
@@ -83,7 +86,9 @@ public final class Program {
     }
   }
 
-  /** The calling thread was interrupted; the program and all its processes have ended. */
+  /**
+   * Thrown when the calling thread was interrupted; the program and all its processes have ended.
+   */
   public static final class Stopped extends InterruptedException {
     private static final long serialVersionUID = 1L;
 
@@ -100,18 +105,18 @@ public final class Program {
     }
   }
 
-  /** Decides at the deadline about a program that has not ended. */
+  /** Decides whether a program that is still running at its deadline may continue. */
   public interface Judge {
     /** Whether the process has become a service, which keeps running. */
     boolean isService(long pid) throws IOException, InterruptedException;
   }
 
   /**
-   * How to run a program.
+   * Options for running a program.
    *
    * @param launches whether the processes that it started keep running if it ends in time
-   * @param reads whether its output is needed
-   * @param apart whether standard error is kept apart from the output
+   * @param reads whether to capture the output
+   * @param apart whether standard error is captured separately
    * @param script whether it gets the environment of a script
    * @param verbose whether its output may have {@link #LONG_OUTPUT_BYTES_MAX}
    */
@@ -165,7 +170,10 @@ public final class Program {
     checkInterpreter(Path.of(program));
   }
 
-  /** The part of {@link #check} that is the same for every user. */
+  /**
+   * Checks a script's interpreter. This is the part of {@link #check} that does not depend on the
+   * user.
+   */
   public static void checkInterpreter(Path program) throws IOException {
     Optional<Interpreter> unused = Interpreter.of(program);
   }
@@ -202,10 +210,10 @@ public final class Program {
   }
 
   /**
-   * Like {@link #runVerboseScript}.
+   * Runs a script with the larger output limit, and optionally streams its output.
    *
    * @param exact whether the output is the text of a {@link CommandOutput}
-   * @param live gets a copy of the output while the script runs
+   * @param live receives a copy of the output while the script runs
    */
   public static Ended runVerboseScript(
       List<String> command, boolean exact, Optional<LiveOutput> live, long deadlineNanos)
@@ -265,7 +273,7 @@ public final class Program {
   private static Ended script(List<String> command, String input, Terms terms, long deadlineNanos)
       throws IOException, InterruptedException {
     ProgramFile.check(command.get(0));
-    // Checks run too often for more than a look.
+    // Health checks run too often for a full repair, so they repair only a missing home.
     ScriptHome.of(System.getenv())
         .filter(home -> !terms.isCheck() || !Files.exists(home.path()))
         .ifPresent(ScriptHome::repair);
@@ -292,7 +300,7 @@ public final class Program {
     boolean launches = terms.launches();
     LimitMark limit = new LimitMark(ProcessHandle.current().pid(), RUNS.addAndGet(1));
     String mark = limit.agent() + "-" + System.nanoTime() + "-" + limit.run();
-    // A service would keep the limit for its whole life.
+    // Do not mark launched programs: a service would keep the limit for as long as it runs.
     List<String> words = launches ? command : limit.on(command);
     try (WorkFolder folder = launches ? WorkFolder.root() : WorkFolder.fresh()) {
       OutputPipe pipe = start(words, folder.path(), mark, terms);
@@ -336,7 +344,7 @@ public final class Program {
         }
         over = true;
         Stopped stopped = new Stopped(text(output, errors, terms));
-        Thread.interrupted(); // the exception stands for further interrupts too
+        Thread.interrupted(); // Clear the flag: the exception also covers later interrupts.
         throw stopped;
       } finally {
         if (!over) {
@@ -363,7 +371,7 @@ public final class Program {
    * Kills the processes that programs of a killed agent left behind, except those that may keep
    * running.
    *
-   * @return how many
+   * @return the number of killed processes
    */
   public static int endLeftovers() {
     int ended = 0;
@@ -374,7 +382,8 @@ public final class Program {
                   .map(mark -> Long.parseLong(mark.substring(0, mark.indexOf('-'))))
                   .or(() -> LimitMark.of(pid).map(LimitMark::agent))
                   .filter(agent -> ProcessTable.stat(agent).isEmpty())
-                  // In another container the number belongs to another process.
+                  // Skip other containers, where the agent's PID would refer to a different
+                  // process.
                   .isPresent()
               && ProcessTable.isInOurContainer(pid);
       if (orphan && ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false)) {
@@ -406,15 +415,15 @@ public final class Program {
   }
 
   /**
-   * Writes the text to the program. It is short and fits into the pipe, so this does not block; the
-   * program need not read it.
+   * Writes to the program's standard input. The input is short and fits into the pipe, so this does
+   * not block; the program need not read it.
    */
   private static void give(Process process, String input) {
     try (OutputStream pipe = process.getOutputStream()) {
       pipe.write(input.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      // It ended or closed its input before it read everything. Its exit code shows whether that
-      // matters.
+      // The program ended or closed its input before it read everything. Its exit code shows
+      // whether that matters.
       return;
     }
   }

@@ -20,7 +20,7 @@ public final class ProgramFile {
   private ProgramFile() {}
 
   /**
-   * Checks a program.
+   * Checks that a program exists, is executable and is safe to run.
    *
    * @throws IOException if others can change it; the message says what to type
    */
@@ -55,7 +55,7 @@ public final class ProgramFile {
   }
 
   /**
-   * Returns the command so that it runs in a session and process group of its own, if the machine
+   * Wraps the command so that it runs in a session and process group of its own, if the machine
    * supports it.
    */
   static List<String> inOwnSession(List<String> command) {
@@ -65,7 +65,10 @@ public final class ProgramFile {
     return whole;
   }
 
-  /** Runs a short command of the system. If the wait ends early, the command continues. */
+  /**
+   * Returns whether a short system command succeeds. The command is not killed if the wait ends
+   * early.
+   */
   static boolean succeeds(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().clear();
@@ -85,7 +88,7 @@ public final class ProgramFile {
     }
   }
 
-  /** Returns the first of these places that has a program. */
+  /** Returns the first of these paths that is executable. */
   public static Optional<String> find(String... places) {
     return Stream.of(places).filter(place -> Files.isExecutable(Path.of(place))).findFirst();
   }

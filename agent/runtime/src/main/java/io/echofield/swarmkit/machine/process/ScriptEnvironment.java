@@ -11,19 +11,25 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The environment of the scripts and programs that people give a node: what cron sets, and what the
- * command {@code echofield} needs to find that node. The node's other variables may hold secrets.
+ * The environment of user-supplied scripts and programs: what cron sets, and what the command
+ * {@code echofield} needs to find that node. The node's other variables may hold secrets.
  */
 final class ScriptEnvironment {
-  /** These say where a node registers itself. */
+  /** Variables that scripts inherit, because they determine where a node registers itself. */
   private static final List<String> INHERITED = List.of("XDG_RUNTIME_DIR", "ECHOFIELD_RUN");
 
   private static final String ARCHIVE = "ECHOFIELD_CLASS_ARCHIVE";
 
-  /** The launcher and nohup ignore signals, and a shell cannot trap those. From coreutils 8.31. */
+  /**
+   * Command prefix that resets ignored signals; needs coreutils 8.31. The launcher and nohup ignore
+   * signals, which a shell then cannot trap.
+   */
   private static final List<String> WITH_SIGNALS = List.of("/usr/bin/env", "--default-signal");
 
-  /** Tried at the first script, so that a node without scripts starts no process for it. */
+  /**
+   * Lazy holder that tests {@code env --default-signal} at the first script, so that a node without
+   * scripts starts no process for it.
+   */
   private static final class Trial {
     static final boolean RESETS_SIGNALS = ProgramFile.succeeds(WITH_SIGNALS);
   }
@@ -31,9 +37,9 @@ final class ScriptEnvironment {
   private ScriptEnvironment() {}
 
   /**
-   * Returns the variables.
+   * Returns the environment variables for a script.
    *
-   * @param own those of this process
+   * @param own the environment of this process
    */
   static Map<String, String> of(Map<String, String> own) {
     Map<String, String> variables = new TreeMap<>();
@@ -50,7 +56,8 @@ final class ScriptEnvironment {
     if (!isUsual(java)) {
       variables.put("JAVA_HOME", java.toString());
     }
-    // An archive is made in the background, and would be killed at the script's end.
+    // Never create a class archive: that runs in the background and would be killed with the
+    // script.
     variables.put(ARCHIVE, "off".equals(own.get(ARCHIVE)) ? "off" : "use");
     for (String name : INHERITED) {
       if (!own.getOrDefault(name, "").isBlank()) {
@@ -63,14 +70,17 @@ final class ScriptEnvironment {
     return variables;
   }
 
-  /** Returns the command so that it starts with no signal ignored, if the machine supports it. */
+  /** Wraps the command so that it starts with no signal ignored, if the machine supports it. */
   static List<String> withSignals(List<String> command) {
     return Trial.RESETS_SIGNALS && !command.get(0).contains("=")
         ? Stream.concat(WITH_SIGNALS.stream(), command.stream()).toList()
         : command;
   }
 
-  /** sudo may pass on the caller's home, whose files must not configure root's programs. */
+  /**
+   * Returns this user's home. Ignores a {@code HOME} owned by another user: sudo may pass on the
+   * caller's, whose files must not configure root's programs.
+   */
   static String home(Map<String, String> own) {
     return Optional.ofNullable(own.get("HOME"))
         .filter(home -> home.startsWith("/") && ThisUser.owns(Path.of(home)))
@@ -78,7 +88,10 @@ final class ScriptEnvironment {
         .orElse("/");
   }
 
-  /** Whether a script finds this Java without help. An upgrade of Java may remove a named one. */
+  /**
+   * Whether this JVM is the first {@code java} on the search path. {@code JAVA_HOME} is then left
+   * unset, since a Java upgrade may remove that folder.
+   */
   private static boolean isUsual(Path java) {
     Optional<Path> first =
         Stream.of(Program.SEARCH_PATH.split(":"))
@@ -88,7 +101,7 @@ final class ScriptEnvironment {
     try {
       return first.isPresent() && Files.isSameFile(first.get(), java.resolve("bin/java"));
     } catch (IOException e) {
-      return true; // this one is gone
+      return true; // The running JVM has been uninstalled.
     }
   }
 }

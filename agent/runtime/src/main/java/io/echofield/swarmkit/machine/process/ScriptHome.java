@@ -16,26 +16,33 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The home of the service's scripts, which they may empty without harm to the node.
+ * The home directory of the service's scripts, which they may empty without harm to the node.
  *
- * <p>Earlier releases gave them the account's home. What they kept there is moved once, and leaves
- * a link behind. What must stay there, or is put there later, gets a link in the scripts' home.
+ * <p>Earlier releases gave scripts the service account's home. Their files there are moved once and
+ * replaced by symbolic links. Files that must stay there, or are added later, get a symbolic link
+ * in the scripts' home.
  *
- * @param account the home of the service's user, which has the data folder
+ * @param account the home directory of the service account, which contains the data folder
  */
 public record ScriptHome(Path account) {
   private static final String OF_SERVICE = "/var/lib/echofield";
   private static final int DATA_DEPTH_MAX = 3;
   private static final List<String> OF_DATA = List.of("keys", "store");
 
-  /** ssh ignores {@code HOME}; the other lets the command find the node. */
+  /**
+   * Paths that always stay in the account's home and are linked: ssh ignores {@code HOME}, and the
+   * {@code echofield} command finds the node through the state folder.
+   */
   private static final List<String> LINKED = List.of(".ssh", ".local/state/echofield");
 
-  /** Files of {@code echofield-container}. */
+  /** The files that {@code echofield-container} keeps in the account's home. */
   private static final List<String> OF_CONTAINER =
       List.of("config-path", "config.yaml", "data-path", "join-options", "joined", "name", "tmp");
 
-  /** Returns empty unless these are the variables of the service or the container. */
+  /**
+   * Returns the scripts' home if this is the environment of the installed service or the container;
+   * otherwise empty.
+   */
   public static Optional<ScriptHome> of(Map<String, String> environment) {
     boolean applies =
         OF_SERVICE.equals(ScriptEnvironment.home(environment))
@@ -58,7 +65,7 @@ public record ScriptHome(Path account) {
     }
   }
 
-  /** Creates the home and its links again, as far as they are missing. */
+  /** Recreates the home and its symbolic links if they are missing. */
   void repair() {
     fill(account, any -> true);
   }
@@ -70,7 +77,7 @@ public record ScriptHome(Path account) {
       try {
         offer(entry, stays);
       } catch (IOException e) {
-        // The script may be needed because the disk is full. The next one tries again.
+        // Run the script anyway: it may be meant to fix a full disk. The next run retries.
       }
     }
   }
@@ -122,7 +129,10 @@ public record ScriptHome(Path account) {
         || (depth > 0 && entries(folder).anyMatch(one -> hasData(one, depth - 1)));
   }
 
-  /** Returns false for a link, a mount point, or what another user has put there. */
+  /**
+   * Moves a file or folder. Returns false for a symbolic link, a mount point or another user's
+   * file.
+   */
   private static boolean move(Path from, Path to) {
     try {
       if (Files.isSymbolicLink(from) || !ThisUser.owns(from)) {

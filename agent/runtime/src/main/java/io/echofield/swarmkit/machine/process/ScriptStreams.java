@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a script is connected to while it runs.
+ * The optional standard input and live output of a running script.
  *
  * @param input the file with its standard input; only for a {@link ScriptText}
- * @param live gets a copy of its output
+ * @param live receives a copy of the script's output
  */
 public record ScriptStreams(Optional<Path> input, Optional<LiveOutput> live) {
   public static final ScriptStreams NONE = new ScriptStreams(Optional.empty(), Optional.empty());

@@ -17,7 +17,8 @@ public final class ScriptText {
   private static final String NOBODY = "65534";
 
   /**
-   * The pipes are root's, so that user could not open {@code /dev/stdout} or {@code /dev/stderr}.
+   * Shell wrapper that makes the output pipes writable for all. They belong to root, so {@code
+   * nobody} could not otherwise open {@code /dev/stdout} or {@code /dev/stderr}.
    */
   private static final String OPEN_OUTPUT =
       "chmod a+w /proc/self/fd/1 /proc/self/fd/3 3>&2 2>&-; exec \"$@\" </dev/null";
@@ -32,7 +33,7 @@ public final class ScriptText {
   /**
    * Like {@link Program#runVerboseScript}.
    *
-   * @param name of the copy
+   * @param name file name of the temporary copy
    * @param exact whether the output is the text of a {@link CommandOutput}
    */
   public static Program.Ended run(String name, String text, boolean exact, long deadlineNanos)
@@ -40,7 +41,7 @@ public final class ScriptText {
     return run(name, text, exact, ScriptStreams.NONE, deadlineNanos);
   }
 
-  /** The same with input or live output. */
+  /** Runs a script given as a string, with optional standard input and live output. */
   public static Program.Ended run(
       String name, String text, boolean exact, ScriptStreams streams, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -60,7 +61,7 @@ public final class ScriptText {
         List.of(
             setpriv(), "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups", "--no-new-privs");
     List<String> command = new ArrayList<>(List.of(Interpreter.SHELL, "-c", OPEN_OUTPUT, name));
-    // Root's own temporary folder may be closed to that user.
+    // Use /tmp, because root's own temporary folder may be inaccessible to the user nobody.
     WorkFolder copy = WorkFolder.forCopy("/tmp");
     try {
       Path file = copy.write(name, text);
@@ -82,13 +83,17 @@ public final class ScriptText {
     }
   }
 
-  /** Names the interpreter, because all temporary folders may be mounted with noexec. */
+  /**
+   * Returns the command that runs the script. It invokes the interpreter explicitly, because all
+   * temporary folders may be mounted with noexec.
+   */
   private static List<String> command(Path file, ScriptStreams streams) throws IOException {
     List<String> words = new ArrayList<>();
     if (streams.input().isPresent()) {
-      // Not a pipe: if the agent died, the script would take a part of its input for all of it.
+      // Use a file, not a pipe: if the agent died, the script would mistake partial input for
+      // complete input.
       Path input = Files.copy(streams.input().get(), file.resolveSibling(".input"));
-      // The folder keeps all users but the script's out.
+      // The file can be world-readable, because only the script's user can enter the folder.
       Files.setPosixFilePermissions(input, PosixFilePermissions.fromString("r--r--r--"));
       words.addAll(List.of(Interpreter.SHELL, "-c", WITH_INPUT, input.toString()));
     }

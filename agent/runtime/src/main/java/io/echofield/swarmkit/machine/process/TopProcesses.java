@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Finds the processes that use most of this machine. Reports only their names, because arguments
+ * Finds the processes that use the most RAM and CPU. Reports only their names, because arguments
  * may contain secrets.
  */
 public final class TopProcesses {
@@ -20,7 +20,7 @@ public final class TopProcesses {
   /**
    * The resources that one process uses.
    *
-   * @param cpuPercent of one CPU, measured over a moment
+   * @param cpuPercent percentage of one CPU, measured over a short sample
    */
   public record Usage(long pid, String name, long memoryBytes, double cpuPercent) {}
 

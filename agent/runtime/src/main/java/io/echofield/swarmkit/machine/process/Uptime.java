@@ -9,10 +9,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Finds how long the machine has been running, in the time by which the kernel dates processes.
+ * Measures the machine's uptime on the clock that the kernel uses for process start times.
  *
- * <p>That is the start time of a new thread. In some containers, /proc/uptime counts from the
- * container's start, while processes are dated from the machine's. Source: lxcfs(1).
+ * <p>The uptime is read as the start time of a new thread. In some containers, /proc/uptime counts
+ * from the container's start, while processes are dated from the machine's. Source: lxcfs(1).
  */
 public final class Uptime {
   private static final long FIRST_PROCESS = 1;

@@ -28,7 +28,10 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
     return forCopy(System.getProperty("java.io.tmpdir"));
   }
 
-  /** The same, preferably below this folder. */
+  /**
+   * Creates a folder for the copy of a script, below the preferred folder unless programs cannot
+   * run there.
+   */
   static WorkFolder forCopy(String usual) throws IOException {
     Path parent =
         Stream.of(usual, "/var/tmp", "/dev/shm")
@@ -59,7 +62,7 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
     try {
       return create();
     } catch (IOException e) {
-      // The program may be needed because of the full disk.
+      // Run the program anyway: it may be meant to fix the full disk.
       return root();
     }
   }
@@ -71,7 +74,7 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
         FolderRemoval.remove(path);
       }
     } catch (IOException e) {
-      // The rest stays in the system's folder for temporary files, which is cleaned regularly.
+      // Any leftovers stay in the system's folder for temporary files, which is cleaned regularly.
     }
   }
 }

@@ -31,7 +31,10 @@ final class Containers implements ServiceManager {
   private final Path program;
   private final boolean docker;
 
-  /** Main processes of containers, so that checking a running one needs no program. */
+  /**
+   * The main process of each container, cached so that checking a running container starts no
+   * program.
+   */
   private final Map<String, ProcessTable.Stat> known = new ConcurrentHashMap<>();
 
   Containers(Path root, String program) {
@@ -114,19 +117,19 @@ final class Containers implements ServiceManager {
     }
     String id = state.split(" ", 2)[0];
     Path file = root.resolve("var/lib/docker/containers").resolve(id).resolve("config.v2.json");
-    // Without root, or with an engine that has another folder, only the exit code is known.
+    // Without root, or with an engine that uses a custom data folder, only the exit code is known.
     return docker && id.matches("[0-9a-f]{64}") && BY_USER.matcher(KernelFiles.whole(file)).find();
   }
 
   @Override
   public String stop(String name, long deadlineNanos) {
-    // The engine stops it as part of the restart, and kills what remains.
+    // The engine stops the container as part of the restart, and kills what remains.
     return "";
   }
 
   @Override
   public String start(String name, long deadlineNanos) throws IOException, InterruptedException {
-    // Podman has no engine: what runs the container comes from this call.
+    // Podman has no daemon: this call spawns the processes that run the container.
     Program.Ended ended =
         Program.askAndLaunch(
             List.of(program.toString(), "restart", "--time", "5", name), "", deadlineNanos);

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param pidFiles possible paths, the most likely first
  * @param program the program file, if the script names it
  * @param leavesPidFile whether the pid file stays after a stop, as after a crash
- * @param hasStatus whether it can certainly be asked for its {@code status}
+ * @param hasStatus whether the script definitely supports the {@code status} command
  * @param text the script without comments, quotes and backslashes, its variables replaced
  */
 record InitScriptFacts(
@@ -40,7 +40,10 @@ record InitScriptFacts(
           "(?m)^\\s*(?:(?:export|readonly|local)\\s+)?([A-Za-z_]\\w*)="
               + "(\"[^\"\\n]*\"|'[^'\\n]*'|[^\\s;#]*)");
 
-  /** The length of a default is limited, or each open brace would search its whole line. */
+  /**
+   * Matches a variable reference. The length of a default value is limited, or each open brace
+   * would scan its whole line.
+   */
   private static final Pattern USE =
       Pattern.compile("\\$(?:([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)(?::?-([^}\\n]{0,255}+))?\\})");
 
@@ -53,7 +56,10 @@ record InitScriptFacts(
   private static final Pattern REMOVES_FILE =
       Pattern.compile("(?i)--remove-pidfile|\\bkillproc\\s|\\b(?:rm|unlink)\\s[^\\n]*pid");
 
-  /** A file that a start removes was left by the previous stop. */
+  /**
+   * Matches the start section of a script. If that section removes the pid file, the previous stop
+   * must have left it.
+   */
   private static final Pattern START =
       Pattern.compile("(?s)\\bstart\\)\\s.*?;;|\\b(?:\\w+_)?start\\s*\\(\\)\\s*\\{.*?\\n\\}");
 
@@ -61,13 +67,13 @@ record InitScriptFacts(
       Pattern.compile(
           "(?:\\$\\(|`)(?:/usr/bin/)?basename\\s+\"?\\$\\{?0\\}?\"?(?:\\)|`)|\\$\\{0##\\*/\\}");
 
-  /** The time of some searches grows with the square of a line's length. */
+  /** Matches overlong lines, which are truncated because some searches take quadratic time. */
   private static final Pattern LONG_LINE = Pattern.compile("(?m)^(.{4096}).+$");
 
   private static final int DEPTH_MAX = 8;
   private static final int PATH_CHARS_MAX = 4_096;
 
-  /** These become the program that their arguments name, or that a script does. */
+  /** Matches wrappers and shells, which exec the program that their arguments or a script name. */
   private static final Pattern LAUNCHER =
       Pattern.compile(
           "(?:ba|da|k|z|a)?sh|busybox|env|nice|ionice|nohup|setsid|setpriv|su|sudo|runuser|timeout"
@@ -79,8 +85,8 @@ record InitScriptFacts(
   private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
 
   static InitScriptFacts read(String name, String text) {
-    // A crash of the machine may leave zero bytes in a file; no path may have one.
-    // Searches that begin at a line would go through many blank lines again and again.
+    // Remove zero bytes, which a crash may leave and paths must not contain. Collapse blank lines,
+    // which line-anchored searches would scan repeatedly.
     String intact = BLANK_LINES.matcher(text.replace("\0", "")).replaceAll("\n");
     String joined =
         OWN_NAME
@@ -112,7 +118,7 @@ record InitScriptFacts(
     program
         .map(path -> Path.of("/run", base(path) + ".pid"))
         .filter(file -> !files.contains(file))
-        .ifPresent(files::add); // where the helpers of the Linux Standard Base look
+        .ifPresent(files::add); // the default of the LSB helper functions
     return new InitScriptFacts(
         name,
         !named.isEmpty(),
@@ -144,7 +150,9 @@ record InitScriptFacts(
             file -> Pattern.compile(command + "[^\\n;|&]*" + file + "\\b").matcher(text).find());
   }
 
-  /** Stops replacing when the text has grown too much, as by a variable that contains itself. */
+  /**
+   * Expands shell variables. Stops if the text grows too much, as with a self-referencing variable.
+   */
   private static String expand(String text, Map<String, String> variables) {
     AtomicLong room = new AtomicLong(PATH_CHARS_MAX + (long) DEPTH_MAX * text.length());
     String now = text;
@@ -164,8 +172,8 @@ record InitScriptFacts(
   }
 
   /**
-   * Decides by its program whether a process is the service, and not a later one with the same
-   * number.
+   * Decides by its program whether a process is the service, and not another process that reuses
+   * its PID.
    *
    * @param file the program that it runs; empty if that is not visible
    */
@@ -192,7 +200,7 @@ record InitScriptFacts(
     return isOther ? PidFile.Holder.OTHER : PidFile.Holder.UNKNOWN;
   }
 
-  /** Whether a program, such as a shell, may become any other one. */
+  /** Whether a program, such as a shell, may exec any other program. */
   static boolean isLauncher(String program) {
     return is(LAUNCHER, program);
   }
@@ -214,12 +222,14 @@ record InitScriptFacts(
     return program.substring(program.lastIndexOf('/') + 1);
   }
 
-  /** Whether a program is no script, which could become any other program. */
+  /**
+   * Whether a program is an ELF binary rather than a script, which could exec any other program.
+   */
   private static boolean isBinary(String program) {
     try (InputStream file = Files.newInputStream(Path.of(program))) {
       return Arrays.equals(file.readNBytes(ELF.length), ELF);
     } catch (IOException e) {
-      return false; // removed, or not for this user
+      return false; // The file was removed or is unreadable.
     }
   }
 
@@ -227,7 +237,7 @@ record InitScriptFacts(
     try {
       return Path.of(program).toRealPath();
     } catch (IOException e) {
-      // Removed or replaced while it runs: the name itself is compared as well.
+      // The program was removed or replaced while running; compare its unresolved path.
       return Path.of(program);
     }
   }

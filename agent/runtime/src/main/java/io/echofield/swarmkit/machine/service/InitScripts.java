@@ -26,18 +26,20 @@ import java.util.stream.Stream;
 /**
  * Manages services that are run by a script in /etc/init.d.
  *
- * <p>A service whose process is known costs no program. Else its script is asked for its status.
- * But only the pid file distinguishes a crash from a stop on purpose: the script removes it, and a
- * killed service leaves it. Its number may belong to another program by now, which most scripts
- * take for the service.
+ * <p>If a service's process is known, no program is run. Otherwise the script is called with {@code
+ * status}. Only the pid file distinguishes a crash from an intended stop: the script removes it,
+ * whereas a killed service leaves it. The PID may since have been reused by another program, which
+ * most scripts mistake for the service.
  */
 final class InitScripts implements ServiceManager {
   private static final long START_MILLIS_MAX = TimeUnit.MINUTES.toMillis(2);
 
-  /** Longest time to learn what a failed start prints. */
+  /** Timeout for repeating a failed start to capture its output. */
   private static final long AGAIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-  /** Part of the time for a start that is reserved for checking the result. */
+  /**
+   * Divisor that gives the share of the start timeout which is reserved for checking the result.
+   */
   private static final int LOOKS_PART = 8;
 
   private static final DateTimeFormatter TIME =
@@ -65,7 +67,9 @@ final class InitScripts implements ServiceManager {
 
   private record Known(String mark, InitScriptFacts facts) {}
 
-  /** {@code asks}: whether a look may run a script for its {@code status}. */
+  /**
+   * Creates the manager. If {@code asks} is false, it never runs a script's {@code status} command.
+   */
   InitScripts(Path root, boolean asks) {
     this.root = root;
     this.asks = asks;
@@ -93,7 +97,7 @@ final class InitScripts implements ServiceManager {
       throws IOException, InterruptedException {
     InitScriptFacts facts = facts(name, script);
     Service known = known(name, facts);
-    // Most scripts only look whether any process has the number, even a zombie.
+    // Most scripts only check whether any process has the PID, even a zombie.
     if (isFound(known) || !facts.hasStatus() || isNumberInUse(facts)) {
       return known;
     }
@@ -103,7 +107,7 @@ final class InitScripts implements ServiceManager {
           : known;
     }
     Service asked = asked(known, script, deadlineNanos);
-    // It may have started meanwhile.
+    // The service may have started in the meantime.
     Service again = asked.life() == Service.Life.RUNS ? known(name, facts) : asked;
     return isFound(again) ? again : asked;
   }
@@ -146,12 +150,12 @@ final class InitScripts implements ServiceManager {
   /**
    * Returns the state according to the script itself.
    *
-   * @param seen the state by its pid file, as far as there is one
+   * @param seen the state according to the pid file, if there is one
    */
   private Service asked(Service seen, Path script, long deadlineNanos)
       throws IOException, InterruptedException {
     long now = System.nanoTime();
-    // A script that hangs must leave time for a request to the service.
+    // Use half of the remaining time, so that a hung script leaves time to probe the service.
     ScriptStatus status = ScriptStatus.ask(script, now + (deadlineNanos - now) / 2);
     String name = seen.name();
     boolean isUnseen = seen.life() == Service.Life.UNSEEN;
@@ -202,7 +206,7 @@ final class InitScripts implements ServiceManager {
       if (words.isPresent()) {
         throw new IOException(failed(script, ended) + Texts.afterColon(words.get()));
       }
-      // It only needed a moment.
+      // The failure was transient, so start the service again.
       putOldPidFilesAside(name);
       ended = launch(name, script, begun, deadlineNanos, end);
     }
@@ -228,10 +232,11 @@ final class InitScripts implements ServiceManager {
   }
 
   /**
-   * Returns what the script says about its failed start: nobody could read that before, because the
-   * service would have inherited the output. So it starts once more, and what it starts is ended.
+   * Repeats a failed start to capture its output, and kills any process that it starts. The first
+   * attempt's output was discarded, because the service would have inherited the pipe.
    *
-   * @return its words, perhaps none; empty if it does not fail again
+   * @return the script's message, possibly an empty string; an empty Optional if the start does not
+   *     fail again
    */
   private Optional<String> whyNot(String name, Path script, long endNanos)
       throws IOException, InterruptedException {
@@ -249,14 +254,14 @@ final class InitScripts implements ServiceManager {
     return script + " start failed with exit code " + start.exit();
   }
 
-  /** Whether a start that does not return has become the service, or waits for its end. */
+  /** Whether a start command that has not returned is running the service in the foreground. */
   private boolean isService(String name, Path script, long pid, long begunNanos, long deadlineNanos)
       throws IOException, InterruptedException {
     Service service = seen(name, script, deadlineNanos);
     if (service.life() == Service.Life.RUNS || service.life() == Service.Life.DOWN) {
       return service.life() == Service.Life.RUNS;
     }
-    // A script that only waits starts one short program after the other.
+    // Look for a long-lived child: a script that is merely waiting runs only short programs.
     long longMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos) / 2;
     boolean runs =
         ProcessTable.stats(ProcessTable.family(pid)).stream()
@@ -271,12 +276,12 @@ final class InitScripts implements ServiceManager {
   }
 
   /**
-   * Renames the pid file of a service that has no process, so that people still find it and the
-   * service's script does not. Some scripts would end whatever process has the number now; others
-   * take a zombie for the running service and start nothing.
+   * Renames the stale pid file of a service, so that users can still find it but the script cannot.
+   * Some scripts would kill whichever process now has the PID; others mistake a zombie for the
+   * running service and start nothing.
    *
-   * @return what people should know about it; empty unless another program has the number
-   * @throws IOException if that is impossible; then the script must not be called
+   * @return a note for the user; empty unless another program has reused the PID
+   * @throws IOException if the file cannot be renamed; the script must then not be run
    */
   String putOldPidFilesAside(String name) throws IOException {
     InitScriptFacts facts = facts(name, folder.resolve(name));
@@ -287,7 +292,7 @@ final class InitScripts implements ServiceManager {
     Optional<Long> number = old.get().number();
     boolean isTaken = old.get().process().filter(process -> !process.isDead()).isPresent();
     for (PidFile file : pidFiles(facts).toList()) {
-      // Two names may lead to one file.
+      // Two paths may refer to the same file.
       if (Files.exists(file.path()) && file.number().equals(number)) {
         move(file);
       }
@@ -329,7 +334,7 @@ final class InitScripts implements ServiceManager {
     return facts;
   }
 
-  /** Returns a text that changes with the file. */
+  /** Returns a fingerprint made of the file's modification time and size. */
   private static String mark(Path path) {
     File file = path.toFile();
     return file.lastModified() + ":" + file.length() + ";";
@@ -355,7 +360,7 @@ final class InitScripts implements ServiceManager {
   }
 
   /**
-   * Returns the state according to the pid file; without processes if the number belongs to another
+   * Returns the state according to the pid file; without processes if the PID belongs to another
    * program.
    */
   private Service named(String name, PidFile file, InitScriptFacts facts) throws IOException {
@@ -390,7 +395,7 @@ final class InitScripts implements ServiceManager {
     };
   }
 
-  /** Decides by what it runs whether a process is the service. */
+  /** Decides from a process's executable and arguments whether it is the service. */
   private PidFile.Holder byProgram(String name, ProcessTable.Stat process, InitScriptFacts facts) {
     PidFile.Holder holder =
         facts.holder(
@@ -405,8 +410,8 @@ final class InitScripts implements ServiceManager {
   }
 
   /**
-   * Returns the program of a process, without its version; empty if it may become another one. A
-   * shell may prepare things for minutes before it starts the service in its own place.
+   * Returns the program name of a process without its version; empty for a launcher, which may
+   * still exec another program. A shell may run for minutes before it execs the service.
    */
   private static Optional<String> lasting(ProcessTable.Stat process) {
     return ProcessTable.program(process.pid())
@@ -415,7 +420,7 @@ final class InitScripts implements ServiceManager {
         .map(program -> program.replaceFirst("(?<=.)[-.0-9]+$", ""));
   }
 
-  /** Says that another program has the number of the service's process. */
+  /** Returns the message for a service whose PID was reused by another program. */
   private String taken(String name, ProcessTable.Stat other, InitScriptFacts facts) {
     String program =
         facts.program().map(InitScriptFacts::base).or(() -> last.program(name)).orElse(name);
@@ -446,7 +451,8 @@ final class InitScripts implements ServiceManager {
   }
 
   /**
-   * Whether a start has been running for so long that it will not return, or left a loop behind.
+   * Whether a start command has been running for so long that it will not return, or left a loop
+   * behind.
    */
   private static boolean isLasting(long pid) {
     return ProcessTable.stat(pid)

@@ -16,18 +16,21 @@ import java.util.stream.Stream;
  * of the clock, can make a pid file useless while the service still runs.
  *
  * <p>Stored in files below /run, so that they survive a restart of the agent but not of the
- * machine. Any thread and process.
+ * machine. Safe for use by multiple threads and processes.
  */
 final class LastProcesses {
   private final Path folder;
   private final Map<String, String> own = new ConcurrentHashMap<>();
 
-  /** {@code folder}: below /run, one for each kind of note. */
+  /** Creates a store in the given subfolder of /run. Each kind of record needs its own folder. */
   LastProcesses(Path root, String folder) {
     this.folder = root.resolve("run").resolve(folder);
   }
 
-  /** {@code program}: what it runs; empty if unknown, or if it may still become another one. */
+  /**
+   * Records a service's main process. {@code program} is empty if it is unknown, or if the process
+   * may still exec another one.
+   */
   void note(String name, ProcessTable.Stat process, Optional<String> program) {
     String note = process.pid() + " " + process.startTicks() + "\n" + program.orElse("") + "\n";
     if (note.equals(own.put(name, note)) || note.equals(stored(name))) {
@@ -37,7 +40,7 @@ final class LastProcesses {
       Files.createDirectories(folder);
       Files.writeString(folder.resolve(name), note, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      // Only root may write there. For other users the note lasts as long as this program.
+      // Only root may write to /run. For other users, the record is kept only in memory.
       return;
     }
   }
@@ -58,7 +61,10 @@ final class LastProcesses {
         .findFirst();
   }
 
-  /** Another process, such as the one that restarts services, may know more. */
+  /**
+   * Returns the in-memory and the stored record. Another process, such as the one that restarts
+   * services, may have stored a newer one.
+   */
   private Stream<String> notes(String name) {
     return Stream.of(own.getOrDefault(name, ""), stored(name));
   }

@@ -40,9 +40,11 @@ public final class ManagedUnits {
   private ManagedUnits() {}
 
   /**
-   * Returns why nobody should be advised to accept restarts of a unit.
+   * Returns why users should not be advised to allow restarts of a unit; empty if it is not known
+   * to be dangerous.
    *
-   * @param refusal what its machine has said about it, or nothing; else only the name counts
+   * @param refusal the reason for which the unit's machine refused it; if empty, only the name is
+   *     checked
    */
   public static Optional<String> danger(String name, String refusal) {
     String id = name.matches(".*\\.(service|target)") ? name : name + ".service";
@@ -56,9 +58,9 @@ public final class ManagedUnits {
   }
 
   /**
-   * Returns the one name that a covered service has under all its aliases.
+   * Checks that {@code repairs=*} covers a service, and returns its canonical name.
    *
-   * @param root contains usr/bin/systemctl
+   * @param root the directory that contains usr/bin/systemctl
    * @throws IOException with the reason, if the service is not covered
    */
   public static String require(Path root, String name, long deadlineNanos)

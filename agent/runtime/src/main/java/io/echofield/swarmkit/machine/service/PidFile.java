@@ -11,28 +11,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The file in which an init script finds its service's process again.
+ * The pid file of a service that an init script runs.
  *
- * <p>Its number may belong to another process by now, and the service may have another name: a
- * wrapper becomes the program that it starts, and some daemons rename themselves.
+ * <p>The PID may have been reused, and the service may run under another name: a wrapper execs the
+ * program that it starts, and some daemons rename themselves.
  */
 record PidFile(Path path) {
   private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
   private static final int OTHERS_WRITE = 0002;
 
-  /** To what the number in the file belongs. */
+  /** Which process the PID in the file belongs to. */
   enum Holder {
     SERVICE,
     OTHER,
     UNKNOWN
   }
 
-  /** Returns the process that has the number now, even a zombie; empty if there is none. */
+  /** Returns the process that has the PID now, even a zombie; empty if there is none. */
   Optional<ProcessTable.Stat> process() throws IOException {
     return number().flatMap(ProcessTable::stat);
   }
 
-  /** Returns the number; empty if the file contains none. */
+  /** Returns the PID; empty if the file contains none. */
   Optional<Long> number() throws IOException {
     String text = Files.readString(path, StandardCharsets.ISO_8859_1);
     return text.lines()
@@ -43,16 +43,17 @@ record PidFile(Path path) {
   }
 
   /**
-   * Decides whether the living process with this number is the service.
+   * Decides whether the live process with this PID is the service.
    *
-   * @param byProgram the same, judged only by the program that it runs
+   * @param byProgram the verdict based only on the program that the process runs
    */
   Holder holder(ProcessTable.Stat process, Holder byProgram) throws IOException {
     if (isAboveUs(process)) {
       return byProgram == Holder.SERVICE ? Holder.SERVICE : Holder.UNKNOWN;
     }
     Holder byTime = byTime(process);
-    // A process that began too late, or runs another program, is another one in any case.
+    // A process that started after the file was written, or runs another program, is never the
+    // service.
     Holder holder = byTime == Holder.OTHER || byProgram == Holder.UNKNOWN ? byTime : byProgram;
     return holder != Holder.SERVICE || byProgram == Holder.SERVICE || isTrusted(process)
         ? holder
@@ -72,7 +73,7 @@ record PidFile(Path path) {
         .holder();
   }
 
-  /** Explains why that cannot be decided. */
+  /** Explains why the process cannot be identified as the service. */
   String doubt(ProcessTable.Stat process) throws IOException {
     if (isAboveUs(process)) {
       return "it runs this agent";
@@ -81,8 +82,8 @@ record PidFile(Path path) {
   }
 
   /**
-   * Whether its writer could end the process anyway. Else a service without rights could have any
-   * process killed: start-stop-daemon refuses such files as well.
+   * Whether every user who can write the file could kill the process anyway. Otherwise an
+   * unprivileged service could have any process killed; start-stop-daemon refuses such files too.
    */
   private boolean isTrusted(ProcessTable.Stat process) throws IOException {
     Map<String, Object> rights = Files.readAttributes(path, "unix:uid,mode");
@@ -92,8 +93,8 @@ record PidFile(Path path) {
   }
 
   /**
-   * Whether this agent runs below the process. The first process and perhaps a shell are above it,
-   * and neither is a service.
+   * Whether the process is this agent or one of its ancestors, such as init or a shell, which are
+   * not services.
    */
   private static boolean isAboveUs(ProcessTable.Stat process) {
     ProcessHandle us = ProcessHandle.current();

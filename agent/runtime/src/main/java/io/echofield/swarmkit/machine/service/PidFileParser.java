@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The pid files that an init script uses, by its settings, options and commands.
+ * Finds the pid files of an init script from its variables, options and commands.
  *
- * <p>Forms of public scripts: {@code echo $! >FILE}, {@code >|}, {@code >>}, {@code tee}, {@code
- * $$} before an {@code exec}, {@code kill $(cat FILE)}, {@code pkill -F}.
+ * <p>Recognises these idioms from published scripts: {@code echo $! >FILE}, {@code >|}, {@code >>},
+ * {@code tee}, {@code $$} before an {@code exec}, {@code kill $(cat FILE)}, {@code pkill -F}.
  *
  * @param text the script without comments, quotes and backslashes, its variables replaced
  */
@@ -24,7 +24,7 @@ record PidFileParser(Map<String, String> variables, String comments, String text
   private static final Pattern OPTION =
       Pattern.compile("\\s(?:-p\\s*|--?[\\w.-]*pid[\\w-]*(?:=|\\s+))(/[^\\s;]+)");
 
-  /** Of a program that was just started, or of the script that becomes one. */
+  /** Matches a command that writes {@code $!} or {@code $$} to a file. */
   private static final Pattern OWN_NUMBER = Pattern.compile("\\$(?:[!$]|\\{[!$]\\})" + INTO + FILE);
 
   private static final Pattern WRITTEN = Pattern.compile("(?<![0-9&<>])" + INTO + FILE);
@@ -33,7 +33,10 @@ record PidFileParser(Map<String, String> variables, String comments, String text
           "(?:\\b(?:cat|head|rm|unlink|pkill|pgrep)\\s|(?<!<)<(?!<))\\s*([^\\n;|&()<>`]+)");
   private static final Pattern IN_FOLDER = Pattern.compile("\\bcd\\s+(/[^\\s;|&()]*)");
 
-  /** These options mean no pid file; and to signal another program is not to be it. */
+  /**
+   * Matches commands to ignore: those whose options do not name a pid file, and those that only
+   * signal another program.
+   */
   private static final Pattern OTHER =
       Pattern.compile(
           "\\b(?:(?:mkdir|cp|install)\\s|kill\\s+-(?:s\\s*)?(?:SIG)?(?:0|1|10|12|HUP|USR[12])\\b)"

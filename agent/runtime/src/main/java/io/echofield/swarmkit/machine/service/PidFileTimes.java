@@ -4,19 +4,19 @@ import io.echofield.swarmkit.machine.service.PidFile.Holder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Distinguishes a service's process from a later one with the same number: the service started
- * before its number was written to the file, the other one after that.
+ * Detects PID reuse from timestamps: the service started before its pid file was written, whereas a
+ * process that reuses the PID started afterwards.
  *
- * <p>The kernel counts a process's start from its own, but a file has the time of the wall clock. A
- * board without a battery-backed clock sets it forward by days when it finds a network, and then
- * the order may be unknown.
+ * <p>The kernel measures a process's start time from boot, but a file has the time of the wall
+ * clock. A board without a battery-backed clock sets it forward by days when it finds a network,
+ * and then the order may be unknown.
  *
  * @param writtenMillis when the pid file was written, by the wall clock
- * @param isOfThisBoot whether the file cannot be older than the machine's start
- * @param startMillis of the process, since the machine's start
- * @param nowMillis the wall clock
- * @param bootMillis the machine's start by the wall clock as it is set now
- * @param firstBootMillis the same by the clock as it was set when /proc was mounted
+ * @param isOfThisBoot whether the file must have been written since boot
+ * @param startMillis start time of the process since boot
+ * @param nowMillis the current wall-clock time
+ * @param bootMillis boot time according to the current wall clock
+ * @param firstBootMillis boot time according to the wall clock when /proc was mounted
  */
 record PidFileTimes(
     long writtenMillis,
@@ -25,10 +25,13 @@ record PidFileTimes(
     long nowMillis,
     long bootMillis,
     long firstBootMillis) {
-  /** Numbers are reused after 32,768 processes at the earliest, which takes longer than this. */
+  /**
+   * Tolerance for comparing timestamps. PIDs are reused after 32,768 processes at the earliest,
+   * which takes longer than this.
+   */
   private static final long TOLERANCE_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
-  /** No number is reused within this time after the machine's start. */
+  /** Time after boot within which no PID is assumed to be reused. */
   private static final long FIRST_NUMBERS_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
   Holder holder() {
@@ -42,9 +45,7 @@ record PidFileTimes(
     return isOfThisBoot && startMillis < FIRST_NUMBERS_MILLIS ? Holder.SERVICE : Holder.UNKNOWN;
   }
 
-  /**
-   * Whether the process started before the file was written, assuming this start of the machine.
-   */
+  /** Whether the process started before the file was written, assuming the given boot time. */
   private boolean isBefore(long machineStartMillis) {
     return machineStartMillis + startMillis <= writtenMillis + TOLERANCE_MILLIS;
   }

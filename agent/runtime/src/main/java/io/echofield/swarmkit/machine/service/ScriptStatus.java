@@ -11,20 +11,26 @@ import java.util.regex.Pattern;
 /**
  * The answer of an init script to {@code status}.
  *
- * @param words what it printed last; may be empty
+ * @param words the last line that the script printed; may be empty
  */
 record ScriptStatus(Answer answer, String words) {
-  /** Greater exit codes say nothing. Source: Linux Standard Base 5, section 22.2. */
+  /**
+   * The exit code for "not running". Higher codes give no status. Source: Linux Standard Base 5,
+   * section 22.2.
+   */
   private static final int NOT_RUNNING = 3;
 
-  /** Many scripts print this and still return exit code 0. */
+  /**
+   * Matches output that reports a stopped service. Many scripts print it and still exit with code
+   * 0.
+   */
   private static final Pattern SAYS_STOPPED =
       Pattern.compile("(?i)\\b(?:not (?:running|active|started)|stopped|inactive|is down|dead)\\b");
 
   private static final Pattern SAYS_CRASHED =
       Pattern.compile("(?i)\\b(?:dead(?:,| but)|crashed|died)\\b");
 
-  /** The script does not know the word, or does not answer this user. */
+  /** Matches the output of a script that does not support {@code status} or requires root. */
   private static final Pattern SAYS_NOTHING =
       Pattern.compile("(?im)^\\W*usage:|\\bpermission denied\\b|\\b(?:as|be) root\\b");
 
@@ -32,17 +38,18 @@ record ScriptStatus(Answer answer, String words) {
   private static final int WORDS_LENGTH_MAX = 80;
 
   /**
-   * Without this, Debian's helpers ask systemd, which takes a crashed service for a running one.
+   * Command prefix that stops Debian's helpers from delegating to systemd, which reports a crashed
+   * service as running.
    */
   private static final List<String> ASK_YOURSELF =
       List.of("/usr/bin/env", "SYSTEMCTL_SKIP_REDIRECT=1");
 
-  /** What an answer means. */
+  /** The service state that a script reported. */
   enum Answer {
     RUNS,
-    /** It ended well and printed nothing, as many do whose service is switched off. */
+    /** The script succeeded without output, as many do if their service is disabled. */
     SILENT,
-    /** It does not run, for whatever reason. */
+    /** The service is not running, for any reason. */
     RUNS_NOT,
     CRASHED,
     NONE
@@ -71,13 +78,13 @@ record ScriptStatus(Answer answer, String words) {
     return output.isBlank() ? Answer.SILENT : Answer.RUNS;
   }
 
-  /** Returns what a script printed last, short enough for a reason. */
+  /** Returns the last line of a script's output, truncated for use in a message. */
   static String words(Program.Ended ended) {
     String line = COLOUR.matcher(ended.lastLine()).replaceAll("");
     return line.substring(0, Math.min(WORDS_LENGTH_MAX, line.length()));
   }
 
-  /** Returns the words for people, or other ones if there are none. */
+  /** Returns a message that quotes the script's output, or the fallback if there was none. */
   String saysOr(String otherwise) {
     return words.isEmpty() ? otherwise : "its script says: " + words;
   }

@@ -7,14 +7,14 @@ import java.util.Optional;
 /**
  * A service of this machine and its state at one moment.
  *
- * @param name as requested
- * @param kind what runs it
+ * @param name the name by which the service was looked up
+ * @param kind the kind of service manager that runs it
  * @param pids its living processes, the main one first; may be empty although it runs, because some
  *     services only set something up and end
  * @param ageMillis how long its main process has been running; 0 if there is none
- * @param reason for its state, in a few words
- * @param loop how often its manager restarted it lately; empty if that is no sign of a fault. A
- *     service with such a sign has no more time to start: it works now or not
+ * @param reason a short explanation of the state
+ * @param loop describes recent restarts by its manager if they suggest a restart loop; otherwise
+ *     empty. Such a service gets no start-up grace period
  */
 public record Service(
     String name,
@@ -28,7 +28,7 @@ public record Service(
     pids = List.copyOf(pids);
   }
 
-  /** A service that is not restarted again and again. */
+  /** Creates the state of a service that is not in a restart loop. */
   public Service(
       String name, Kind kind, Life life, List<Long> pids, long ageMillis, String reason) {
     this(name, kind, life, pids, ageMillis, reason, Optional.empty());
@@ -38,7 +38,7 @@ public record Service(
     return new Service(name, kind, life, pids, ageMillis, reason, otherLoop);
   }
 
-  /** What runs a service. */
+  /** The kind of service manager that runs a service. */
   public enum Kind {
     UNIT("systemd unit"),
     INIT_SCRIPT("init script"),
@@ -50,7 +50,7 @@ public record Service(
       this.words = words;
     }
 
-    /** Returns the kind in words for people. */
+    /** Returns the display name of this kind. */
     public String words() {
       return words;
     }
@@ -59,19 +59,25 @@ public record Service(
   /** The state of a service. */
   public enum Life {
     RUNS,
-    /** It is starting: too early to judge. */
+    /** The service is starting, so its health is not known yet. */
     STARTING,
-    /** It was stopped in the ordinary way, or never started. */
+    /** The service was stopped normally, or never started. */
     STOPPED,
-    /** It has no process, as intended: a connection or a changed file starts it. */
+    /** The service has no process, as intended: socket or path activation starts it. */
     IDLE,
-    /** It should run but does not: it was killed, failed, or is halted by a signal. */
+    /** The service should be running, but was killed, has failed or is suspended by a signal. */
     DOWN,
-    /** The same, but a request proves nothing: it fails again and again, or would be started. */
+    /**
+     * Like {@link #DOWN}, but a successful request proves nothing: the service keeps failing, or
+     * the request would start it.
+     */
     FAILING,
-    /** Its pid file names a process that may be a different one. */
+    /** The pid file names a process that may not be the service. */
     UNKNOWN,
-    /** Its script does not report whether it runs: only its work can be checked. */
+    /**
+     * The init script does not report whether the service runs, so only its function can be
+     * checked.
+     */
     UNSEEN
   }
 

@@ -14,25 +14,28 @@ import java.util.stream.Stream;
 /**
  * Reads the log of a service: from the journal, or from the engine of its container.
  *
- * @param root contains run and usr
+ * @param root the directory that contains run and usr
  */
 public record ServiceLog(Path root) {
-  /** As many lines as {@link Program#LONG_OUTPUT_BYTES_MAX} can hold. */
+  /** Maximum number of log lines: as many as {@link Program#LONG_OUTPUT_BYTES_MAX} can hold. */
   public static final int LINES_MAX = 100_000;
 
   private static final int REPORT_LINES = 50;
 
-  /** A repair does not wait longer for its report. */
+  /** Maximum time that a repair waits for its report. */
   private static final long REPORT_SECONDS_MAX = 3;
 
-  /** Releases of systemd differ in the colon of the offset. */
+  /**
+   * Matches the timestamp of a journal entry. The colon in the UTC offset depends on the systemd
+   * version.
+   */
   private static final Pattern ENTRY_TIME =
       Pattern.compile("(?m)^([0-9-]{10}T[0-9:]{8}[+-][0-9]{2}):?([0-9]{2}) ");
 
   /**
-   * Returns the last lines.
+   * Returns the last lines of a service's log.
    *
-   * @param sinceSeconds since 1970; 0: all
+   * @param sinceSeconds earliest time in epoch seconds; 0 for no limit
    * @throws IOException with the reason, if there is no log or it cannot be read
    */
   public String lines(String name, long sinceSeconds, int lines, long deadlineNanos)
@@ -55,8 +58,9 @@ public record ServiceLog(Path root) {
       return last(
           lines, run(name, engine(name, sinceSeconds, lines, deadlineNanos), deadlineNanos));
     }
-    // With both options, journalctl 252 prints the first lines of that time instead of the last.
-    // If the last lines reach back too far, that time has fewer, so neither call reads many.
+    // Given both --lines and --since, journalctl 252 prints the first lines of the period instead
+    // of the last. So try --lines first. If those reach back too far, the period has fewer lines,
+    // and neither call reads many.
     boolean byLines = sinceSeconds == 0 || lines < LINES_MAX;
     String text = byLines ? run(name, journal(name, "--lines=" + lines), deadlineNanos) : "";
     if (sinceSeconds > 0 && firstSeconds(text) < sinceSeconds) {
@@ -125,14 +129,17 @@ public record ServiceLog(Path root) {
         name);
   }
 
-  /** Returns the state and the last lines of a service, as far as they can be read in a moment. */
+  /**
+   * Returns the state and the last lines of a service, as far as they can be read within a few
+   * seconds.
+   */
   public String report(String name) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(REPORT_SECONDS_MAX);
     StringBuilder text = new StringBuilder("--- service " + name + "\n");
     try {
       Optional<Service> service = look(name, deadline);
       if (service.isEmpty()) {
-        return ""; // such as a network interface
+        return ""; // The name is not a service; it may be a network interface.
       }
       text.append(service.get().kind().words()).append(": ").append(service.get().reason());
       text.append("\n--- its last log lines\n");

@@ -9,7 +9,7 @@ interface ServiceManager {
   /** Returns the state of a service; empty if this manager does not know it. */
   Optional<Service> look(String name, long deadlineNanos) throws IOException, InterruptedException;
 
-  /** Like {@link #look}, but does not conclude from a remembered process that the service runs. */
+  /** Like {@link #look}, but always queries the manager instead of relying on a cached process. */
   default Optional<Service> ask(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     return look(name, deadlineNanos);
@@ -23,21 +23,21 @@ interface ServiceManager {
     return false;
   }
 
-  /** Notes what else will end with the service, so that {@link #start} starts that too. */
+  /** Records the units that will stop with the service, so that {@link #start} starts them too. */
   default void prepareRestart(String name, long deadlineNanos)
       throws IOException, InterruptedException {}
 
   /**
    * Asks the service to end; returns at the deadline at the latest.
    *
-   * @return what people should know about it; usually empty
+   * @return a note for the user; usually empty
    */
   String stop(String name, long deadlineNanos) throws IOException, InterruptedException;
 
   /**
    * Starts a service, even if it failed so often that its manager has given up.
    *
-   * @return what people should change although it was started; usually empty
+   * @return advice for the user despite the successful start; usually empty
    */
   String start(String name, long deadlineNanos) throws IOException, InterruptedException;
 }

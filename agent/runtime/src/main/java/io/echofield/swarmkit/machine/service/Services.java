@@ -14,25 +14,28 @@ import java.util.stream.Stream;
 
 /**
  * Finds and restarts the services of this machine by name, whether systemd, an init script, Docker
- * or Podman runs them. The managers are tried in this order. Any thread.
+ * or Podman runs them. The managers are tried in this order. Thread-safe.
  *
  * <p>Checking a running service reads a few files of /proc. Only for a service in trouble may it
  * run a program.
  */
 public final class Services {
-  /** A process that has done no work for this long since the request to end is killed. */
+  /** Time without CPU activity after which a stopping process is killed. */
   static final long IDLE_MILLIS_MAX = 5_000;
 
-  /** A main process that has done no work for this long is asked to end once more. */
+  /** Time without CPU activity after which a stopping main process is sent SIGTERM. */
   private static final long ASK_IDLE_MILLIS = 1_000;
 
-  /** The same for a process that still works: the first request may not have reached it. */
+  /**
+   * Time after which even a busy main process is sent SIGTERM, in case the first stop request did
+   * not reach it.
+   */
   private static final long ASK_MILLIS = 10_000;
 
-  /** Longest time to end for a process that still works, such as a database that writes. */
+  /** Maximum shutdown time of a busy process, such as a database that is still writing. */
   static final long STOP_MILLIS_MAX = 25_000;
 
-  /** Longest time until a started service must have a process. */
+  /** Maximum time for a started service to come up. */
   private static final long SHOW_MILLIS_MAX = 5_000;
 
   private static final long PAUSE_MILLIS = 50;
@@ -42,15 +45,15 @@ public final class Services {
   private final List<ServiceManager> managers;
   private final UnfinishedRestarts unfinished;
 
-  /** Uses the services of this machine. */
+  /** Creates an instance for this machine's services. */
   public Services() {
     this(Path.of("/"));
   }
 
   /**
-   * Uses the services and programs below another folder.
+   * Creates an instance for the services and programs under another root directory.
    *
-   * @param root contains etc, run, sys and usr
+   * @param root the directory that contains etc, run, sys and usr
    */
   public Services(Path root) {
     this(root, new InitScripts(root, true));
@@ -68,8 +71,8 @@ public final class Services {
   }
 
   /**
-   * Returns the same services for a look that runs no init script. What only a script could tell is
-   * unknown then.
+   * Returns an instance whose status checks never run an init script. A state that only the script
+   * could report is then unknown.
    */
   public Services withoutAskingScripts() {
     return new Services(root, new InitScripts(root, false));
@@ -90,7 +93,10 @@ public final class Services {
     return state(name, false, deadlineNanos);
   }
 
-  /** Like {@link #look}, but also asks about a service whose process lives: it may be stopping. */
+  /**
+   * Like {@link #look}, but queries the manager even if the service's process is alive, since it
+   * may be stopping.
+   */
   public Optional<Service> ask(String name, long deadlineNanos)
       throws IOException, InterruptedException {
     return isLegalName(name) ? state(name, true, deadlineNanos) : Optional.empty();
@@ -138,14 +144,14 @@ public final class Services {
   }
 
   /**
-   * Returns the memory of all its processes in bytes: what each has alone, plus the largest shared
-   * part.
+   * Returns the RAM of a service in bytes: the private memory of each process, plus the largest
+   * shared part.
    */
   public static long memoryBytes(Service service) {
     return ProcessTable.memoryBytes(service.pids());
   }
 
-  /** Returns the processor time that its living processes have used so far. */
+  /** Returns the CPU time that the service's live processes have used so far. */
   public static long cpuMillis(Service service) {
     return ProcessTable.TICK_MILLIS
         * ProcessTable.stats(service.pids()).stream().mapToLong(ProcessTable.Stat::cpuTicks).sum();
@@ -154,8 +160,8 @@ public final class Services {
   /**
    * The result of a restart.
    *
-   * @param service its state now
-   * @param remark what people should know or change; usually empty
+   * @param service the service's state after the restart
+   * @param remark a note or advice for the user; usually empty
    */
   public record Restarted(Service service, String remark) {}
 
@@ -196,11 +202,11 @@ public final class Services {
   }
 
   /**
-   * Ends the processes. One that does no work is killed, because a halted process does not even
-   * receive the request to end. Before that it is asked once more, since its manager may not have
-   * found it.
+   * Stops the service's processes. An idle process is killed, because a suspended one never handles
+   * the stop request. The main process is sent SIGTERM first, since its manager may not have found
+   * it.
    *
-   * @return what people should know about it; usually empty
+   * @return a note for the user; usually empty
    */
   private static String stop(
       ServiceManager manager, String name, List<ProcessTable.Stat> old, long deadlineNanos)

@@ -8,16 +8,20 @@ import java.util.regex.Pattern;
 /**
  * Recognises init scripts that certainly have the command {@code status}.
  *
- * <p>Others must not be called with it: some start their service at every word except {@code stop},
- * or pass the word on to a program that does. So whatever is unclear here counts as no status.
+ * <p>Other scripts must not be called with {@code status}: some start their service for any
+ * argument except {@code stop}, or pass it to a program that does. So in case of doubt, the command
+ * is treated as unsupported.
  */
 final class StatusCommand {
-  /** These run the script and have the command themselves. */
+  /** Matches the {@code #!} line of interpreters that implement {@code status} themselves. */
   private static final Pattern RUN_BY =
       Pattern.compile(
           "\\A#!\\s*(?:\\S*/env\\s+)?(?:/lib/init/init-d-script|(?:/usr)?/sbin/openrc-run)\\s");
 
-  /** The same helper of Debian in the form for systems that need a shell in the first line. */
+  /**
+   * Matches a line that sources Debian's {@code init-d-script}, as on systems whose {@code #!} line
+   * must name a shell.
+   */
   private static final Pattern HANDS_OVER =
       Pattern.compile("(?m)(?:^|[\\s;])(?:\\.|source)\\s+/lib/init/init-d-script\\s*$");
 
@@ -27,14 +31,17 @@ final class StatusCommand {
   private static final Pattern QUOTED_OR_REMARK =
       Pattern.compile("(?s)\\\\.|'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<![^\\s;&|()])#[^\\n]*+");
 
-  /** What follows {@code in} or the end of another case, up to the bracket. */
+  /** Matches the pattern of a shell {@code case} branch. */
   private static final Pattern LABEL =
       Pattern.compile(
           "(?:;;&?|;&|\\sin\\s)\\s*+\\(?\\s*+((?:[^\\s()|;]++\\s*+\\|\\s*+)*+[^\\s()|;]++)\\s*+\\)");
 
   private static final Pattern STATUS = Pattern.compile("\\w?status");
 
-  /** A case for one of these as well does more than to tell the status. */
+  /**
+   * Matches commands that change the service. A branch that also handles one of them does more than
+   * report the status.
+   */
   private static final Pattern ACTS =
       Pattern.compile("(?<![\\w-])\\w?(?:start|stop|(?:force-)?re(?:start|load))(?![\\w-])|\\*");
 
@@ -43,7 +50,7 @@ final class StatusCommand {
 
   private StatusCommand() {}
 
-  /** {@code script}: its text, in which no line continues the one before. */
+  /** Whether a script supports {@code status}. Continuation lines must already be joined. */
   static boolean isIn(String script) {
     if (RUN_BY.matcher(script).find()) {
       return true;
@@ -62,7 +69,7 @@ final class StatusCommand {
         && !ACTS.matcher(label).find();
   }
 
-  /** Leaves out what the script only prints: the lines up to a word after {@code <<}. */
+  /** Removes the bodies of here-documents. */
   private static String withoutTexts(String script) {
     StringBuilder code = new StringBuilder();
     String end = "";
@@ -77,7 +84,10 @@ final class StatusCommand {
     return code.toString();
   }
 
-  /** Only single words in quotes are compared; others are texts for people. */
+  /**
+   * Unquotes a single word, and discards comments and quoted strings with spaces, which are
+   * messages.
+   */
   private static String plain(MatchResult found) {
     String text = found.group();
     if (text.startsWith("#")) {

@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 
 /** Manages services that systemd runs. Finds none if systemd did not start the machine. */
 final class SystemdUnits implements ServiceManager {
-  /** For a younger service systemctl is called, because it may still be starting. */
+  /** Age up to which a service may still be starting, so that systemctl is always queried. */
   private static final long YOUNG_MILLIS = 90_000;
 
   private static final String SUFFIX = ".service";
 
-  /** Time that a slow start must leave for asking for that of its dependents. */
+  /** Time reserved at the end of a slow restart for starting the dependent units. */
   private static final long DEPENDENTS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Path running;
@@ -31,13 +31,15 @@ final class SystemdUnits implements ServiceManager {
   private final InitScripts scripts;
   private final UnfinishedRestarts unfinished;
 
-  /** Of the latest restart of each service. */
+  /** The dependent units found during the latest restart of each service. */
   private final Map<String, UnitDependents> dependents = new ConcurrentHashMap<>();
 
-  /** Control groups of units, so that checking a running one needs no program. */
+  /** The control group of each unit, cached so that checking a running unit starts no program. */
   private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-  /** {@code main}: its first process; another one shows that it was restarted. */
+  /**
+   * A unit's control group and main PID. A different main PID shows that the unit was restarted.
+   */
   private record Known(Path group, long main) {}
 
   private final Map<String, UnitRestarts> restarts = new ConcurrentHashMap<>();
@@ -46,7 +48,7 @@ final class SystemdUnits implements ServiceManager {
   private final Set<String> ofScripts = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param scripts tell whether a service lives that systemd only starts and stops
+   * @param scripts provides the state of services that systemd runs through an init script
    */
   SystemdUnits(Path root, InitScripts scripts, UnfinishedRestarts unfinished) {
     this.unfinished = unfinished;
@@ -106,14 +108,17 @@ final class SystemdUnits implements ServiceManager {
     long now = System.nanoTime();
     Optional<String> loop = history(name).seen(unit, now);
     Service judged = judged(service, unit, loop, deadlineNanos);
-    // Where systemd itself accepts the connection, an answer proves nothing.
+    // With socket activation, systemd accepts the connection, so a response proves nothing.
     boolean canProve =
         judged.life() != Service.Life.FAILING
             || unit.triggers().stream().noneMatch(SystemdUnits::isByRequest);
     return Optional.of(canProve ? judged.with(history(name).unproven(now)) : judged);
   }
 
-  /** {@code loop}: the reason if it keeps failing. */
+  /**
+   * Derives the service state from systemd's report. {@code loop} holds the reason if the unit
+   * keeps failing.
+   */
   private Service judged(
       Service service, UnitReport unit, Optional<String> loop, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -153,7 +158,10 @@ final class SystemdUnits implements ServiceManager {
     return with(service, Service.Life.RUNS, unit.state());
   }
 
-  /** Says how long it has been starting: systemd ends a start only if the unit has a limit. */
+  /**
+   * Describes a starting unit, with the duration if it is long: systemd aborts a start only if the
+   * unit has a timeout.
+   */
   private static String starting(Service service, UnitReport unit) {
     String fault = unit.isWell() ? "" : ": " + unit.fault();
     return service.ageMillis() > YOUNG_MILLIS
@@ -163,7 +171,7 @@ final class SystemdUnits implements ServiceManager {
 
   private Service failed(Service service, UnitReport unit, long deadlineNanos)
       throws IOException, InterruptedException {
-    // A request would start it again, and seem to show that it works.
+    // A request would activate the failed unit again and make it look healthy.
     boolean isStartedByRequest =
         activeTriggers(unit, deadlineNanos).stream().anyMatch(SystemdUnits::isByRequest);
     return with(
@@ -206,7 +214,7 @@ final class SystemdUnits implements ServiceManager {
     }
     List<String> words = new ArrayList<>(List.of("is-active", "--"));
     words.addAll(triggers);
-    // One line for each, in the same order.
+    // systemctl prints one line per unit, in the same order.
     List<String> states =
         systemctl(deadlineNanos, words.toArray(String[]::new)).output().lines().toList();
     return IntStream.range(0, Math.min(states.size(), triggers.size()))
@@ -247,7 +255,7 @@ final class SystemdUnits implements ServiceManager {
     if (dependents.get(name).mayStop()) {
       systemctl(deadlineNanos, "stop", "--no-block", "--", name);
     } else {
-      // They keep running until systemd passes the restart on to them.
+      // The dependent units keep running until systemd propagates the restart to them.
       systemctl(deadlineNanos, "stop", "--no-block", "--job-mode=ignore-dependencies", "--", name);
     }
     return remark;
@@ -260,7 +268,8 @@ final class SystemdUnits implements ServiceManager {
     UnitDependents others = dependents.get(name);
     Program.Ended ended =
         systemctl(deadlineNanos - (others.isEmpty() ? 0 : DEPENDENTS_NANOS), "restart", "--", name);
-    // Also after a failure: systemd may still be starting it, and a firewall may run without it.
+    // Start the dependents even after a failure: systemd may still be starting the service, and a
+    // firewall may run without it.
     others.start(deadlineNanos);
     String remark = others.await(deadlineNanos);
     if (ended.late() || ended.exit() != 0) {
@@ -277,7 +286,7 @@ final class SystemdUnits implements ServiceManager {
     return "type: sudo systemctl unmask " + name;
   }
 
-  /** The reason comes first, then where to read more. */
+  /** Returns the first line of systemctl's output, which holds the reason. */
   private static String first(String output) {
     return output.strip().lines().findFirst().orElse("no reason given");
   }

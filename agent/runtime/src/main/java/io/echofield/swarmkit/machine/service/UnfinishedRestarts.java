@@ -20,18 +20,24 @@ import java.util.regex.Pattern;
  * they would count as stopped on purpose, and nothing would start them again.
  *
  * <p>Stored in files below /run, so that they survive a restart of the agent but not of the
- * machine, which starts its services itself. Root writes them, and other users read them. Any
- * thread and process.
+ * machine, which starts its services itself. Root writes them, and other users read them. Safe for
+ * use by multiple threads and processes.
  */
 final class UnfinishedRestarts {
   private static final String SUFFIX = ".service";
 
-  /** The line in the file of a unit that stops with another: its name, that service, its start. */
+  /**
+   * Matches the record of a dependent unit: its name, the restarted service, and the unit's last
+   * start time.
+   */
   private static final Pattern DEPENDENT = Pattern.compile("(\\S+) with (\\S+) (\\S*)");
 
   private final Path folder;
 
-  /** Restarts after which something else started the service, in case their file stays. */
+  /**
+   * Start times of restarts after which the service has run again, in case their file cannot be
+   * deleted.
+   */
   private final Map<String, FileTime> over = new ConcurrentHashMap<>();
 
   UnfinishedRestarts(Path root) {
@@ -39,7 +45,7 @@ final class UnfinishedRestarts {
   }
 
   /**
-   * Notes what is to end now.
+   * Records the start of a restart and the processes to stop.
    *
    * @return these processes, and those that an earlier restart of the service left behind: its
    *     manager may have forgotten them, and they keep its port
@@ -53,9 +59,9 @@ final class UnfinishedRestarts {
   }
 
   /**
-   * Notes a unit that stops with a service.
+   * Records a dependent unit that stops with a service.
    *
-   * @param started when it last started, in the words of systemd
+   * @param started the unit's last start time, as reported by systemd
    */
   void beginDependent(String unit, String service, String started) {
     write(unit, List.of(unit + " with " + plain(service) + " " + started));
@@ -82,7 +88,7 @@ final class UnfinishedRestarts {
       Files.createDirectories(folder);
       Files.write(file(name), lines);
     } catch (IOException e) {
-      // Then only a restart that is cut short shows as a wanted stop.
+      // Without the file, an interrupted restart merely looks like an intended stop.
       return;
     }
   }
@@ -91,7 +97,7 @@ final class UnfinishedRestarts {
     return folder.resolve(plain(name));
   }
 
-  /** People name a unit with or without its suffix. */
+  /** Removes the optional {@code .service} suffix from a unit name. */
   private static String plain(String name) {
     return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
   }
@@ -111,13 +117,13 @@ final class UnfinishedRestarts {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // It is root's, and this process has no right to remove it.
+      // The file belongs to root, and this process may not delete it.
       return;
     }
   }
 
   /**
-   * Returns the state that the service's manager reported, corrected.
+   * Returns the reported state, changed to down if an unfinished restart left the service stopped.
    *
    * <p>Once anything else has started the service, the next stop counts as intended again.
    */

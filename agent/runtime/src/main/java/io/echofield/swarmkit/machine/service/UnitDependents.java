@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The units that must run again after the restart of another one: systemd passes a stop on to them,
- * but no start. One thread.
+ * The units that must run again after the restart of another one: systemd propagates a stop to
+ * them, but not a start. Not thread-safe.
  */
 final class UnitDependents {
   /**
@@ -25,7 +25,7 @@ final class UnitDependents {
   private static final List<String> RELATIONS =
       List.of("RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo");
 
-  /** Changes when the unit starts; 0 once systemd has unloaded it. */
+  /** The property with a unit's last start time; 0 once systemd has unloaded the unit. */
   private static final String STARTED = "ActiveEnterTimestampMonotonic";
 
   private static final String PROPERTIES =
@@ -34,13 +34,16 @@ final class UnitDependents {
           + ","
           + String.join(",", RELATIONS);
 
-  /** A VPN removes its interface when it stops, which stops the units that are bound to that. */
+  /**
+   * Glob for the device units of network interfaces. A VPN removes its interface when it stops,
+   * which stops the units that are bound to that.
+   */
   private static final String INTERFACES = "sys-subsystem-net-devices-*.device";
 
-  /** So many fit into the output of a program. */
+  /** Maximum number of units per systemctl call, so that its output is not truncated. */
   private static final int UNITS_PER_CALL = 32;
 
-  /** Longest wait for their start. After it, systemd continues alone. */
+  /** Maximum wait for the dependent units to start. systemd continues to start them afterwards. */
   private static final long START_MILLIS_MAX = 10_000;
 
   private static final long PAUSE_MILLIS = 200;
@@ -61,13 +64,16 @@ final class UnitDependents {
     this.unfinished = unfinished;
   }
 
-  /** Finds those that run, and those that an earlier restart left stopped. Call before the stop. */
+  /**
+   * Finds the dependent units that are running, and those that an earlier restart left stopped.
+   * Call before the stop.
+   */
   void find(long deadlineNanos) throws IOException, InterruptedException {
     List<UnitReport> level = show(List.of(service, INTERFACES), deadlineNanos);
     Set<String> seen = new HashSet<>();
     level.forEach(unit -> seen.add(unit.value("Id")));
     while (!level.isEmpty()) {
-      // A stop also passes through units that do not run.
+      // A stop also propagates through inactive units.
       List<String> next =
           level.stream().flatMap(UnitDependents::related).filter(seen::add).toList();
       level = show(next, deadlineNanos);
@@ -79,7 +85,8 @@ final class UnitDependents {
       if (started.equals("0") || started.equals(left.get(unit.value("Id")))) {
         add(unit);
       } else if (!runs(unit)) {
-        unfinished.endDependent(unit.value("Id")); // somebody has started and stopped it since
+        // The unit was started and stopped again since that restart.
+        unfinished.endDependent(unit.value("Id"));
       }
     }
   }
@@ -103,8 +110,8 @@ final class UnitDependents {
   }
 
   /**
-   * Whether this process could start them all after a stop. A transient unit is gone by then, some
-   * refuse a manual start, and one may be this process itself.
+   * Whether this process could start all dependent units after a stop. A transient unit is gone by
+   * then, some refuse a manual start, and one may be this process itself.
    */
   boolean mayStop() {
     String groups = KernelFiles.whole(Path.of("/proc/self/cgroup"));
@@ -116,18 +123,20 @@ final class UnitDependents {
                     || groups.contains(":" + unit.value("ControlGroup") + "\n"));
   }
 
-  /** Asks systemd to start them, and does not wait. */
+  /** Asks systemd to start the dependent units, without waiting. */
   void start(long deadlineNanos) throws IOException, InterruptedException {
     if (!units.isEmpty()) {
-      call(deadlineNanos, units.keySet(), "reset-failed"); // or their start limit may forbid it
+      // Reset the units first, or their start rate limit may prevent the start.
+      call(deadlineNanos, units.keySet(), "reset-failed");
       call(deadlineNanos, units.keySet(), "start", "--no-block");
     }
   }
 
   /**
-   * Waits a while for their start. Those that failed remain {@linkplain UnfinishedRestarts noted}.
+   * Waits briefly for the dependent units to start. Those that failed stay in {@link
+   * UnfinishedRestarts}.
    *
-   * @return what people should know about them; empty if there are none
+   * @return a note for the user about failed units; empty if none failed
    */
   String await(long deadlineNanos) throws IOException, InterruptedException {
     long now = System.nanoTime();
@@ -158,7 +167,10 @@ final class UnitDependents {
     return !unit.value("Job").isEmpty();
   }
 
-  /** Whether it is a job that was at work before, and is through now. */
+  /**
+   * Whether the unit is a job that was running before the restart and has now finished
+   * successfully.
+   */
   private boolean hasEnded(UnitReport unit) {
     UnitReport before = units.getOrDefault(unit.value("Id"), unit);
     return before.value("ActiveState").equals("activating") && unit.isWell();

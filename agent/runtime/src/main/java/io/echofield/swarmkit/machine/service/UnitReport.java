@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 /**
  * What {@code systemctl show} reports about a unit. Source: org.freedesktop.systemd1(5).
  *
- * @param values of the properties by their names; missing ones are unknown to this systemd
+ * @param values property values by name; properties that this systemd does not know are missing
  */
 record UnitReport(Map<String, String> values) {
   static final String PROPERTIES =
       "LoadState,ActiveState,SubState,ControlGroup,SourcePath,TriggeredBy,NRestarts,Result"
           + ",ExecMainCode,ExecMainStatus";
 
-  /** How a process ended ({@code ExecMainCode}). Source: waitid(2). */
+  /** The {@code ExecMainCode} of a process that exited normally. Source: waitid(2). */
   private static final String EXITED = "1";
 
   private static final String NOT_ENDED = "0";
@@ -57,12 +57,12 @@ record UnitReport(Map<String, String> values) {
         .toList();
   }
 
-  /** Returns the state in the words of systemd. */
+  /** Returns the state as systemd shows it, such as {@code active (running)}. */
   String state() {
     return value("ActiveState") + " (" + value("SubState") + ")";
   }
 
-  /** Whether the last run ended as it should, or has not ended. */
+  /** Whether the last run succeeded, or has not ended. */
   boolean isWell() {
     String result = value("Result");
     return result.isEmpty() || result.equals("success");

@@ -8,41 +8,44 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Recognises a unit that fails again and again while systemd restarts it each time.
+ * Detects a restart loop: a unit that keeps failing while systemd restarts it each time.
  *
- * <p>Its state is {@code active} or {@code activating} all the time, and systemd's own counter also
- * contains the failures of last year. So this class remembers how far the counter was, and when.
+ * <p>Such a unit is always {@code active} or {@code activating}, and systemd's restart counter
+ * includes old failures. So this class keeps timestamped samples of the counter.
  */
 final class UnitRestarts {
-  /** Older failures do not show that a unit fails now. */
+  /** Window in which failures count towards a restart loop. */
   private static final long FAILURES_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  /** The same for restarts of a unit that does not prove its work: some end after many minutes. */
+  /**
+   * Window in which restarts count for a unit that has not been shown to work. Some units exit only
+   * after many minutes.
+   */
   private static final long UNPROVEN_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  /** As many restarts in this time are no accident. */
+  /** Number of restarts within a window that indicates a restart loop. */
   static final int LOOP_RESTARTS = 3;
 
-  /** When the counter was last seen at this number, the lowest first. */
+  /** The last time at which the restart counter had this value. */
   private record Count(long nanos, int restarts) {}
 
   private final Deque<Count> counts = new ArrayDeque<>();
 
-  /** Why it failed; empty if no look fell between two runs. */
+  /** Why the last run failed; empty if no check happened between two runs. */
   private String fault = "";
 
-  /** Whether a run ended as it should: then it may be restarted as intended, for its next turn. */
+  /** Whether the last observed run succeeded, in which case the restarts may be intended. */
   private boolean isWell;
 
   /**
-   * Notes a report.
+   * Records a sample of the unit's state.
    *
    * @return the reason if the unit keeps failing
    */
   synchronized Optional<String> seen(UnitReport unit, long nowNanos) {
     int restarts = unit.restarts();
     if (!counts.isEmpty() && counts.getLast().restarts() > restarts) {
-      // Somebody started it anew.
+      // The counter was reset by a manual start.
       counts.clear();
       fault = "";
     }
@@ -61,8 +64,8 @@ final class UnitRestarts {
   }
 
   /**
-   * Returns how often the unit was restarted, however its runs ended; empty if that is no sign of a
-   * fault even if it does not prove that it works.
+   * Describes the unit's restarts in the last hour, however its runs ended; empty if there are too
+   * few to suggest a loop.
    */
   synchronized Optional<String> unproven(long nowNanos) {
     return within(UNPROVEN_NANOS, nowNanos);
