@@ -83,7 +83,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The node's thread commits before anything else, refuses commands on a full disk, loses nothing,
+ * The driver thread commits before anything else, refuses commands on a full disk, loses nothing,
  * and reports its end.
  */
 class NodeDriverTest {

@@ -36,7 +36,7 @@ public final class TaskHistories {
           HybridTime.ofWall(4_070_908_800_000L),
           new HybridTime(HybridTime.BITS_MAX));
 
-  // fixed
+  // Set at construction.
   public final SwarmParts swarm = new SwarmParts();
   public final ToyKeys creator = ToyKeys.of("creator");
   public final ToyKeys operator = ToyKeys.of("operator");
