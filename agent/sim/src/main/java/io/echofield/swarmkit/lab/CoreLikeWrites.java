@@ -30,10 +30,10 @@ import java.util.stream.Stream;
  * other half end an open one. The same seed gives the same entries.
  *
  * <p>Unlike {@link RandomWrites}, which generates rare cases, this is the everyday load: one log,
- * no gaps, and for each entry the writes that {@code SwarmNode} makes for it. One thread.
+ * no gaps, and for each entry the writes that {@code SwarmNode} makes for it. Not thread-safe.
  */
 public final class CoreLikeWrites {
-  /** At this number of open tasks, the next entry ends one. */
+  /** Maximum number of open tasks. At this limit, the next entry completes one. */
   static final int OPEN_TASKS_MAX = 1_000;
 
   private static final int EPOCH = 1;

@@ -16,7 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The simplest implementation of the port: one list, and every query scans all of it. */
+/**
+ * The simplest implementation of {@link LedgerReader}: one list, and every query scans all of it.
+ */
 public final class ListLedger implements LedgerReader {
   private static final Comparator<StoredEntry> BY_ID =
       Comparator.comparing(stored -> stored.entry().id());

@@ -66,7 +66,7 @@ public final class RandomWrites {
     return List.copyOf(logs.keySet());
   }
 
-  /** Returns the writes of 1 to {@code most} turns of a core. */
+  /** Returns the writes of 1 to {@code most} simulated steps of a core. */
   public List<Write> batch(int most) {
     List<Write> writes = new ArrayList<>();
     int turns = random.nextInt(1, most + 1);
@@ -191,7 +191,9 @@ public final class RandomWrites {
     }
   }
 
-  /** Derived only from the number of entries. */
+  /**
+   * Returns a healing state that is derived from the number of entries, without using randomness.
+   */
   private HealingState healing(TaskKey task) {
     EpisodeState episode =
         new EpisodeState(

@@ -20,8 +20,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Compares a store with the model and returns the first difference in words; empty if there is
- * none. Pure, apart from what a reader does.
+ * Compares a store with the model. Each method returns a description of the first difference, or
+ * empty if there is none. Has no side effects other than reading.
  */
 public final class StoreComparison {
   /**
@@ -113,7 +113,10 @@ public final class StoreComparison {
     return difference;
   }
 
-  /** Compares every part, because two entries with the same ID are equal. */
+  /**
+   * Compares two lists of entries field by field, because {@code equals} compares only the IDs of
+   * entries.
+   */
   public static Optional<String> entries(
       String what, List<StoredEntry> found, List<StoredEntry> expected) {
     for (int i = 0; i < Math.min(found.size(), expected.size()); i++) {

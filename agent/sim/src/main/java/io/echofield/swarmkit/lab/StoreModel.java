@@ -19,7 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Computes what a store must answer after some batches. */
+/** A reference model of a store: computes the expected content after a series of write batches. */
 public final class StoreModel {
   private final ListLedger ledger = new ListLedger();
   private final SortedMap<LogId, LogState> logs = new TreeMap<>();

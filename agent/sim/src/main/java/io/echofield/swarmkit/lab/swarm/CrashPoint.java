@@ -11,7 +11,9 @@ public enum CrashPoint {
   /** The outcome's writes are durable, and the node sends nothing. */
   AFTER_COMMIT("after commit"),
 
-  /** The outcome is durable, but the record outside the store is still the previous one. */
+  /**
+   * The outcome is durable, but the continuity record outside the store is still the previous one.
+   */
   BEFORE_KEEP("before keep"),
 
   /** The start of an action is durable, but the action does not start. */
@@ -23,7 +25,7 @@ public enum CrashPoint {
     this.text = text;
   }
 
-  /** Returns the point that scenarios call so. */
+  /** Returns the crash point with this name, as used in scenarios. */
   public static Optional<CrashPoint> of(String text) {
     return Arrays.stream(values()).filter(point -> point.text.equals(text)).findFirst();
   }

@@ -9,10 +9,10 @@ import java.util.Map;
 
 /**
  * Decodes each frame once, however many nodes receive it: decoding is a pure function of the bytes
- * and the swarm. One thread.
+ * and the swarm. Not thread-safe.
  */
 final class FrameMemory {
-  /** Limit of remembered frames; dropped ones are decoded again. */
+  /** Maximum number of cached frames. Evicted ones are decoded again. */
   private static final int FRAMES_MAX = 2_048;
 
   private final FrameCodec codec;

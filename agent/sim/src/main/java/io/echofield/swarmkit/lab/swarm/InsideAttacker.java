@@ -18,8 +18,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A member that is no operator and writes, with valid signatures, about tasks of others: no node
- * may accept these entries. Its own tasks are like any others. One thread.
+ * A simulated non-operator member that writes validly signed entries about other members' tasks: no
+ * node may accept these entries. Its own tasks are like any others. Not thread-safe.
  */
 final class InsideAttacker {
   private static final int EPOCH = 1;
@@ -36,7 +36,10 @@ final class InsideAttacker {
     this.random = random;
   }
 
-  /** Returns the next entry of its log; {@code target}: the target of a task that it creates. */
+  /**
+   * Returns the next entry of the attacker's log. If the entry creates a task, that is for {@code
+   * target}.
+   */
   Entry next(TaskId task, Author target, HybridTime time) {
     Body body =
         switch (random.nextInt(6)) {

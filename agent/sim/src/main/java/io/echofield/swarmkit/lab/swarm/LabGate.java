@@ -12,7 +12,10 @@ import io.echofield.swarmkit.core.time.WallTime;
 import java.util.List;
 import java.util.Optional;
 
-/** Knows eight actions and lets members request them; in an open swarm only this node itself. */
+/**
+ * The execution gate of simulated nodes. It knows eight actions, which members may request; in an
+ * open swarm, only this node may.
+ */
 final class LabGate implements ExecutionGate {
   private static final List<String> KNOWN =
       List.of(
@@ -25,7 +28,7 @@ final class LabGate implements ExecutionGate {
    * Creates a gate.
    *
    * @param asks whether each action waits for an approval
-   * @param tells whether changing actions run as a dry run
+   * @param tells whether actions with side effects run as a dry run
    */
   LabGate(boolean asks, boolean tells) {
     this.asks = asks;

@@ -18,13 +18,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A ledger in heap, for stores in tests. */
+/** An in-memory ledger for stores in tests. */
 final class MemoryLedger implements LedgerReader {
   private final Map<EntryId, StoredEntry> byId = new HashMap<>();
   private final NavigableSet<EntryId> ids = new TreeSet<>();
   private final NavigableMap<Long, StoredEntry> byArrival = new TreeMap<>();
 
-  /** By sequence number, of which an author who lies has several entries. */
+  /**
+   * Entries by log, sequence number and ID. A forked log has several entries with one sequence
+   * number.
+   */
   private final Map<LogId, NavigableMap<Long, NavigableMap<EntryId, StoredEntry>>> byLog =
       new HashMap<>();
 

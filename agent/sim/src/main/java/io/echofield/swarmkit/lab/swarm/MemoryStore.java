@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A store in heap for tests of the core.
+ * An in-memory store for tests of the core.
  *
- * <p>It keeps its content over {@link #close} and {@link #open}, like a folder: to crash a node,
+ * <p>It keeps its content across {@link #close} and {@link #open}, like a folder: to crash a node,
  * drop it and open the same store again. Throws on writes that no core may make.
  */
 public final class MemoryStore implements NodeStore {
@@ -92,7 +92,7 @@ public final class MemoryStore implements NodeStore {
 
   @Override
   public void reserve(List<Write> writes) {
-    // The heap needs no space allocated ahead.
+    // An in-memory store does not need to reserve space.
   }
 
   @Override
@@ -107,7 +107,7 @@ public final class MemoryStore implements NodeStore {
     open = false;
   }
 
-  /** Refuses a batch before any of it is applied. */
+  /** Validates a batch before any of it is applied. */
   private final class Check {
     private final Set<EntryId> fresh = new HashSet<>();
     private long lastArrival = ledger.lastArrival();

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * Creates well-formed but false messages: range summaries, requests, heads and fragments in a
- * member's name, about entries and logs that it stores. One thread.
+ * member's name, about entries and logs that it stores. Not thread-safe.
  */
 final class MessageForger {
   private static final int ENTRIES_SEEN_MAX = 256;
@@ -44,7 +44,7 @@ final class MessageForger {
     };
   }
 
-  /** IDs of stored entries, some of them repeated, in any order. */
+  /** Returns a range summary with IDs of stored entries, some of them repeated, in any order. */
   private Message ids(List<StoredEntry> held, Message.Stamp stamp) {
     List<Bytes> ids = new ArrayList<>();
     for (int i = random.nextInt(LIST_MAX); i >= 0; i--) {
@@ -81,7 +81,7 @@ final class MessageForger {
     };
   }
 
-  /** Overlapping ranges, and IDs. */
+  /** Returns a request for overlapping ranges and random IDs. */
   private Message question(List<StoredEntry> held, Message.Stamp stamp) {
     List<Message.Want.LogRange> ranges = new ArrayList<>();
     List<Message.Want.Item> items = new ArrayList<>();

@@ -27,11 +27,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * A sender that knows the swarm key but is no member. It sends junk, replays, forged and false
- * messages, and entries of another swarm.
+ * A simulated attacker that knows the swarm key but is not a member. It sends junk, replays, forged
+ * and false messages, and entries of another swarm.
  *
- * <p>It has a key that is in no roster, receives everything, and has a member that helps it. One
- * thread.
+ * <p>It has a key that is in no roster, receives everything, and has a member that helps it. Not
+ * thread-safe.
  */
 public final class OutsideAttacker implements SwarmWatcher {
   private static final int RECEIVED_MAX = 64;
@@ -62,7 +62,7 @@ public final class OutsideAttacker implements SwarmWatcher {
     this.elsewhere = new SwarmParts(swarm.settings().keys(), "some other swarm");
   }
 
-  /** Canonical bytes of all entries of the other swarm that it has sent. */
+  /** Returns the canonical bytes of all entries from another swarm that this attacker has sent. */
   public SortedSet<Bytes> foreign() {
     return Collections.unmodifiableSortedSet(foreign);
   }
@@ -96,7 +96,7 @@ public final class OutsideAttacker implements SwarmWatcher {
     say(cell, anyNode().id(), anyChannel(), Bytes.copyOf(bytes));
   }
 
-  /** Sends an earlier frame again, in its old retained place. */
+  /** Replays an earlier frame on its original topic. */
   public void replay(VirtualCell cell) {
     if (!received.isEmpty()) {
       Received old = anyReceived();

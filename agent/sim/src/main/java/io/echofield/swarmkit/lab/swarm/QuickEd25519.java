@@ -15,7 +15,7 @@ import java.util.Arrays;
  * times as fast as the JDK: a simulated schedule signs hundreds of times.
  *
  * <p>QuickEd25519Test shows that it returns the same bytes as the agent's signer. Its run time
- * depends on the secret, so it is for tests only. Immutable, any thread.
+ * depends on the secret, so it is for tests only. Immutable and thread-safe.
  */
 final class QuickEd25519 implements Signer {
   private static final BigInteger ORDER =

@@ -17,10 +17,10 @@ import java.util.Map;
  *
  * <p>Signatures and checks are cached by exact key, message and signature, since both are pure
  * functions. A signature made by a key of this ring is known to be valid; the agent's verifier
- * checks all others. One thread.
+ * checks all others. Not thread-safe.
  */
 public final class RealKeys implements KeyRing {
-  /** Limit of cached signatures; dropped ones are computed again. */
+  /** Maximum number of cached signatures. Evicted ones are computed again. */
   static final int REMEMBERED_MAX = 32_768;
 
   private final Ed25519Verifier real = new Ed25519Verifier();
@@ -68,7 +68,7 @@ public final class RealKeys implements KeyRing {
     };
   }
 
-  /** A key of this ring. */
+  /** A signer that caches its signatures. */
   private final class Remembering implements Signer {
     private final Signer key;
 
@@ -93,7 +93,7 @@ public final class RealKeys implements KeyRing {
     }
   }
 
-  /** Drops the oldest element first. */
+  /** A bounded map that evicts the oldest entry first. */
   private static final class Remembered<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1L;
 

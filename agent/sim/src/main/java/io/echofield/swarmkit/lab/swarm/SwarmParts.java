@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The parts of a test swarm: hashes, codec, keys, an authority and roster entries. One thread. */
+/**
+ * The parts of a test swarm: hashes, codec, keys, an authority and roster entries. Not thread-safe.
+ */
 public final class SwarmParts {
   public static final int AUTHORITY_EPOCH = 7;
 
@@ -33,7 +35,7 @@ public final class SwarmParts {
   private final Signer authority;
   private long rosterSeq;
 
-  /** Uses toy keys. */
+  /** Creates the parts of a swarm that uses {@link ToyKeys}. */
   public SwarmParts() {
     this(ToyKeys.RING, "sixteen bytes id");
   }
@@ -71,7 +73,7 @@ public final class SwarmParts {
     return authority;
   }
 
-  /** Returns a roster book that knows only {@code self}. */
+  /** Returns a roster state that knows only {@code self}. */
   public RosterState roster(Signer self) {
     return new RosterState(hash, keys.verifier(), Optional.of(authority.publicKey()), self);
   }
@@ -84,7 +86,7 @@ public final class SwarmParts {
     return roster(version, members, operators, member -> new NodeId("n" + member.author()));
   }
 
-  /** Returns such a version in which the members have these names. */
+  /** Returns a version of the roster whose members are named by {@code names}. */
   List<Entry> roster(
       int version, List<? extends Signer> members, int operators, Function<Signer, NodeId> names) {
     List<Entry> entries = new ArrayList<>();
@@ -108,7 +110,7 @@ public final class SwarmParts {
     return rosterItem(version, items, item, HybridTime.ZERO);
   }
 
-  /** As {@link #rosterItem(int, int, Body.RosterItem.Item)}, decided at this time. */
+  /** Returns the next item in the authority's log, with this timestamp. */
   public Entry rosterItem(int version, int items, Body.RosterItem.Item item, HybridTime time) {
     return rosterItem(authority, ++rosterSeq, version, items, item, time);
   }

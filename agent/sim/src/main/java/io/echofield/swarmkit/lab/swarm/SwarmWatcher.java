@@ -13,38 +13,38 @@ import io.echofield.swarmkit.core.sync.Channel;
  * thread.
  */
 public interface SwarmWatcher {
-  /** A node hands a frame to a link, which may lose it. */
+  /** Called when a node hands a frame to a link, which may lose it. */
   default void sent(VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {}
 
-  /** A frame reached a node and is about to be applied. */
+  /** Called when a frame has reached a node, before it is applied. */
   default void delivered(
       VirtualNode node, VirtualCell cell, Channel channel, boolean retained, Bytes frame) {}
 
-  /** A process starts; its store is open, and nothing is applied yet. */
+  /** Called when a node's process starts. Its store is open, and no event has been applied yet. */
   default void began(VirtualNode node) {}
 
-  /** A process ended; its store remains. */
+  /** Called when a node's process has ended. Its store remains. */
   default void ended(VirtualNode node) {}
 
   /**
-   * The node's store was replaced by an older copy while the node was stopped.
+   * Called when the store of a stopped node was replaced by an older copy.
    *
-   * @param shown whether the record outside the store reveals it
+   * @param shown whether the continuity record outside the store reveals the restore
    */
   default void restored(VirtualNode node, boolean shown) {}
 
-  /** The node composed an entry of its own; it is not merged yet. */
+  /** Called when a node has composed an entry, before it is merged. */
   default void composed(VirtualNode node, Entry entry) {}
 
-  /** An outcome is durable, and nothing of it was sent yet. */
+  /** Called when an outcome is durable, before any of it is sent. */
   default void committed(VirtualNode node, Event event, Outcome outcome) {}
 
-  /** A job is about to start. */
+  /** Called before a job starts. */
   default void started(VirtualNode node, Job.RunRemedy job) {}
 
-  /** A command that creates a task was accepted. */
+  /** Called when a command that creates a task was accepted. */
   default void acknowledged(VirtualNode node, TaskId task) {}
 
-  /** The core threw an exception: its process ends. */
+  /** Called when the core has thrown an exception, which ends its process. */
   default void fell(VirtualNode node, Event event, RuntimeException why) {}
 }

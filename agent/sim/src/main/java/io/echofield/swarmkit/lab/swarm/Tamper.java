@@ -5,24 +5,24 @@ import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Outcome;
 
 /**
- * Plants faults around a node, to test that a checker detects them: replaces parts, events and
+ * Injects faults into a node, to test that a checker detects them: replaces parts, events and
  * outcomes. The core itself has no switch for this.
  */
 public interface Tamper {
-  /** Plants no faults. */
+  /** Injects no faults. */
   Tamper NONE = new Tamper() {};
 
-  /** Returns the parts that the core gets instead, at each start. */
+  /** Returns the parts to give to the core in place of {@code parts}. Called at each start. */
   default NodeParts parts(VirtualNode node, NodeParts parts) {
     return parts;
   }
 
-  /** Returns the event that the core receives instead. */
+  /** Returns the event to give to the core in place of {@code event}. */
   default Event event(VirtualNode node, Event event) {
     return event;
   }
 
-  /** Returns the outcome that is carried out instead. */
+  /** Returns the outcome to execute in place of {@code outcome}. */
   default Outcome outcome(VirtualNode node, Event event, Outcome outcome) {
     return outcome;
   }

@@ -25,7 +25,7 @@ public final class ToyKeys implements Signer {
         }
       };
 
-  /** Keys by name. */
+  /** A key ring that derives toy keys from names. */
   public static final KeyRing RING =
       new KeyRing() {
         @Override

@@ -21,35 +21,36 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A broker that delivers every frame to all connected nodes except the sender, and retains the last
- * one of each retained topic.
+ * A simulated broker that delivers every frame to all connected nodes except the sender, and
+ * retains the last one of each retained topic.
  */
 public final class VirtualCell {
-  /**
-   * If frames would wait longer than this for a slow transport, they are refused; in milliseconds.
-   */
+  /** Maximum queueing delay on a slow transport. Frames that would wait longer are refused. */
   static final long QUEUE_MILLIS_MAX = 60_000;
 
-  /** Frames handed to this cell, by channel; beacons of a feed as {@link Channel#PULSE}. */
+  /**
+   * Number of frames sent to this cell, by channel. Beacons in a feed count as {@link
+   * Channel#PULSE}.
+   */
   public final SortedMap<Channel, Long> frames = new TreeMap<>();
 
-  /** Bytes of these frames. */
+  /** Total size of the frames sent to this cell. */
   public long bytes;
 
-  /** Frames refused because too many waited. */
+  /** Number of frames refused because the queue was full. */
   public long refused;
 
   public LinkQuality quality = LinkQuality.GOOD;
 
-  /** Whether nodes learn that another one's process died, as from a broker. */
+  /** Whether the broker publishes an MQTT will when a node's process dies. */
   public boolean wills;
 
-  /** Whether it is an HTTP hub, which has no health topics. */
+  /** Whether this cell is an HTTP hub, which has no health topics. */
   public boolean http;
 
   public final VirtualHealthTopics health;
 
-  /** Whether it is a local network, which costs nothing even for a metered node. */
+  /** Whether this cell is a local network, which costs nothing even for a metered node. */
   public boolean free;
 
   /** Capacity of the transport, for all nodes together; 0: unlimited. */
@@ -71,16 +72,16 @@ public final class VirtualCell {
   private boolean up = true;
   private long freeAtMillis;
 
-  /** Documents by gateways about nodes on other links, for people; oldest first. */
+  /** The health documents that gateways published about nodes on other links, oldest first. */
   public final List<View> views = new ArrayList<>();
 
   /** The report in the newest health document of each node that has not shut down. */
   public final SortedMap<NodeId, HealthReport> documents = new TreeMap<>();
 
-  /** A gateway's document. */
+  /** A health document that a gateway published about a node on another link. */
   public record View(long atMillis, NodeId via, RelayedNode far) {}
 
-  /** A retained place: one writer's channel and slot. */
+  /** A retained topic: one writer's channel and slot. */
   public record Topic(Channel channel, NodeId writer, int slot) implements Comparable<Topic> {
     @Override
     public int compareTo(Topic other) {
@@ -90,7 +91,7 @@ public final class VirtualCell {
     }
   }
 
-  /** A retained frame; {@code own}: its writer itself published it here. */
+  /** A retained frame. {@code own} is true if its writer published it directly on this broker. */
   public record Kept(Bytes frame, boolean own) {}
 
   VirtualCell(VirtualSwarm swarm, LinkName name, LinkLimits limits) {
@@ -109,8 +110,8 @@ public final class VirtualCell {
   }
 
   /**
-   * Returns when a retained frame arrives that would arrive at this time: not before earlier ones
-   * of the same sender, because a connection to a broker preserves their order.
+   * Returns the arrival time of a retained frame: {@code atMillis}, but not before the sender's
+   * earlier frames, because a broker connection preserves order.
    */
   long inOrder(VirtualNode sender, long atMillis) {
     return arrivals.merge(sender, atMillis, Math::max);
@@ -120,7 +121,7 @@ public final class VirtualCell {
     return connected.contains(node);
   }
 
-  /** In the order of names. */
+  /** Returns the connected nodes, sorted by name. */
   public List<VirtualNode> connected() {
     return List.copyOf(connected);
   }
@@ -130,12 +131,12 @@ public final class VirtualCell {
     return up;
   }
 
-  /** Loses all further frames from this node, without its notice. */
+  /** Sets whether frames from this node are silently dropped. */
   public void mute(VirtualNode node, boolean lost) {
     change(mute, node, lost);
   }
 
-  /** Loses all further frames to this node, without its notice. */
+  /** Sets whether frames to this node are silently dropped. */
   public void deaf(VirtualNode node, boolean lost) {
     change(deaf, node, lost);
   }
@@ -205,7 +206,10 @@ public final class VirtualCell {
     other.retained.putAll(kept);
   }
 
-  /** Returns a node's retained frames by channel; of several slots the last one. */
+  /**
+   * Returns a node's retained frames by channel; if a channel has several slots, that of the last
+   * one.
+   */
   public SortedMap<Channel, Bytes> retainedOf(VirtualNode node) {
     SortedMap<Channel, Bytes> kept = new TreeMap<>();
     retained.forEach(
@@ -217,7 +221,7 @@ public final class VirtualCell {
     return kept;
   }
 
-  /** Returns the retained frame of one place. */
+  /** Returns the retained frame of one topic. */
   public Optional<Kept> kept(Channel channel, NodeId writer, int slot) {
     return Optional.ofNullable(retained.get(new Topic(channel, writer, slot)));
   }
@@ -309,7 +313,7 @@ public final class VirtualCell {
     }
   }
 
-  /** Reports to a node that its link has another share of the channel. */
+  /** Notifies a node that its link's share of the channel has changed. */
   public void paced(VirtualNode node) {
     node.links().paced(this);
   }
@@ -348,8 +352,8 @@ public final class VirtualCell {
   }
 
   /**
-   * Stores the newest payload of a node's topic until {@link #waited}, or until the node
-   * disconnects. Returns false for the first one.
+   * Holds the newest payload of a node's topic until {@link #waited} or a disconnect. Returns
+   * whether it replaced an earlier one.
    */
   boolean waits(VirtualNode sender, Topic topic, Bytes frame) {
     return waiting.computeIfAbsent(sender, node -> new TreeMap<>()).put(topic, frame) != null;
@@ -427,7 +431,7 @@ public final class VirtualCell {
             .anyMatch(bridge -> bridge.opposite(this).isReachedBy(node, bridge));
   }
 
-  /** Whether bridges lead from here to there without a given one. */
+  /** Returns whether a path of bridges leads to the given cell without using {@code but}. */
   boolean leadsTo(VirtualCell there, VirtualBridge but) {
     for (VirtualBridge bridge : bridges) {
       VirtualCell next = bridge.opposite(this);

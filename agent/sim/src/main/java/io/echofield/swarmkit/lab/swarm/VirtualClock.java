@@ -44,7 +44,7 @@ public final class VirtualClock {
     stoodMillis = 0;
   }
 
-  /** Called after the monotonic clock stood still for this long. */
+  /** Records that the monotonic clock was stopped for this long. */
   void stood(long millis) {
     stoodMillis += millis;
   }

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The data folder of one node: its store, the record outside it, and every earlier state of both,
- * so that an older copy can be restored. It survives a crash.
+ * The data folder of one node: its store, the continuity record outside it, and every earlier state
+ * of both, so that an older copy can be restored. It survives a crash.
  */
 final class VirtualFolder {
   private final List<List<Write>> committed = new ArrayList<>();
 
-  /** The record after each commit. */
+  /** The continuity record as it was after each commit. */
   private final List<Optional<Continuity>> records = new ArrayList<>();
 
   private MemoryStore store = new MemoryStore();
@@ -30,14 +30,14 @@ final class VirtualFolder {
     return record;
   }
 
-  /** Returns the record that a node finds when it starts. */
+  /** Returns the continuity record that a node finds when it starts. */
   ContinuityFound found() {
     return record.isPresent()
         ? new ContinuityFound(false, record, place, place.toString())
         : ContinuityFound.nothing();
   }
 
-  /** Writes the record outside the store. */
+  /** Writes the continuity record outside the store. */
   void keep(Continuity kept) {
     record = Optional.of(kept);
     place = ContinuityFound.Place.SAME;
@@ -60,7 +60,7 @@ final class VirtualFolder {
     restoreStore(backup);
   }
 
-  /** Restores the store; the record stays. */
+  /** Restores the store, but keeps the current continuity record. */
   void restoreStore(List<List<Write>> backup) {
     store = new MemoryStore();
     store.open();
@@ -73,7 +73,7 @@ final class VirtualFolder {
     }
   }
 
-  /** Whether the record reveals that an older store was restored. */
+  /** Whether the continuity record reveals that an older store was restored. */
   boolean showsRestore() {
     return record.filter(kept -> !fits(kept, store.restored())).isPresent();
   }
@@ -83,7 +83,9 @@ final class VirtualFolder {
         || kept.nonce() == held.counter(Write.Counter.Name.NONCE_BEFORE);
   }
 
-  /** Moves the record to another place. */
+  /**
+   * Sets where the next start finds the continuity record, to simulate a moved or copied folder.
+   */
   void move(ContinuityFound.Place to) {
     place = to;
   }

@@ -43,7 +43,7 @@ public final class VirtualHealthTopics {
     this.cell = cell;
   }
 
-  /** Returns what a tool that subscribes now reads about a node. */
+  /** Returns the retained health document of a node, as a new subscriber would receive it. */
   public Optional<HealthDocument> of(NodeId node) {
     return Optional.ofNullable(retained.get(node)).flatMap(Payload::document);
   }

@@ -9,13 +9,19 @@ import java.util.SplittableRandom;
  * a lost packet holds up all later ones until it has been resent.
  */
 public final class VirtualLine {
-  /** Of MQTT, TLS and TCP, with the acknowledgement of a frame in the other direction. */
+  /**
+   * Overhead per frame of MQTT, TLS and TCP, including the acknowledgement of a frame in the other
+   * direction.
+   */
   private static final int OVERHEAD_BYTES = 200;
 
   private static final int PACKET_BYTES = 524;
   private static final long MODEM_QUEUE_MILLIS = 30_000;
 
-  /** A connection that loses one packet more often is as good as cut. */
+  /**
+   * Maximum number of retransmissions of a packet. A connection that needs more is effectively
+   * down.
+   */
   private static final int RESENDS_MAX = 3;
 
   private final int bitsPerSecond;
@@ -36,7 +42,7 @@ public final class VirtualLine {
     this.random = new SplittableRandom(seed);
   }
 
-  /** Returns what both directions have carried. */
+  /** Returns the number of bytes transferred in both directions. */
   public long carriedBytes() {
     return carriedBytes;
   }

@@ -22,13 +22,13 @@ import java.util.function.Function;
 final class VirtualLinks {
   private final VirtualNode node;
 
-  /** Survives a crash of the node. */
+  /** The cells from which this node is partitioned. Survives a crash of the node. */
   private final Set<VirtualCell> cut = new HashSet<>();
 
-  /** What the metered links receive that are up. */
+  /** The subscription mode of each metered link that is up. */
   private final Map<VirtualCell, Listening> listening = new HashMap<>();
 
-  /** Which tails the other links receive. */
+  /** The tail filters of each unmetered link. */
   private final Map<VirtualCell, List<TailFilter>> tails = new HashMap<>();
 
   private final Map<VirtualCell, Long> connectedWallMillis = new HashMap<>();
@@ -61,7 +61,9 @@ final class VirtualLinks {
     return listening.containsKey(cell) ? limits.asMetered() : limits;
   }
 
-  /** Sets what a metered link receives; the retained frames of further topics follow. */
+  /**
+   * Sets a metered link's subscription mode, and delivers the retained frames of the added topics.
+   */
   void listen(VirtualCell cell, Listening to) {
     Listening before = listening.put(cell, to);
     for (Channel channel : Channel.values()) {
@@ -72,7 +74,7 @@ final class VirtualLinks {
     }
   }
 
-  /** Sets which tails a link receives; the retained segments of new filters follow. */
+  /** Sets a link's tail filters, and delivers the retained segments that match new ones. */
   void readTails(VirtualCell cell, List<TailFilter> filters) {
     List<TailFilter> before = tails.getOrDefault(cell, List.of());
     tails.put(cell, filters);
@@ -113,7 +115,7 @@ final class VirtualLinks {
     };
   }
 
-  /** The node loses its connection to the broker. */
+  /** Disconnects the node from the broker and notifies its core. */
   void lost(VirtualCell cell, String reason) {
     if (node.running() && cell.connected(node)) {
       cell.disconnect(node);
@@ -123,7 +125,7 @@ final class VirtualLinks {
     }
   }
 
-  /** The broker is there: the node connects unless it stopped or its link is cut. */
+  /** Connects the node to an available broker, unless the node is stopped or its link is cut. */
   void found(VirtualCell cell) {
     if (node.running() && reachable(cell) && !cell.connected(node)) {
       node.process().unlessSuspended(() -> connect(cell));
@@ -164,19 +166,22 @@ final class VirtualLinks {
     if (!connecting.ended()) {
       cell.connect(node);
     }
-    // If this event finds the disk full, its outcome is void and the link comes up again, as in the
-    // driver.
+    // If the disk was full, the outcome of LinkUp was discarded. Apply it again, as the real driver
+    // does.
     if (!connecting.ended() && !node.link(cell).up()) {
       connecting.apply(now -> new Event.LinkUp(now, cell.name(), limits(cell)));
     }
   }
 
-  /** A radio has another share of its channel, or the congestion of a slow line has changed. */
+  /**
+   * Notifies the core that a radio's share of its channel, or the congestion of a slow line, has
+   * changed.
+   */
   void paced(VirtualCell cell) {
     event(cell, now -> new Event.LinkPaced(now, cell.name(), limits(cell)));
   }
 
-  /** The transport refused a frame. */
+  /** Notifies the core that the transport refused a frame. */
   void refused(VirtualCell cell) {
     event(cell, now -> new Event.LinkRefused(now, cell.name()));
   }
@@ -186,7 +191,7 @@ final class VirtualLinks {
     return connectedWallMillis.getOrDefault(cell, 0L);
   }
 
-  /** A message on a health topic arrives. A metered link does not subscribe to them. */
+  /** Handles a message on a health topic. Metered links do not subscribe to these topics. */
   void shown(VirtualCell cell, Payload payload, boolean retained) {
     if (listening.containsKey(cell) || !node.running()) {
       return;

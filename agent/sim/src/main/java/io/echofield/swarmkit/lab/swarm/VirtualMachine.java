@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.node.event.Job;
 import java.util.List;
 
-/** What a node's checks measure, and how its actions end. */
+/** The simulated host of a node: supplies health readings and the results of actions. */
 public interface VirtualMachine {
   /** Always healthy; only the action {@code broken} fails. */
   VirtualMachine WELL = () -> Findings.of(List.of(new Reading("load1", 420, HealthState.OK)));

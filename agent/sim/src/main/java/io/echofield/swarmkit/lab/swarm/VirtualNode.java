@@ -37,19 +37,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A virtual machine with a name, a key, a data folder in heap and links to cells. A real {@link
- * SwarmNode} runs on it, in one {@link VirtualProcess} after the other.
+ * A simulated machine with a name, a key, an in-memory data folder and links to cells. A real
+ * {@link SwarmNode} runs on it, in one {@link VirtualProcess} after the other.
  */
 public final class VirtualNode implements Comparable<VirtualNode> {
   static final long BEACON_MILLIS = 15_000;
   static final long HEALTH_MILLIS = 30_000;
 
   /**
-   * A node that was suspended longer than this has lost its connections: the brokers closed them.
+   * Longest suspension that a node's connections survive. After that, the brokers have closed them.
    */
   static final long KEEP_ALIVE_MILLIS = 60_000;
 
-  // fixed
+  // Set at construction.
   private final VirtualSwarm swarm;
   private final int number;
   private final NodeId id;
@@ -57,7 +57,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   private final List<VirtualCell> cells;
   private final VirtualLinks links;
 
-  // set by tests
+  // Settings that tests may change
   public final VirtualClock clock;
 
   public long remedyMillis = 50;
@@ -68,37 +68,37 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** The age at which a peer's health counts as silent; 0: four beacon intervals. */
   public long maxAgeMillis;
 
-  /** Whether it reconciles only LIVE; applies from its next start. */
+  /** Whether the node reconciles only the live set; applies from its next start. */
   public boolean liveOnly;
 
-  /** Whether each byte on its links costs money; applies from its next connection. */
+  /** Whether the node's links are metered; applies from its next connection. */
   public boolean metered;
 
-  /** Its slow lines, by the cell that each leads to; set before its start. */
+  /** The node's slow connections by cell; set before it starts. */
   public final Map<VirtualCell, VirtualLine> slowLines = new HashMap<>();
 
-  /** Whether its beacons are those of an earlier release; applies from its next start. */
+  /** Whether the node's beacons are those of an earlier release; applies from its next start. */
   public boolean earlier;
 
-  /** Whether it publishes its health after each check; applies from its next start. */
+  /** Whether the node publishes its health after each check; applies from its next start. */
   public boolean everyDocument;
 
-  /** Its links with {@code documents: false}; applies from its next start. */
+  /** The node's links with {@code documents: false}; applies from its next start. */
   public List<LinkName> withoutDocuments = List.of();
 
-  /** The node crashes at the next of each of these points, once per point. */
+  /** The pending crash points. The node crashes once at each, when it next reaches it. */
   public final Set<CrashPoint> crashes = EnumSet.noneOf(CrashPoint.class);
 
   /** The node restarts this long after a planned crash, in milliseconds; -1: never. */
   public long restartMillis = -1;
 
-  /** Whether commits are refused; {@link #freeDisk} ends it. */
+  /** Whether the disk is full, so that commits fail until {@link #freeDisk} is called. */
   public boolean diskFull;
 
-  /** Whether its actions wait for approvals; applies from its next start. */
+  /** Whether the node's actions wait for approvals; applies from its next start. */
   public boolean asks;
 
-  /** Whether changing actions run as a dry run. */
+  /** Whether actions with side effects run as a dry run. */
   public boolean tells;
 
   public VirtualMachine machine = VirtualMachine.WELL;
@@ -107,20 +107,20 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public HealingSettings healing = HealingSettings.USUAL;
   public String version = "";
 
-  /** The rarely changing facts that it reports to peers; empty: none. */
+  /** The profile that the node publishes to peers, if any. */
   public Optional<NodeProfile> profile = Optional.empty();
 
   public final SortedMap<String, String> labels = new TreeMap<>();
 
-  // survives a crash
+  // State that survives a crash
   private final VirtualFolder folder = new VirtualFolder();
 
-  // results for tests
+  // Results that tests inspect
   public final List<Job.RunRemedy> executed = new ArrayList<>();
   public final List<TaskId> acknowledged = new ArrayList<>();
 
-  // current state
-  /** Null while the node is stopped. */
+  // State of the current process
+  /** The current process; null while the node is stopped. */
   private VirtualProcess process;
 
   private long startsAndStops;
@@ -147,7 +147,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     return keys;
   }
 
-  /** Its index among the nodes of the swarm, from 0. */
+  /** Returns this node's index in the swarm, from 0. */
   public int number() {
     return number;
   }
@@ -164,12 +164,15 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     return process != null;
   }
 
-  /** The core; only while the node runs. */
+  /** Returns the core. The node must be running. */
   public SwarmNode core() {
     return process.core();
   }
 
-  /** How often it has started or stopped; a change means that another process runs. */
+  /**
+   * Returns how often the node has started or stopped. A change means that its process has ended or
+   * been replaced.
+   */
   public long startsAndStops() {
     return startsAndStops;
   }
@@ -178,7 +181,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     return process;
   }
 
-  /** The durable state, also while the node is stopped. */
+  /** Returns the store, which is available even while the node is stopped. */
   public MemoryStore store() {
     return folder.store();
   }
@@ -208,7 +211,10 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     cells.forEach(links::found);
   }
 
-  /** Drops everything but the store; brokers that notice report it to the other nodes. */
+  /**
+   * Simulates a crash that loses everything but the store. Connected brokers report it to the other
+   * nodes.
+   */
   public void crash() {
     long session = running() ? core().session() : 0;
     List<VirtualCell> noticing = cells.stream().filter(cell -> cell.connected(this)).toList();
@@ -327,12 +333,12 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     swarm.watchers().forEach(watcher -> watcher.restored(this, shown));
   }
 
-  /** Moves the record outside the store; the node must be stopped. */
+  /** Sets where the next start finds the continuity record. The node must be stopped. */
   public void move(ContinuityFound.Place to) {
     folder.move(to);
   }
 
-  /** Deletes the record outside the store. */
+  /** Deletes the continuity record outside the store. */
   public void loseRecord() {
     folder.loseRecord();
   }
@@ -343,7 +349,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     acknowledged.addAll(original.acknowledged);
   }
 
-  /** The record outside the store. */
+  /** Returns the continuity record, which is kept outside the store. */
   public Optional<Continuity> record() {
     return folder.record();
   }
@@ -384,7 +390,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     cells.remove(cell);
   }
 
-  /** Sets the members whose last reports the running node passes on. */
+  /** Sets the members whose last reports the running node relays. */
   public void carry(List<Author> members) {
     process.apply(now -> new Event.Carries(now, members));
   }
@@ -521,7 +527,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
         .orElseThrow();
   }
 
-  /** The state that must be equal on all nodes in the end. */
+  /** Returns a description of the ledger that is equal on all nodes once they have converged. */
   public String state() {
     return LedgerComparison.text(core().ledger());
   }

@@ -46,7 +46,7 @@ final class VirtualParts {
         node.profile);
   }
 
-  /** Seeds the core's random source from that of the swarm. */
+  /** Builds the parts of the core, seeding its random source from the swarm's. */
   NodeParts parts() {
     SwarmParts parts = swarm.parts();
     EntryCodec codec = parts.codec();

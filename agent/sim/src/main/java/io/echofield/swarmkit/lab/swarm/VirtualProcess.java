@@ -36,22 +36,23 @@ final class VirtualProcess {
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * More timers within one millisecond are a busy loop, in which virtual time would stand still.
+   * Maximum number of timer ticks within one millisecond. More indicate a busy loop, which would
+   * stop virtual time.
    */
   private static final int TICKS_AT_ONCE_MAX = 50_000;
 
-  // fixed
+  // Set at construction.
   private final VirtualNode node;
   private final VirtualSwarm swarm;
   private final VirtualFolder folder;
   private final VirtualParts parts;
 
-  // state of the core
+  // State of the core
   private SwarmNode core;
   private boolean readOnly;
   private boolean ended;
 
-  // planned work
+  // Scheduled work
   private long wakeAtMillis = NEVER;
   private long plannedMillis = NEVER;
   private long tickMillis = -1;
@@ -61,12 +62,12 @@ final class VirtualProcess {
   private long commands;
   private final SortedMap<Long, Reply.Result> replies = new TreeMap<>();
 
-  // while suspended
+  // State of a suspension
   private boolean suspended;
   private long suspendedAtMillis;
   private final List<Runnable> afterSuspend = new ArrayList<>();
 
-  /** {@code restored}: the state that its store returned on opening. */
+  /** Creates a process from the state that its store returned on opening. */
   VirtualProcess(VirtualNode node, VirtualFolder folder, Restored restored) {
     this.node = node;
     this.swarm = node.swarm();
@@ -125,7 +126,7 @@ final class VirtualProcess {
     return sleptMillis;
   }
 
-  /** Runs this immediately, or on resume if the process is suspended. */
+  /** Runs an action immediately, or on resume if the process is suspended. */
   void unlessSuspended(Runnable what) {
     if (suspended) {
       afterSuspend.add(what);

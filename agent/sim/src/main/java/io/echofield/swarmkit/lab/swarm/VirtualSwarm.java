@@ -26,7 +26,7 @@ import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Runs real nodes in one thread and in virtual time, on links as bad as requested.
+ * Runs real nodes in one thread and in virtual time, on links with configurable faults.
  *
  * <p>The seed determines everything that happens: equal seeds and equal calls give equal {@link
  * #trace}s.
@@ -35,20 +35,20 @@ public final class VirtualSwarm {
   /** 2026-09-21T14:13:20Z, the start of virtual time. */
   public static final long WALL_START_MILLIS = 1_790_000_000_000L;
 
-  /** Limits of a broker that retains. */
+  /** The limits of a LAN broker that retains messages. */
   public static final LinkLimits LAN = new LinkLimits(LinkLimits.LAN_FRAME_BYTES, true, 262_144);
 
-  /** If a transport is busy for longer than this, retained data waits outside its queue. */
+  /** Queueing delay above which retained frames are held outside the transport's queue. */
   private static final long LATER_MILLIS = 5_000;
 
   private static final Bytes FRAME_KEY = Bytes.copyOf(new byte[32]);
 
-  // fixed
+  // Set at construction.
   private final VirtualSettings settings;
   private final SwarmParts parts;
   private final SplittableRandom random;
   private final FrameMemory memory;
-  // members of the swarm
+  // Topology and configuration of the swarm
   private final List<VirtualCell> cells = new ArrayList<>();
   private final List<VirtualBridge> bridges = new ArrayList<>();
   private final List<VirtualNode> nodes = new ArrayList<>();
@@ -58,14 +58,14 @@ public final class VirtualSwarm {
   private Tamper tamper = Tamper.NONE;
   private boolean farNodes = true;
   private FrameKeys frameKeys = FrameKeys.of(FRAME_KEY);
-  // future events
+  // Event queue, trace and virtual time
   private final PriorityQueue<Happening> happenings = new PriorityQueue<>();
   private final MessageDigest trace = SwarmHash.sha256();
   private final ByteBuffer traced = ByteBuffer.allocate(2 * Long.BYTES);
   private long nowMillis;
   private long happeningsPlanned;
 
-  /** An event at a time; of two at the same time, the one planned first comes first. */
+  /** A scheduled event. Events with the same time run in the order in which they were scheduled. */
   private record Happening(long atMillis, long number, Runnable what)
       implements Comparable<Happening> {
     @Override
@@ -91,7 +91,7 @@ public final class VirtualSwarm {
     return new VirtualSwarm(VirtualSettings.toy(seed, true));
   }
 
-  /** Creates and starts nodes node-0, node-1 ... on one cell that retains. */
+  /** Creates and starts nodes node-0, node-1 ... on one cell that retains messages. */
   public static VirtualSwarm ofOneCell(long seed, int nodes) {
     VirtualSwarm swarm = closed(seed);
     VirtualCell cell = swarm.cell("lan");
@@ -194,7 +194,7 @@ public final class VirtualSwarm {
     return watchers;
   }
 
-  /** Plants faults in all processes that start from now on. */
+  /** Injects faults into all processes that start from now on. */
   public void tamper(Tamper planted) {
     tamper = planted;
   }
@@ -203,7 +203,7 @@ public final class VirtualSwarm {
     return tamper;
   }
 
-  /** Adds a member that is no node of this swarm; before the first start. */
+  /** Adds a roster member that has no simulated node. Must be called before the first start. */
   void admit(Signer guest) {
     guests.add(guest);
   }
@@ -267,12 +267,12 @@ public final class VirtualSwarm {
     return nowMillis;
   }
 
-  /** The number of events planned so far: deliveries, timers, ends of jobs. */
+  /** Returns the number of events scheduled so far: deliveries, timers and job completions. */
   public long happeningsPlanned() {
     return happeningsPlanned;
   }
 
-  /** Lets this much time pass. */
+  /** Runs the simulation for this much virtual time. */
   public void run(long millis) {
     long end = nowMillis + millis;
     while (!happenings.isEmpty() && happenings.peek().atMillis() <= end) {
@@ -282,8 +282,7 @@ public final class VirtualSwarm {
   }
 
   /**
-   * Advances time without events: what falls due meanwhile happens late. For months without
-   * activity.
+   * Advances time without running events, which then run late. Used to skip months of inactivity.
    */
   public void leap(long millis) {
     nowMillis += millis;
@@ -326,12 +325,12 @@ public final class VirtualSwarm {
     }
   }
 
-  /** Plans an event after this time. */
+  /** Schedules an action after a delay in virtual time. */
   public void plan(long delayMillis, Runnable what) {
     happenings.add(new Happening(nowMillis + delayMillis, happeningsPlanned++, what));
   }
 
-  /** Takes a frame that a node hands to a link. */
+  /** Transmits a frame that a node hands to a link. */
   void send(VirtualNode sender, VirtualCell cell, Channel channel, int slot, Bytes frame) {
     watchers.forEach(watcher -> watcher.sent(sender, cell, channel, slot, frame));
     if (frame.size() > cell.limits().frameBytesMax()) {
@@ -382,7 +381,7 @@ public final class VirtualSwarm {
         });
   }
 
-  /** Puts a frame on its sender's slow line, if it has one; returns how long it needs there. */
+  /** Puts a frame on its sender's slow line, if it has one; returns its transmission time. */
   private long upstreamMillis(VirtualNode sender, VirtualCell cell, Bytes frame) {
     VirtualLine line = sender.slowLines.get(cell);
     if (line == null) {

@@ -1,5 +1,5 @@
 /**
- * A swarm in one thread and virtual time: real nodes on links, brokers, disks and clocks that are
- * as bad as asked for. Tests and the simulator share it; nothing of a running agent uses it.
+ * A single-threaded simulation of a swarm in virtual time: real nodes on links, brokers, disks and
+ * clocks with configurable faults. Used by tests and the simulator, never by a running agent.
  */
 package io.echofield.swarmkit.lab.swarm;
