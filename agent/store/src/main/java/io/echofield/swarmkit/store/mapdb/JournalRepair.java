@@ -31,7 +31,8 @@ import java.util.List;
  * refuses.
  *
  * <p>Batches before and after the damage become runs, and damaged segments are quarantined. Lost
- * batches leave a hole between the runs, which the next open settles. One use, one thread.
+ * batches leave a hole between the runs, which the next open handles. Single-use and not
+ * thread-safe.
  */
 public final class JournalRepair {
   private final StoreFolder folder;
@@ -104,7 +105,7 @@ public final class JournalRepair {
         }
       }
       if (chain.holes().isEmpty() && damaged.isEmpty()) {
-        return; // the next open takes it as it is
+        return; // The journal needs no repair.
       }
       flush();
       for (Path segment : damaged) {
@@ -120,7 +121,7 @@ public final class JournalRepair {
 
   private void take(long number, byte[] payload) throws StoreException {
     if (number < expected) {
-      return; // in a run already
+      return; // The batch is already in a sorted run.
     }
     try {
       if (number > expected) {

@@ -51,13 +51,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores a node's data in one folder; the package documentation describes crash recovery.
  *
- * <p>Calls exclude each other, so {@link #close} may come from any thread. The thread of all other
- * calls should not be interrupted: an interrupt is held back and restored after the call.
+ * <p>Calls are mutually exclusive, so any thread may call {@link #close}. Avoid interrupting the
+ * calling thread; a pending interrupt is cleared during a call and restored afterwards.
  */
 public final class MapDbStore implements NodeStore {
   private static final Logger LOG = LoggerFactory.getLogger(MapDbStore.class);
 
-  // fixed
+  // Set at construction.
   private final Disk disk;
   private final ReadableDisk readable;
   private final StoreFolder folder;
@@ -70,7 +70,7 @@ public final class MapDbStore implements NodeStore {
   private final Compactor compactor;
   private final ToIntFunction<Write> readableFrom;
 
-  // while open
+  // State of the open store.
   private Optional<FolderLock> lock = Optional.empty();
   private volatile Optional<OpenLedger> open = Optional.empty();
   private int format;
@@ -78,7 +78,7 @@ public final class MapDbStore implements NodeStore {
   private final AtomicBoolean compacting = new AtomicBoolean();
 
   /**
-   * After a failure nothing more is guaranteed: files stay as they are, and the next open recovers
+   * Whether an operation has failed. The files are then left untouched until the next open recovers
    * them.
    */
   private boolean failed;
@@ -91,7 +91,7 @@ public final class MapDbStore implements NodeStore {
   /**
    * Creates a store on another file system.
    *
-   * @param background writes and merges runs
+   * @param background the executor that writes and merges sorted runs
    */
   public MapDbStore(
       Path folder, EntryCodec codec, StoreSettings settings, Disk disk, Executor background) {
@@ -122,15 +122,18 @@ public final class MapDbStore implements NodeStore {
   }
 
   /**
-   * Returns what an operator should know about the folder: data that was cut off, repaired, rebuilt
-   * or quarantined. Oldest first, bounded. Any thread.
+   * Returns a bounded list of warnings about data that was truncated, repaired, rebuilt or
+   * quarantined, oldest first. Thread-safe.
    */
   @Override
   public List<String> notices() {
     return notices.list();
   }
 
-  /** On a read-only file system the store can be read, and every commit fails. */
+  /**
+   * Opens and recovers the store. On a read-only file system the store can be read, and every
+   * commit fails.
+   */
   @Override
   public synchronized Restored open() throws StoreException {
     if (lock.isPresent()) {
@@ -201,7 +204,7 @@ public final class MapDbStore implements NodeStore {
     }
   }
 
-  /** Continues where the newest of several journals ended. */
+  /** Finishes merging several journals, continuing from the counters of the newest. */
   private void merged(OpenLedger ledger, LaterJournals later) throws IOException, StoreException {
     long session =
         RestoredState.of(ledger.tables(), batches)
@@ -262,7 +265,10 @@ public final class MapDbStore implements NodeStore {
     }
   }
 
-  /** After an I/O error, a file system may refuse to open even existing files for writing. */
+  /**
+   * Checks that the disk is writable. After an I/O error, a file system may refuse to open even
+   * existing files for writing.
+   */
   @Override
   public void checkDisk(boolean byWriting) throws StoreException {
     StoreFolder now = new StoreFolder(folder.root(), disk);
@@ -286,7 +292,7 @@ public final class MapDbStore implements NodeStore {
 
   @Override
   public List<Path> lostFiles() {
-    // Asks again, because the upkeep may just have replaced a file.
+    // Check again, because background maintenance may just have replaced the file.
     return inUse().filter(Files::notExists).filter(file -> inUse().anyMatch(file::equals)).toList();
   }
 
@@ -415,7 +421,7 @@ public final class MapDbStore implements NodeStore {
     }
   }
 
-  /** Marks the folder before it gets a write that older programs cannot read. */
+  /** Raises the store's format version before a write that earlier releases cannot read. */
   private void raiseFormat(List<Write> writes) throws IOException {
     for (Write write : writes) {
       int needed = readableFrom.applyAsInt(write);

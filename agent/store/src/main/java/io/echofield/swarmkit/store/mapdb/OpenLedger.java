@@ -28,20 +28,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal, memtable and sorted runs of an open store, and the upkeep between them: full
- * memtables become runs, merged runs replace their parts, and old journal segments are deleted.
- * Called under the store's lock.
+ * The journal, memtable and sorted runs of an open store, and their maintenance: full memtables
+ * become runs, merged runs replace their parts, and old journal segments are deleted. Called under
+ * the store's lock.
  */
 final class OpenLedger {
   private static final Logger LOG = LoggerFactory.getLogger(OpenLedger.class);
 
   /**
-   * Bounds the memtable, a little above what new entries take. Removing an entry takes a few bytes
-   * in the journal but hundreds in the heap, so the segment's size alone would not.
+   * Heap bytes that the memtable may use per journal byte, slightly more than new entries need.
+   * Removals take a few journal bytes but hundreds of heap bytes, so the segment size alone is no
+   * bound.
    */
   private static final long HEAP_A_JOURNAL_BYTE = 5;
 
-  // fixed
+  // Set at construction.
   private final RunFiles files;
   private final StoreSettings settings;
   private final Executor background;
@@ -56,7 +57,7 @@ final class OpenLedger {
   /** The memtable that is being written as a run. */
   private Optional<Flush> flush = Optional.empty();
 
-  /** After a failure: the journal length at which the upkeep is tried again. */
+  /** Journal length at which failed maintenance is retried. */
   private long retryAtBytes;
 
   /** The last arrival delivered on each link; the journal is kept from the lowest one on. */
@@ -91,7 +92,7 @@ final class OpenLedger {
     return tables.cells().runs();
   }
 
-  /** Returns the files that the next start needs. Any thread, without the lock. */
+  /** Returns the files that the next start needs. Thread-safe; needs no lock. */
   Stream<Path> filesInUse() {
     return Stream.concat(
         Stream.of(files.folder().format(), journal.current()),
@@ -113,8 +114,8 @@ final class OpenLedger {
   }
 
   /**
-   * Does the upkeep that is due after a batch: flushes the memtable when the segment is full, and
-   * installs finished runs and merges. A failure loses nothing and is retried later.
+   * Runs the maintenance that is due after a batch: flushes the memtable when the segment is full,
+   * and installs finished runs and merges. A failure loses nothing and is retried later.
    *
    * @param merge whether a background merge may begin
    */
@@ -160,7 +161,10 @@ final class OpenLedger {
     journal.drop(flushed, Long.MAX_VALUE, 0);
   }
 
-  /** Flushes everything, except when it would fill less than the smallest run and be the first. */
+  /**
+   * Flushes the memtable, unless it is smaller than the minimum run size and there are no runs to
+   * merge.
+   */
   void flushUnlessSmall() throws IOException {
     if (journal.bytesAfter(flushed) >= RunBuilder.LEAST_BYTES || runs().size() > 1) {
       flush();
@@ -240,7 +244,7 @@ final class OpenLedger {
     tables.cells().replaceRuns(runs);
   }
 
-  /** Reads a merged run in place of its parts, and deletes these. */
+  /** Installs a merged run and deletes the runs that it replaces. */
   private void replace(BatchRange merged) throws IOException {
     List<Run> parts =
         runs().stream()

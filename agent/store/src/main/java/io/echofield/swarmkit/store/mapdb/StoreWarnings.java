@@ -7,12 +7,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What an operator should know about the folder: logged once, and shown by {@code status}. Any
- * thread.
- */
+/** Collects warnings about the store, which are logged and shown by {@code status}. Thread-safe. */
 final class StoreWarnings implements Consumer<String> {
-  /** Older warnings are only in the log. */
+  /** Maximum number of warnings kept. Older ones remain only in the log. */
   static final int NOTICES_MAX = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(MapDbStore.class);
@@ -29,7 +26,7 @@ final class StoreWarnings implements Consumer<String> {
     kept.addLast(notice);
   }
 
-  /** Oldest first. */
+  /** Returns the warnings, oldest first. */
   synchronized List<String> list() {
     return List.copyOf(kept);
   }

@@ -31,9 +31,9 @@ public final class Arrivals {
   }
 
   /**
-   * Decodes the numbers between two positions.
+   * Decodes the numbers from an offset to the end of the array.
    *
-   * @throws UncheckedIOException if the bytes are no such list
+   * @throws UncheckedIOException if the last number is truncated
    */
   public static long[] decode(byte[] bytes, int from) {
     int count = 0;

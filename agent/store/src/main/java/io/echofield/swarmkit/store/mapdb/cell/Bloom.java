@@ -38,7 +38,7 @@ public final class Bloom {
     }
   }
 
-  /** Returns false if certainly no key with this hash was added. */
+  /** Returns false if the key with this hash was definitely not added. */
   public boolean mayContain(long hash) {
     for (int i = 0; i < PROBES; i++) {
       long bit = bit(hash, i);
@@ -54,7 +54,7 @@ public final class Bloom {
     return Long.remainderUnsigned((mixed * 0x9e37_79b9_7f4a_7c15L) >>> 1, bits.length * 8L);
   }
 
-  /** FNV-1a, then the finalizer of MurmurHash3: part of the file format. */
+  /** Hashes a key with FNV-1a and the MurmurHash3 finalizer. This is part of the file format. */
   public static long hash(byte[] key) {
     long hash = 0xcbf2_9ce4_8422_2325L;
     for (byte b : key) {

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The keys of cells: one letter for the table, then bytes whose unsigned order is the order wanted.
+ * The keys of cells: one letter for the table, then bytes that sort in the table's order.
  *
  * <pre>
  * e arrival (6)                                         an entry
@@ -35,8 +35,7 @@ public final class CellKeys {
   private static final int LOG_BYTES = 25;
 
   /**
-   * The part of a log key that sorts like the entries. Keys that share it are in the order of
-   * arrival.
+   * Length of the log key prefix that determines the order of entries. Ties are ordered by arrival.
    */
   public static final int LOG_TIE_BYTES = 19;
 
@@ -51,7 +50,7 @@ public final class CellKeys {
     return key;
   }
 
-  /** {@code idPrefix}: at least 8 bytes; only the first 8 are used. */
+  /** Returns the ID index key for the first 8 bytes of an entry ID. */
   public static byte[] id(Bytes idPrefix) {
     byte[] key = new byte[1 + EntryId.PREFIX_BYTES];
     key[0] = ID;
@@ -95,7 +94,7 @@ public final class CellKeys {
     return live(task.bytes());
   }
 
-  /** {@code task}: the 8 bytes of a task key, or a bound. */
+  /** Returns the live-list key for the 8 bytes of a task key, or for a range bound. */
   public static byte[] live(Bytes task) {
     byte[] key = new byte[1 + TaskKey.BYTES];
     key[0] = LIVE;
@@ -103,7 +102,7 @@ public final class CellKeys {
     return key;
   }
 
-  /** {@code about}: the kind of state and its subject. */
+  /** Returns the key of a piece of node state, identified by its kind and subject. */
   public static byte[] state(Bytes about) {
     byte[] key = new byte[1 + about.size()];
     key[0] = STATE;

@@ -22,7 +22,7 @@ public final class EntryValue {
   private static final int PROVEN_AT = 12;
   private static final int CANONICAL_AT = 13;
 
-  /** The first canonical bytes: the author field, six bytes long. */
+  /** The bytes with which every canonical entry starts: the tag and length of its author field. */
   private static final byte[] BEGINNING = {0x0a, 0x06};
 
   private EntryValue() {}
@@ -70,7 +70,7 @@ public final class EntryValue {
             found.accept(decode(CellKeys.number(value, ARRIVAL_AT), value, codec));
             count++;
           } catch (IOException e) {
-            continue; // bytes that only looked like one
+            continue; // These bytes only resembled an entry.
           }
           at += size - 1;
         }

@@ -8,11 +8,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The cells written since the newest run, in heap and sorted by key; the journal has them too. One
- * thread.
+ * The cells written since the newest run, in heap and sorted by key; the journal has them too. Not
+ * thread-safe.
  */
 public final class Memtable {
-  /** Heap of a cell besides its bytes: the map's entry, the key, and the heads of two arrays. */
+  /** Heap overhead per cell: the map entry, the key object and two array headers. */
   private static final int CELL_OVERHEAD_BYTES = 96;
 
   private final NavigableMap<Key, byte[]> cells = new TreeMap<>();

@@ -8,12 +8,12 @@ import java.util.PriorityQueue;
 
 /**
  * Merges several sorted sources. If they share a key, the cell of the newest source wins. Removed
- * cells are included; the reader skips them. One thread.
+ * cells are included; the reader skips them. Not thread-safe.
  */
 public final class MergedCells implements Iterator<Cell> {
   private final PriorityQueue<Source> heads = new PriorityQueue<>();
 
-  /** {@code newestFirst}: each sorted by key. */
+  /** Merges the given sources, each of which must be sorted by key. */
   public MergedCells(List<Iterator<Cell>> newestFirst) {
     for (int age = 0; age < newestFirst.size(); age++) {
       advance(new Source(newestFirst.get(age), age));

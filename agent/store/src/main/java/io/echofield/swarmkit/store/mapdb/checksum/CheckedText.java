@@ -13,7 +13,7 @@ public final class CheckedText {
     return Texts.format("check %08x\n", Crc.of(covered, 0, covered.length));
   }
 
-  /** Whether the last line matches the lines before it. */
+  /** Whether the checksum in the last line matches the preceding lines. */
   public static boolean isWhole(String text) {
     int last = text.lastIndexOf('\n', text.length() - 2) + 1;
     return text.endsWith("\n") && text.substring(last).equals(line(text.substring(0, last)));

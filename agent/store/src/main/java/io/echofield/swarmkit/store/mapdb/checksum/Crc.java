@@ -13,7 +13,7 @@ public final class Crc {
     return (int) crc.getValue();
   }
 
-  /** Covers a number as eight big-endian bytes, then part of an array. */
+  /** Returns the checksum of a number, as eight big-endian bytes, followed by part of an array. */
   public static int of(long number, byte[] bytes, int from, int to) {
     CRC32C crc = new CRC32C();
     crc.update(ByteBuffer.allocate(Long.BYTES).putLong(0, number));

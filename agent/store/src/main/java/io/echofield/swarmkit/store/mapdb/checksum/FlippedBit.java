@@ -35,8 +35,9 @@ public final class FlippedBit {
   }
 
   /**
-   * Flips the bits from {@code fromBit} to before {@code toBit} in turn, until the bytes are whole.
-   * Returns the index of the corrected byte; -1, with the bytes as they were, if no bit helps.
+   * Flips the bits from {@code fromBit} to before {@code toBit} in turn, until the bytes are
+   * intact. Returns the index of the corrected byte; -1, with the bytes as they were, if no bit
+   * helps.
    */
   public static int correct(byte[] bytes, long fromBit, long toBit, BooleanSupplier whole) {
     for (long bit = fromBit; bit < toBit; bit++) {

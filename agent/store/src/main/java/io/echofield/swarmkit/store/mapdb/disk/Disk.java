@@ -13,10 +13,10 @@ import java.util.List;
  * full.
  *
  * <p>One exception: a run's content is written through a mapping while the run is built. It becomes
- * durable with the {@link DiskFile#force} at the end. Any thread.
+ * durable with the {@link DiskFile#force} at the end. Thread-safe.
  */
 public interface Disk {
-  /** The machine's own file system. */
+  /** Returns the real file system. */
   static Disk real() {
     return RealDisk.INSTANCE;
   }
@@ -41,7 +41,7 @@ public interface Disk {
    */
   List<Path> list(Path folder, String suffix) throws IOException;
 
-  /** Returns how many more bytes a folder can take; {@link Long#MAX_VALUE} if that is unknown. */
+  /** Returns the free space in a folder, in bytes; {@link Long#MAX_VALUE} if that is unknown. */
   long freeBytes(Path folder);
 
   /** Creates a folder and its missing parents. */

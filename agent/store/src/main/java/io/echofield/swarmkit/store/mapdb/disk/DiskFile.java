@@ -2,7 +2,7 @@ package io.echofield.swarmkit.store.mapdb.disk;
 
 import java.io.IOException;
 
-/** An open file. One thread; an interrupt neither closes it nor fails a call. */
+/** An open file. Not thread-safe; an interrupt neither closes it nor fails a call. */
 public interface DiskFile extends AutoCloseable {
   long length() throws IOException;
 

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Locks a folder for one process and names the holder, by the file {@code lock} in it.
+ * Locks a folder for one process, using a file {@code lock} that also names the holder.
  *
  * <p>The operating system releases the lock when the process ends, however it ends. Within one
  * process it does not separate two stores, and closing the file a second time would even release
@@ -27,7 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class FolderLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);
 
-  /** Always written in full, so later holders need no more space. */
+  /**
+   * Size of the holder's description in the lock file. It is always written in full, so later
+   * holders need no extra space.
+   */
   private static final int HOLDER_BYTES = 256;
 
   /**
@@ -103,7 +106,7 @@ public final class FolderLock implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("resource") // closed here unless the lock is handed out
+  @SuppressWarnings("resource") // the file is closed here unless the lock is returned
   private static FolderLock take(Path real, String text, Path folder, boolean toRead)
       throws IOException, StoreException {
     Path path = real.resolve("lock");
@@ -129,7 +132,10 @@ public final class FolderLock implements AutoCloseable {
     }
   }
 
-  /** A failure is harmless: on a full copy-on-write disk, others see an old holder's name. */
+  /**
+   * Writes the holder's name into the lock file. A failure is harmless: on a full copy-on-write
+   * disk, others see an old holder's name.
+   */
   private static void tell(RandomAccessFile file, String text) {
     String padded = "%-255.255s%n".formatted(text);
     try {
@@ -141,7 +147,7 @@ public final class FolderLock implements AutoCloseable {
 
   /**
    * Whether the file system is read-only. Java has no exception type for this. But opening an
-   * existing file needs no space, and missing rights have their own type.
+   * existing file needs no space, and a permission error has its own type.
    */
   private static boolean isReadOnly(Path old) {
     try {

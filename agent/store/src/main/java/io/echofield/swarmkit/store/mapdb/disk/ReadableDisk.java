@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * Lets a store open on a read-only file system.
  *
- * <p>There, opening skips clean-up: it neither truncates nor deletes files, so the next open finds
- * them again. Required writes fail with {@link ReadOnlyException}.
+ * <p>On such a file system, opening the store skips clean-up: it neither truncates nor deletes
+ * files, so the next open finds them again. Required writes fail with {@link ReadOnlyException}.
  */
 public final class ReadableDisk extends ForwardingDisk {
   private volatile boolean readOnly;
@@ -17,7 +17,10 @@ public final class ReadableDisk extends ForwardingDisk {
     super(disk);
   }
 
-  /** Called by each open before it changes anything. */
+  /**
+   * Sets whether the file system is read-only. Call when opening the store, before changing
+   * anything.
+   */
   public void setReadOnly(boolean now) {
     readOnly = now;
   }

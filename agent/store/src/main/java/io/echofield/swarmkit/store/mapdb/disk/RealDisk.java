@@ -33,7 +33,8 @@ final class RealDisk implements Disk {
     try {
       return new RealFile(file, "rw");
     } catch (IOException e) {
-      if (created) { // and another thread took the last file descriptor since then
+      // Opening a newly created file can fail if another thread took the last file descriptor.
+      if (created) {
         Files.deleteIfExists(file);
       }
       throw e;
@@ -45,7 +46,7 @@ final class RealDisk implements Disk {
       Files.createFile(file);
       return true;
     } catch (FileAlreadyExistsException e) {
-      // Created meanwhile, or a dangling link, which opening it reports.
+      // The file was created concurrently, or is a dangling symlink, which opening it will report.
       return false;
     } catch (IOException e) {
       throw refused(file.getParent(), e);
@@ -122,7 +123,7 @@ final class RealDisk implements Disk {
    */
   static IOException refused(Path there, IOException e) {
     if (e instanceof FileSystemException && e.getClass() != FileSystemException.class) {
-      return e; // its type says why
+      return e; // The subtype already identifies the cause.
     }
     try {
       Files.setLastModifiedTime(there, FileTime.from(Instant.now()));

@@ -31,7 +31,7 @@ public final class StoreFailures {
         cause);
   }
 
-  /** The refusal of a compaction that would fill the disk. */
+  /** Returns the error for a compaction that would fill the disk. */
   public static StoreException noSpaceToCompact(Path folder, long neededBytes, long freeBytes) {
     return new StoreException(
         StoreException.Reason.NO_SPACE,
@@ -57,7 +57,7 @@ public final class StoreFailures {
             file, offset, what));
   }
 
-  /** A failure while the store is in use. */
+  /** Returns the error for an I/O failure while the store is in use. */
   public static StoreException working(Path folder, String doing, IOException cause) {
     if (noSpace(cause)) {
       return noSpace(folder, cause);
@@ -68,7 +68,7 @@ public final class StoreFailures {
         cause);
   }
 
-  /** A failure while the store opens. */
+  /** Returns the error for an I/O failure while opening the store. */
   public static StoreException opening(Path folder, IOException cause) {
     if (notWritable(cause)) {
       return new StoreException(

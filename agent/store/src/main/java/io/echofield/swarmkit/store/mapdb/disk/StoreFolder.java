@@ -76,7 +76,7 @@ public record StoreFolder(Path root, Disk disk) {
   }
 
   /**
-   * Makes the names of this folder's parents durable: if such a name is lost in a power cut, so is
+   * Syncs all ancestors of this folder: if a directory entry is lost in a power cut, so is
    * everything below it.
    */
   public void forceOwnName() throws IOException {
@@ -85,7 +85,7 @@ public record StoreFolder(Path root, Disk disk) {
     }
   }
 
-  /** Makes changed names in the journal and among the runs durable. */
+  /** Syncs the journal and run directories, which makes renames in them durable. */
   public void forceParts() throws IOException {
     for (Path part : new Path[] {journal(), runs()}) {
       if (disk.exists(part)) {

@@ -17,14 +17,15 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Numbered batches in segment files. A batch is durable when {@link #append} returns.
+ * The write-ahead journal: numbered batches in segment files. A batch is durable when {@link
+ * #append} returns.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class Journal implements AutoCloseable {
   private static final String SUFFIX = ".log";
 
-  // fixed
+  // Set at construction.
   private final StoreFolder folder;
   private final StoreSettings settings;
 
@@ -57,8 +58,8 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * The segments, oldest first. A segment without batches that is not the last was abandoned by a
-   * failed rotation, and the one before it went on; so it is left out.
+   * Returns the segment files, oldest first. Skips empty segments other than the last, which failed
+   * rotations have left behind.
    */
   public static List<Path> segments(StoreFolder folder) throws IOException {
     List<Path> files =
@@ -75,7 +76,7 @@ public final class Journal implements AutoCloseable {
     return segments;
   }
 
-  /** Returns the first batch of a segment, from its name; -1 if the file is no segment. */
+  /** Returns the first batch of a segment, from its name; -1 if the file is not a segment. */
   public static long firstBatchOf(Path segment) {
     String name = StoreFolder.name(segment);
     return name.matches("[0-9]{20}\\.log") ? Long.parseLong(name.substring(0, 20)) : -1;
@@ -88,11 +89,11 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Replays every batch after {@code afterBatch}, cuts off an incomplete record at the end, and
+   * Replays every batch after {@code afterBatch}, truncates an incomplete record at the end, and
    * prepares the journal for appending.
    *
    * @param lastArrival called after the replay: returns the last arrival number
-   * @param notices receives a notice about each cut
+   * @param notices receives a warning for each truncation
    * @throws StoreException DAMAGED if a batch after {@code afterBatch} is missing or damaged while
    *     later ones exist
    */
@@ -168,7 +169,7 @@ public final class Journal implements AutoCloseable {
   /**
    * Allocates space for a batch.
    *
-   * @throws IOException if there is none; nothing has changed, and the caller may retry
+   * @throws IOException if the disk is full; nothing has changed, and the caller may retry
    */
   public void reserve(int payloadBytes) throws IOException {
     if (payloadBytes > SegmentFormat.PAYLOAD_BYTES_MAX) {
@@ -191,7 +192,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Whether the current segment has reached its size. */
+  /** Whether the current segment has reached its size limit. */
   public boolean full() {
     return writer.position() >= settings.segmentBytes();
   }
@@ -241,7 +242,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** Length of all segments without space allocated ahead. */
+  /** Returns the total length of all segments, excluding preallocated space. */
   public long bytes() {
     long bytes = writer.position();
     for (Old segment : older.values()) {
@@ -250,7 +251,10 @@ public final class Journal implements AutoCloseable {
     return bytes;
   }
 
-  /** Length of the segments that start after this batch, without space allocated ahead. */
+  /**
+   * Returns the total length of the segments that start after a batch, excluding preallocated
+   * space.
+   */
   public long bytesAfter(long batch) {
     long bytes = firstInWriter > batch ? writer.position() : 0;
     for (Old segment : older.tailMap(batch, false).values()) {
@@ -259,7 +263,7 @@ public final class Journal implements AutoCloseable {
     return bytes;
   }
 
-  /** Returns the segment that is being written. Any thread. */
+  /** Returns the segment that is being written. Thread-safe. */
   public Path current() {
     return segment(folder, firstInWriter);
   }
@@ -273,7 +277,7 @@ public final class Journal implements AutoCloseable {
     writer.close();
   }
 
-  /** Cuts off a record that did not become durable, so that it cannot reappear later. */
+  /** Truncates a record that did not become durable, so that it cannot reappear later. */
   private void withdraw(IOException cause) {
     try {
       writer.cut();

@@ -20,7 +20,7 @@ final class SegmentFormat {
   /** Largest payload of one batch in bytes; the caller must not exceed it. */
   static final int PAYLOAD_BYTES_MAX = NodeStore.BATCH_BYTES_MAX;
 
-  private static final int MAGIC = 0x45464a32; // EFJ2
+  private static final int MAGIC = 0x45464a32; // "EFJ2" in ASCII
   private static final int ARRIVAL_AT = 12;
   private static final int HEADER_CRC_AT = 20;
   private static final int CRC_AT = 4;
@@ -121,8 +121,8 @@ final class SegmentFormat {
   }
 
   /**
-   * Returns the greatest batch number, from this one on, of a complete record after this position;
-   * 0 if there is none.
+   * Returns the highest batch number, at least {@code fromBatch}, of the intact records after a
+   * position; 0 if there is none.
    */
   static long laterBatch(byte[] segment, int from, long fromBatch) {
     long later = 0;
@@ -135,8 +135,8 @@ final class SegmentFormat {
   }
 
   /**
-   * Returns the next position of a complete record with a batch from this one on, -1 if there is
-   * none.
+   * Returns the position of the next intact record whose batch number is at least {@code
+   * fromBatch}; -1 if there is none.
    */
   static int nextRecord(byte[] segment, int from, long fromBatch) {
     // A segment cannot hold more batches than this.

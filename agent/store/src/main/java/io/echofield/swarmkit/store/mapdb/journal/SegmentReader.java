@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /**
  * Reads one journal segment, and corrects a single flipped bit on the way. The segment fits in
- * memory: the settings plus one batch bound its size. One thread.
+ * memory: the settings plus one batch bound its size. Not thread-safe.
  */
 public final class SegmentReader {
   private final Path path;
@@ -35,7 +35,7 @@ public final class SegmentReader {
   }
 
   /**
-   * The end of the readable part.
+   * Describes where the readable part of a segment ends.
    *
    * @param nextBatch number of the batch that would follow
    * @param offset length of the readable part in bytes; 0 if even the header is damaged
@@ -52,7 +52,7 @@ public final class SegmentReader {
     return read(disk, path, Journal.firstBatchOf(path), scrubber, sink);
   }
 
-  /** The same for a segment whose name does not tell its first batch. */
+  /** Reads a segment whose first batch cannot be derived from its file name. */
   public static End read(Disk disk, Path path, long firstBatch, Scrubber scrubber, Sink sink)
       throws IOException, StoreException {
     return new SegmentReader(path, firstBatch, disk.read(path), scrubber).read(sink);
@@ -61,7 +61,7 @@ public final class SegmentReader {
   /**
    * For repair: passes every intact record to the sink, even after damaged ones.
    *
-   * @param firstBatch of the segment
+   * @param firstBatch the number of the segment's first batch
    * @param following the first batch of the next segment, {@link Long#MAX_VALUE} if there is none
    * @return whether part of the segment could not be read
    */

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 /**
  * Appends to one journal segment.
  *
- * <p>Space is allocated ahead as zeros: the write that commits a batch then changes no length and
- * needs no space. A copy-on-write file system, such as btrfs, needs space even so. Once it has
- * refused such a write, nothing is allocated ahead any more. One thread.
+ * <p>Space is preallocated with zeros, so the write that commits a batch neither changes the length
+ * nor needs space. A copy-on-write file system such as btrfs still needs space; once it has refused
+ * such a write, preallocation stops. Not thread-safe.
  */
 final class SegmentWriter implements AutoCloseable {
   private static final byte[] ZEROS = new byte[64 << 10];
@@ -23,7 +23,7 @@ final class SegmentWriter implements AutoCloseable {
   private long position;
   private long allocated;
 
-  /** Whether there may be more than zeros after the last complete record. */
+  /** Whether a torn write may have left data after the last complete record. */
   private boolean torn;
 
   private SegmentWriter(DiskFile file, int allocationBytes, long position) {
@@ -58,8 +58,8 @@ final class SegmentWriter implements AutoCloseable {
   }
 
   /**
-   * Continues a segment after its last complete record and cuts off the rest. On a full disk the
-   * cut waits until the next record, so that the store can still be read.
+   * Reopens a segment and truncates it after its last complete record. On a full disk, truncation
+   * is deferred until the next append, so that the store can still be read.
    */
   static SegmentWriter reopen(Disk disk, Path path, long position, int allocationBytes)
       throws IOException {
@@ -76,7 +76,7 @@ final class SegmentWriter implements AutoCloseable {
     }
   }
 
-  /** Length of the complete records with the header. */
+  /** Returns the length of the header and all complete records. */
   long position() {
     return position;
   }
@@ -106,7 +106,7 @@ final class SegmentWriter implements AutoCloseable {
    * Writes into reserved space and makes it durable. After a failure the segment's end is undefined
    * until {@link #cut} succeeds.
    *
-   * @throws NoSpaceException if the file system needs space even so and has none
+   * @throws NoSpaceException if a copy-on-write file system is full despite the reservation
    */
   void append(byte[] record) throws IOException {
     torn = true;
@@ -121,7 +121,7 @@ final class SegmentWriter implements AutoCloseable {
     torn = false;
   }
 
-  /** Cuts off everything after the last complete record, durably. */
+  /** Durably truncates the file after the last complete record. */
   void cut() throws IOException {
     shorten();
     allocated = position;
@@ -129,7 +129,7 @@ final class SegmentWriter implements AutoCloseable {
     torn = false;
   }
 
-  /** Frees the space that was allocated ahead. */
+  /** Frees the preallocated space and closes the file. */
   @Override
   public void close() throws IOException {
     try {
@@ -142,7 +142,8 @@ final class SegmentWriter implements AutoCloseable {
   }
 
   private void shorten() throws IOException {
-    if (file.length() != position) { // btrfs needs space for this, even if the length is the same
+    // On btrfs, setLength needs space even if the length does not change.
+    if (file.length() != position) {
       file.setLength(position);
     }
   }

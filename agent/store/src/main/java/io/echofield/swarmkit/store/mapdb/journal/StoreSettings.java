@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.text.Texts;
 /**
  * Settings of a store.
  *
- * @param holder the node's name, for the message that a second opener gets
+ * @param holder the node's name, shown to any other process that tries to open the store
  * @param segmentBytes journal segment size at which a new segment starts and the old one is flushed
  *     to a run
  * @param allocationBytes how much a segment grows at a time; the space is really allocated, so that
@@ -16,8 +16,8 @@ import io.echofield.swarmkit.core.text.Texts;
 public record StoreSettings(
     String holder, int segmentBytes, int allocationBytes, long backlogBytesMax) {
   /**
-   * Segments that may wait for a failing flush; beyond them batches are refused. Bounds the
-   * memtable.
+   * Maximum number of unflushed segments while flushes fail. Further batches are refused, which
+   * bounds the memtable.
    */
   public static final int SEGMENTS_UNFLUSHED_MAX = 4;
 

@@ -14,20 +14,23 @@ import java.util.regex.Pattern;
 
 /**
  * The version of the folder's layout, in a file that is read before anything else is touched: one
- * line with the version, which every later program must be able to read, and a checksum line.
+ * line with the version, which every later release must be able to read, and a checksum line.
  *
  * <p>A program reads all released versions up to its own newest one, and refuses newer ones. A new
- * folder begins with the first version. It gets a newer one when something is written that older
- * programs cannot read ({@link ReadableFrom}), so they can open it until then. Version 1 was never
+ * folder begins with the first version. It gets a newer one when something is written that earlier
+ * releases cannot read ({@link ReadableFrom}), so they can open it until then. Version 1 was never
  * released.
  */
 public final class FormatFile {
   static final int FIRST = 2;
 
-  /** The roster may have no live list; see {@link RosterEntries#LISTED_MAX}. */
+  /**
+   * The format version from which the roster may have no live list; see {@link
+   * RosterEntries#LISTED_MAX}.
+   */
   static final int LONG_ROSTER = 3;
 
-  /** A floor has removed entries that the states of logs still count. */
+  /** The format version from which log states may count entries that a floor has removed. */
   static final int FLOOR = 4;
 
   public static final int NEWEST = 4;
@@ -35,7 +38,7 @@ public final class FormatFile {
 
   private FormatFile() {}
 
-  /** Whether the folder has a mark; a new one has none. */
+  /** Whether the folder has a format file; a new folder has none. */
   public static boolean isSet(StoreFolder folder) {
     return folder.disk().exists(folder.format());
   }
@@ -49,7 +52,7 @@ public final class FormatFile {
     return line + CheckedText.line(line);
   }
 
-  /** Whether the mark is intact, whatever its version. */
+  /** Whether the format file is intact, whatever its version. */
   public static boolean isReadable(StoreFolder folder, Scrubber scrubber) throws IOException {
     return text(folder, scrubber).isPresent();
   }

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The files that {@link LocalisedFileNames} set aside: journals that later starts began, because
- * they did not find the first one. {@link Salvage} adds their entries to the ledger. One thread.
+ * The extra journals that earlier releases began when they could not find the original one (see
+ * {@link LocalisedFileNames}). {@link Salvage} adds their entries to the ledger. Not thread-safe.
  */
 public final class LaterJournals {
   static final String ENDING = ".later";
@@ -28,7 +28,8 @@ public final class LaterJournals {
   private static final String MERGED = ".merged-";
 
   /**
-   * What the node continues from its newest start; else it would take its folder for an old copy.
+   * The counters carried over from the newest session. Without them the node would mistake its
+   * folder for an old copy.
    */
   private static final Set<Name> CONTINUED =
       Set.of(
@@ -39,7 +40,7 @@ public final class LaterJournals {
   private final Set<Long> sessions = new TreeSet<>();
   private Map<Name, Write> newest = Map.of();
 
-  /** First batch of the segment in which the newest start began. */
+  /** First batch of the segment in which the newest session began. */
   private long newestFirst;
 
   private LaterJournals(StoreFolder folder, List<NumberedFile> files) {
@@ -90,13 +91,14 @@ public final class LaterJournals {
   }
 
   /**
-   * Returns the newest start's numbers, which replace those of the ledger; empty if that has them.
+   * Returns the newest session's counters, which replace the ledger's; empty if they are not newer
+   * or may be incomplete.
    *
-   * @param session the last one in the ledger
+   * @param session the last session number in the ledger
    */
   public List<Write> numbers(long session) {
     boolean newer = sessions.stream().anyMatch(each -> each > session);
-    // Else the node would use numbers of its log again, which it wrote in a later segment.
+    // If a later segment exists, these counters could make the node reuse sequence numbers.
     boolean upToItsEnd =
         files.stream().noneMatch(file -> file.isSegment() && file.first() > newestFirst);
     return newer && upToItsEnd && newest.keySet().containsAll(CONTINUED)
@@ -105,9 +107,9 @@ public final class LaterJournals {
   }
 
   /**
-   * Says whose entries were overwritten, if any were.
+   * Returns a warning if the entries of some sessions were overwritten.
    *
-   * @param session the last one in the ledger
+   * @param session the last session number in the ledger
    */
   public Optional<String> lost(long session) {
     long later = sessions.stream().filter(each -> each > session).count();

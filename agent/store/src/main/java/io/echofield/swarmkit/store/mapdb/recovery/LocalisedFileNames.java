@@ -18,14 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives files their right names where the numbers have other digits than 0 to 9.
+ * Renames store files whose names contain non-ASCII digits.
  *
- * <p>Releases 4e193fa and dfc1163a wrote them so on machines whose language has digits of its own,
- * and did not find them at the next start. Each start then began a new journal beside the first
- * one, and replaced the journal of the start before. So the names alone do not tell which files
- * belong together: those of the first journal are kept, and all others are set aside for {@link
- * LaterJournals}. Damaged files keep their place; {@link RunChain} deals with them. One use, one
- * thread.
+ * <p>Releases 4e193fa and dfc1163a wrote such names in locales with their own digits, and then did
+ * not find the files at the next start. Each start began a new journal beside the original one and
+ * overwrote that of the previous start. The names alone therefore do not show which files belong
+ * together: those of the original journal are kept, and all others are left to {@link
+ * LaterJournals}. Damaged files stay for {@link RunChain}. Single-use and not thread-safe.
  */
 public final class LocalisedFileNames {
   private static final Logger LOG = LoggerFactory.getLogger(LocalisedFileNames.class);
@@ -41,7 +40,7 @@ public final class LocalisedFileNames {
     this.all = NumberedFile.in(folder);
   }
 
-  /** Whether a name in the folder has other digits. */
+  /** Whether any store file has non-ASCII digits in its name. */
   public static boolean areIn(StoreFolder folder) throws IOException {
     return NumberedFile.in(folder).stream().anyMatch(NumberedFile::hasOtherDigits);
   }
@@ -62,8 +61,8 @@ public final class LocalisedFileNames {
         .filter(chain -> chain.files().stream().anyMatch(file -> file.first() == next))
         .max(Comparator.comparingLong(Chain::next))
         .ifPresent(chain -> kept.addAll(chain.files()));
-    // Before the first journal gets its names: they may be taken, and after an interruption it must
-    // be found again.
+    // Move the other files first: they may occupy the original journal's names, and that journal
+    // must be found again after an interruption.
     for (NumberedFile file : all) {
       if (!kept.contains(file)) {
         LaterJournals.setAside(folder, file);
@@ -101,14 +100,19 @@ public final class LocalisedFileNames {
         .max(Comparator.comparingLong(NumberedFile::last));
   }
 
-  /** A start that found no journal wrote an empty run in place of the first batch. */
+  /**
+   * Whether a run is the empty placeholder for batch 1, written by a start that found no journal.
+   */
   private boolean beginsLaterJournal(NumberedFile run) {
     return run.last() == 1
         && all.stream()
             .anyMatch(file -> file.first() == 1 && (file.isSegment() || file.last() > 1));
   }
 
-  /** Returns the seal with the same digits, or after an interruption with others. */
+  /**
+   * Returns a run's checksum file, preferring one with the same kind of digits. They differ after
+   * an interrupted rename.
+   */
   private Optional<NumberedFile> sealOf(NumberedFile run) {
     return all.stream()
         .filter(file -> file.kind() == Kind.SEAL)
@@ -117,7 +121,7 @@ public final class LocalisedFileNames {
   }
 
   /**
-   * Segments that continue each other.
+   * A sequence of consecutive journal segments.
    *
    * @param next the batch after them
    * @param arrivals the last arrival number in them; -1 if damage hides it
@@ -130,7 +134,7 @@ public final class LocalisedFileNames {
     }
   }
 
-  /** Returns the journals: a segment continues another one if its batches and arrivals do. */
+  /** Groups the segments into journals, in which batch and arrival numbers are consecutive. */
   private List<Chain> chains() throws IOException, StoreException {
     List<NumberedFile> segments =
         all.stream()

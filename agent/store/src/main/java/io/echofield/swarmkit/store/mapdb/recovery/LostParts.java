@@ -55,7 +55,7 @@ public final class LostParts {
   }
 
   /**
-   * Settles the loss; safe to repeat after an interruption.
+   * Makes the ledger consistent again. Safe to repeat after an interruption.
    *
    * @param restored the store's current state
    */
@@ -85,7 +85,7 @@ public final class LostParts {
       for (StoredEntry stored : page) {
         LogId log = stored.entry().log();
         LogState before = counted.getOrDefault(log, LogState.empty(log));
-        // The core removes again what was forgotten and has been salvaged.
+        // Do not count salvaged entries that the floor has forgotten: the core removes them again.
         counted.put(log, floor.forgets(stored.entry()) ? before : before.plus(stored.entry()));
       }
       page = tables.arrivals(page.get(page.size() - 1).arrival(), PAGE_ENTRIES);

@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A file of the journal or of a run, whatever digits its name has.
+ * A journal or run file, whose name may contain non-ASCII digits.
  *
  * @param first the first batch in it
  * @param last the last batch in a run; of a segment, the same as {@code first}
- * @param plainName the name with the digits 0 to 9, without an ending for files that were set aside
+ * @param plainName the name with ASCII digits and without the suffix {@code .later}
  */
 record NumberedFile(Path path, long first, long last, Kind kind, String plainName) {
   private static final Pattern NAME =
@@ -38,7 +38,7 @@ record NumberedFile(Path path, long first, long last, Kind kind, String plainNam
     return in(folder, file -> !file.isLater());
   }
 
-  /** Returns those that {@link LaterJournals} set aside. */
+  /** Returns the files that belong to {@link LaterJournals}. */
   static List<NumberedFile> later(StoreFolder folder) throws IOException {
     return in(folder, NumberedFile::isLater);
   }

@@ -4,12 +4,12 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Write;
 
 /**
- * Returns the lowest format whose programs can read a write.
+ * Determines the lowest store format version that supports a write.
  *
- * <p>A released program refuses a journal with a write that it does not know, or with an unknown
- * field in one. So a new kind of write, and a write in which a new field is set, return a new
- * format here. The store writes that format into its mark before the first such write. Older
- * programs then say that the folder needs a newer one, instead of calling it damaged.
+ * <p>Earlier releases reject a journal with an unknown kind of write or an unknown field, so such
+ * writes must return a new format here. The store records that format in its format file before the
+ * first such write. Earlier releases then report that the folder needs a newer release, instead of
+ * reporting damage.
  */
 public final class ReadableFrom implements Write.Visitor<Integer> {
   private static final ReadableFrom INSTANCE = new ReadableFrom();
@@ -25,7 +25,9 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
     return FormatFile.FIRST;
   }
 
-  /** Programs of the first format would take a roster without a list for none. */
+  /**
+   * A roster without a live list needs a newer format: earlier releases would see no roster at all.
+   */
   @Override
   public Integer live(Write.Live live) {
     boolean unlisted = live.task().equals(TaskKey.ROSTER) && live.entries().isEmpty();
@@ -67,7 +69,10 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
     return FormatFile.FIRST;
   }
 
-  /** Release 4e193fa cannot read it, but release dfc1163a wrote it in the first format. */
+  /**
+   * Returns the first format, in which release dfc1163a already wrote this state, although 4e193fa
+   * cannot read it.
+   */
   @Override
   public Integer healing(Write.Healing healing) {
     return FormatFile.FIRST;

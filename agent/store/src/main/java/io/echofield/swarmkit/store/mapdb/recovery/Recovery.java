@@ -44,9 +44,9 @@ public final class Recovery {
   /**
    * A ledger and the journal that continues it.
    *
-   * @param format of the folder
+   * @param format the folder's format version
    * @param flushed the last batch that is in a run, or missing
-   * @param holes missing batches; their consequences are not settled yet
+   * @param holes the missing batch ranges, for which the ledger has not been repaired yet
    */
   public record Recovered(
       int format, Tables tables, Journal journal, long flushed, List<BatchRange> holes) {}
@@ -80,9 +80,8 @@ public final class Recovery {
   }
 
   /**
-   * Finds the batches that are missing between the runs and the journal. A journal that is missing
-   * as a whole leaves no number: then one batch counts as missing, so that the loss stays known
-   * until it is settled.
+   * Finds the batches that are missing between the runs and the journal. If the entire journal is
+   * gone, one batch is marked as missing, so that the loss stays known until it is repaired.
    */
   private void holeBeforeJournal(boolean begun) throws IOException {
     long first = Journal.firstBatch(folder);

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.store.mapdb.table.WriteBatch;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.util.List;
 
-/** Applies batches of the journal to the tables. One thread. */
+/** Applies batches of the journal to the tables. Not thread-safe. */
 public record Replay(
     StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes)
     implements SegmentReader.Sink {

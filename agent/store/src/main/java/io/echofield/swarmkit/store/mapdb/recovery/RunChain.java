@@ -28,11 +28,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Intact runs that follow each other from the first batch on.
+ * The contiguous sequence of intact sorted runs, starting at the first batch.
  *
- * <p>A run that differs from its seal is corrected if one flipped bit explains the difference.
- * Otherwise it is quarantined, and replaced by the runs that it was merged from or by the journal.
- * If neither exists any more, its batches are missing: a hole. One thread.
+ * <p>A run that does not match its checksum file (seal) is corrected if one flipped bit explains
+ * the difference. Otherwise it is quarantined, and replaced by the runs that it was merged from or
+ * by the journal. If neither exists any more, its batches are missing: a hole. Not thread-safe.
  */
 public final class RunChain {
   private static final DateTimeFormatter TIME =
@@ -135,7 +135,7 @@ public final class RunChain {
     runs.forEach(Run::close);
   }
 
-  /** Returns the ending for files that are quarantined now. */
+  /** Returns the timestamped suffix for a file that is quarantined now. */
   public static String ending() {
     return TIME.format(Instant.now());
   }

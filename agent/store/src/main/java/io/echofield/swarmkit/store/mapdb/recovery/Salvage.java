@@ -27,17 +27,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recovers every undamaged entry from quarantined runs, whatever happened to their structure, from
- * the journal, and from later journals that were set aside, and stores the missing ones as new
- * arrivals. May be repeated.
+ * Recovers intact entries from quarantined runs (even if their structure is destroyed), the journal
+ * and {@link LaterJournals}, and stores the missing ones as new arrivals. Idempotent.
  */
 public final class Salvage {
   private static final int BATCH_ENTRIES = 256;
 
-  /** Pieces overlap by more than an entry's length, so that none is cut at a border. */
+  /**
+   * Overlap between chunks. It exceeds an entry's length, so that no entry is lost at a boundary.
+   */
   private static final int OVERLAP_BYTES = 2_048;
 
-  /** A disk reads or refuses whole blocks. */
+  /** Size of a disk block, the unit in which reads fail. */
   private static final int BLOCK_BYTES = 4_096;
 
   private final Tables tables;
@@ -78,7 +79,7 @@ public final class Salvage {
     return batches.decode(Bytes.copyOf(payload)).fold(writes -> writes, reason -> List.<Write>of());
   }
 
-  /** Reads a segment too: it may have entries that a run lost. */
+  /** Salvages the entries of a journal segment, which may have some that a run has lost. */
   private void readSegment(Disk disk, Path segment, long firstBatch, WriteWire batches)
       throws IOException, StoreException {
     boolean unused =
@@ -113,7 +114,7 @@ public final class Salvage {
     }
   }
 
-  /** Fills unreadable blocks with zeros. */
+  /** Reads a chunk, filling unreadable blocks with zeros. */
   private static void readWhatCanBeRead(DiskFile file, long at, byte[] piece, int length) {
     for (int block = 0; block < length; block += BLOCK_BYTES) {
       int bytes = Math.min(BLOCK_BYTES, length - block);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A range of batches, both ends included; its text is the beginning of a run's name. */
+/** An inclusive range of batch numbers. Its string form is the prefix of a run's file name. */
 public record BatchRange(long first, long last) implements Comparable<BatchRange> {
   private static final Pattern NAME = Pattern.compile("([0-9]{20})-([0-9]{20})\\..*");
 

@@ -23,14 +23,14 @@ import java.util.function.Consumer;
  */
 public final class Compactor {
   /**
-   * Heap that allows one key in the Bloom filter of a merged run. Storing the filter takes up to
-   * four times its 10 bits a key, so a merge stays within a fifth of the heap.
+   * Heap bytes required per Bloom filter key of a merged run. Storing the filter takes up to four
+   * times its 10 bits per key, so a merge stays within a fifth of the heap.
    */
   static final int HEAP_BYTES_A_KEY = 25;
 
   /**
-   * All runs are merged when one cell in so many marks a removed entry. With its indexes and their
-   * marks an entry has about 9 cells, so a fifth of the cells is then useless.
+   * All runs are merged when one in this many cells is an entry's tombstone. A removed entry has
+   * about 9 cells with its indexes and their tombstones, so a fifth of all cells is then garbage.
    */
   private static final int CELLS_A_REMOVED_ENTRY = 45;
 
@@ -39,13 +39,15 @@ public final class Compactor {
   private final Executor executor;
   private final Consumer<String> notices;
 
-  /** Held during a merge. */
+  /** Lock held for the duration of a merge. */
   private final Lock merging = new ReentrantLock();
 
   private Optional<CompletableFuture<Optional<BatchRange>>> running = Optional.empty();
   private volatile boolean cancelled;
 
-  /** After a failure: the number of runs then. The next attempt waits until this number changes. */
+  /**
+   * Number of runs when the last merge failed, or -1. The merge is retried when the number changes.
+   */
   private volatile int failedWithRuns = -1;
 
   public Compactor(RunFiles files, Executor executor, Consumer<String> notices) {
@@ -81,7 +83,10 @@ public final class Compactor {
     }
   }
 
-  /** Only a merge with the oldest run frees the space of removed entries. */
+  /**
+   * Whether removed entries waste enough space for a full merge. Only a merge that includes the
+   * oldest run frees it.
+   */
   private static boolean isWasteful(List<Run> runs) {
     return runs.size() > 1
         && runs.stream().mapToLong(Run::removedEntries).sum() * CELLS_A_REMOVED_ENTRY
@@ -113,7 +118,7 @@ public final class Compactor {
     awaitMerge();
   }
 
-  /** Returns when no merge is in progress. */
+  /** Waits until no merge is in progress. */
   private void awaitMerge() {
     merging.lock();
     try {
@@ -148,7 +153,8 @@ public final class Compactor {
       failedWithRuns = -1;
       return merge(files, chosen, oldest, () -> cancelled, Progress.NONE);
     } catch (IOException | RuntimeException | Error e) {
-      // Errors too: a merge that runs out of memory must not fail a batch that is already durable.
+      // Catch Error too: a merge that runs out of memory must not fail a batch that is already
+      // durable.
       failedWithRuns = all;
       notices.accept(
           "runs of the ledger in %s could not be merged: %s"

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Shows the memtable, the memtable being flushed and the runs as one sorted map, in which the
- * newest cell of a key wins. One thread; a change invalidates iterators.
+ * newest cell of a key wins. Not thread-safe; a change invalidates iterators.
  */
 public final class LayeredCells {
   private Memtable memtable;
@@ -21,7 +21,7 @@ public final class LayeredCells {
   /** The memtable that is being written as a run; it must not change. */
   private Optional<Memtable> flushing = Optional.empty();
 
-  /** Oldest first; disjoint spans, ascending. */
+  /** The sorted runs, oldest first. Their batch ranges are disjoint. */
   private volatile List<Run> runs;
 
   public LayeredCells(Memtable memtable, List<Run> runs) {
@@ -33,7 +33,7 @@ public final class LayeredCells {
     return memtable;
   }
 
-  /** Returns about how much heap the cells take that are in no run yet. */
+  /** Returns the approximate heap size of the unflushed cells. */
   public long bufferBytes() {
     return memtable.heapBytes() + flushing.map(Memtable::heapBytes).orElse(0L);
   }

@@ -15,20 +15,22 @@ import org.mapdb.DBMaker;
 import org.mapdb.Serializer;
 
 /**
- * One sorted run of the ledger: an immutable MapDB file. One thread at a time; several threads may
- * each open the same run.
+ * One sorted run of the ledger: an immutable MapDB file. Not thread-safe; several threads may each
+ * open the same run.
  */
 public final class Run implements AutoCloseable {
-  /** Names within the file; they are part of the format. */
+  /**
+   * Name of the cell map in the MapDB file. This and the following names are part of the format.
+   */
   static final String CELLS = "cells";
 
   static final String BLOOM = "bloom";
   static final String COUNT = "count";
 
-  /** Earlier versions neither write nor read it. */
+  /** Name of the Bloom filter's key count. Earlier releases neither write nor read it. */
   static final String BLOOM_KEYS = "bloom-keys";
 
-  /** Only in a run that marks entries as removed. */
+  /** Name of the count of removed entries. Present only in runs with entry tombstones. */
   static final String REMOVED_ENTRIES = "removed-entries";
 
   private final BatchRange span;
@@ -40,7 +42,7 @@ public final class Run implements AutoCloseable {
   private final long firstArrival;
   private final long lastArrival;
 
-  /** Empty if the run is only read in order. */
+  /** The run's Bloom filter; empty if the run was opened only for a sequential scan. */
   private final Optional<Bloom> bloom;
 
   private Run(BatchRange span, long bytes, DB db, boolean lookUps) {
@@ -73,7 +75,7 @@ public final class Run implements AutoCloseable {
     return open(files, span, true);
   }
 
-  /** As {@link #open}, without the heap for the Bloom filter. */
+  /** Opens a run like {@link #open}, but does not load its Bloom filter. */
   static Run openToMerge(RunFiles files, BatchRange span) throws IOException {
     return open(files, span, false);
   }
@@ -105,7 +107,7 @@ public final class Run implements AutoCloseable {
     return count;
   }
 
-  /** The number of entries that it marks as removed. */
+  /** Returns the number of entries that this run marks as removed. */
   long removedEntries() {
     return removedEntries;
   }
@@ -141,7 +143,10 @@ public final class Run implements AutoCloseable {
     db.close();
   }
 
-  /** Whether the filter covers this key. It leaves out entries, which are found by their range. */
+  /**
+   * Whether Bloom filters cover this kind of key. Entry keys are excluded, because their arrival
+   * range locates them.
+   */
   static boolean inBloom(byte[] key) {
     return key[0] == CellKeys.ID || key[0] == CellKeys.LIVE || key[0] == CellKeys.STATE;
   }

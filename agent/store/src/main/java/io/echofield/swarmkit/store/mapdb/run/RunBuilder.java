@@ -24,8 +24,8 @@ import org.mapdb.volume.Volume;
  * Writes a run from sorted cells with MapDB's data pump, and seals it.
  *
  * <p>A mapped page cannot report a full disk when it is written, so space is allocated before each
- * part. A run is valid once its seal has its name; the next open deletes the files of an unfinished
- * one. One thread; an interrupt makes the build fail.
+ * part. A run is valid once its checksum file (seal) is in place; the next open deletes the files
+ * of an unfinished one. Not thread-safe; an interrupt makes the build fail.
  */
 public final class RunBuilder {
   private static final int PAGE_SHIFT = 20;
@@ -37,7 +37,7 @@ public final class RunBuilder {
   /** The space that MapDB takes for a new file. */
   private static final long FIRST_BYTES = 3L * PAGE_BYTES;
 
-  /** Space is allocated after each so many bytes of cells. */
+  /** Number of cell bytes written between two space allocations. */
   private static final int PART_BYTES = 128 << 10;
 
   /** Upper bound of what a cell needs besides its bytes, in leaves and upper levels. */
@@ -70,7 +70,7 @@ public final class RunBuilder {
    * @param cells sorted, each key once
    * @param bloomKeysMax upper bound of the number of keys that are {@link Run#inBloom}
    * @param cancelled polled regularly; true ends the build
-   * @return false if it was cancelled; nothing is left then
+   * @return false if the build was cancelled, which leaves no files
    * @throws IOException if the disk fails or is full; no valid run has changed
    */
   static boolean build(
@@ -159,7 +159,7 @@ public final class RunBuilder {
     try {
       return volume(file, false);
     } catch (DBException e) {
-      // No file descriptor left, or interrupted.
+      // The process has no file descriptor left, or the thread was interrupted.
       throw new IOException("MapDB cannot open " + file + ": " + e.getCause(), e);
     }
   }

@@ -49,7 +49,7 @@ public record RunFiles(StoreFolder folder) {
     return spans(SEAL);
   }
 
-  /** Gives a finished run its name, then its seal. */
+  /** Renames a finished run into place, then writes its checksum file (seal). */
   void seal(BatchRange span, RunChecksums seal) throws IOException {
     folder.rename(temporary(span), data(span));
     folder.replace(seal(span), seal.text());
@@ -79,7 +79,7 @@ public record RunFiles(StoreFolder folder) {
     return spans(DATA).stream().filter(span -> !disk().exists(seal(span))).toList();
   }
 
-  /** Quarantines a damaged run, for people and for {@code ledger repair}. */
+  /** Quarantines a damaged run, keeping it for inspection and for {@code ledger repair}. */
   public void quarantine(BatchRange span, String ending) throws IOException {
     if (disk().exists(seal(span))) {
       disk().rename(seal(span), folder.runs().resolve(span + SEAL + ending));

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Detects damage in files that no longer change, and corrects a single flipped bit on disk or only
- * in memory. One thread.
+ * in memory. Not thread-safe.
  */
 public final class Scrubber {
   private final Disk disk;
@@ -40,7 +40,7 @@ public final class Scrubber {
     return this;
   }
 
-  /** Returns what is wrong with a run, as a phrase for people; empty if it matches its seal. */
+  /** Returns a description of a run's damage; empty if the run matches its checksums. */
   public Optional<String> inRun(RunFiles files, BatchRange span) throws IOException {
     Optional<RunChecksums> seal =
         text(files.seal(span), text -> RunChecksums.parse(text).isPresent())

@@ -4,12 +4,14 @@ import java.util.List;
 
 /**
  * Selects runs to merge: {@value #WIDTH} of about one size become one of the next size. So each
- * entry is rewritten once per size, and the number of runs stays small. Pure.
+ * entry is rewritten once per size, and the number of runs stays small. Has no side effects.
  *
  * <p>Source: size-tiered compaction as in the LSM-tree family (O'Neil et al. 1996; Bigtable 2006).
  */
 final class Tiers {
-  /** This many runs of one tier are merged, with the smaller ones after them. */
+  /**
+   * Number of runs in one tier that triggers a merge, which includes any smaller runs after them.
+   */
   static final int WIDTH = 4;
 
   private Tiers() {}
@@ -39,7 +41,10 @@ final class Tiers {
     return bytes.size();
   }
 
-  /** Returns 0 below {@value #WIDTH} units less one, then one more for each factor of the width. */
+  /**
+   * Returns a run's size tier: 0 below {@code WIDTH - 1} units, plus one for each further factor of
+   * {@value #WIDTH}.
+   */
   private static int tier(long bytes, long unitBytes) {
     int tier = 0;
     for (long limit = unitBytes * (WIDTH - 1); bytes >= limit; limit *= WIDTH) {

@@ -28,17 +28,17 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Reads and writes the cells by their meaning: entries, the indexes over them, live lists and the
+ * Provides typed access to the store's cells: entries, the indexes over them, live lists and the
  * node's state.
  *
  * <p>An entry is stored once, under its arrival number; everything else refers to that number. Each
  * result is compared with the request, so damage causes an {@link UncheckedIOException}, never a
- * wrong answer. One thread.
+ * wrong answer. Not thread-safe.
  */
 public final class Tables {
   private static final int CRC_BYTES = 4;
 
-  /** The value of cells whose key is the whole information. */
+  /** Placeholder value of index cells, whose key holds all the information. */
   private static final byte[] THERE = {1};
 
   private static final Comparator<StoredEntry> BY_ID =
@@ -117,7 +117,7 @@ public final class Tables {
    * Returns the arrival number of an entry that the caller expects to be stored, 0 if it is not.
    *
    * <p>Faster than {@link #arrivalOf}: it reads the entry only if the IDs of two stored entries
-   * begin alike.
+   * share a prefix.
    */
   long arrivalOfStored(EntryId id) {
     byte[] found = cells.get(CellKeys.id(id.bytes()));
@@ -200,8 +200,8 @@ public final class Tables {
   }
 
   /**
-   * Reads entries that mostly arrived one soon after the other, as those of a log do. A step to the
-   * next cell costs a tenth of a search for it.
+   * A cursor for entries with nearly consecutive arrival numbers, such as those of one log.
+   * Stepping to the next cell costs a tenth of a search.
    */
   private final class Entries {
     private static final int STEPS_MAX = 8;
@@ -265,7 +265,7 @@ public final class Tables {
     return Arrivals.decode(cell.value(), CRC_BYTES);
   }
 
-  /** Decodes the arrivals of entries whose IDs begin alike. */
+  /** Decodes the arrivals of entries whose IDs share a prefix. */
   public static long[] arrivals(Cell id) {
     return Arrivals.decode(id.value(), 0);
   }
@@ -324,7 +324,7 @@ public final class Tables {
     }
   }
 
-  /** Returns the content with a CRC over key and content before it. */
+  /** Returns the content prefixed with a CRC over the key and the content. */
   private static byte[] sealed(byte[] key, byte[] content) {
     byte[] value = new byte[CRC_BYTES + content.length];
     System.arraycopy(content, 0, value, CRC_BYTES, content.length);

@@ -25,7 +25,7 @@ public final class WriteBatch {
 
   private final List<Write.Remove> removed = new ArrayList<>();
 
-  /** The last list for each task. */
+  /** The last live list written for each task. */
   private final Map<TaskKey, Write.Live> live = new LinkedHashMap<>();
 
   private final Map<TaskKey, long[]> liveArrivals = new HashMap<>();
@@ -35,11 +35,11 @@ public final class WriteBatch {
 
   private WriteBatch() {}
 
-  /** What to do with writes that do not fit the ledger. */
+  /** How to handle writes that are inconsistent with the ledger. */
   public enum Mistakes {
-    /** Throw IllegalStateException: the caller made a mistake. */
+    /** Throw IllegalStateException, because an invalid write is a bug in the caller. */
     REFUSE,
-    /** Leave them out: part of the ledger was lost. */
+    /** Skip invalid writes, which are expected after part of the ledger was lost. */
     LEAVE_OUT
   }
 

@@ -13,7 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that every entry can be read and that each index finds it. One use. */
+/** Checks that every entry can be read and that each index finds it. Single-use. */
 final class EntriesCheck {
   private static final int PAGE_ENTRIES = 512;
 
@@ -82,8 +82,8 @@ final class EntriesCheck {
   }
 
   /**
-   * Checks an index's size. Entries that an index lacks are reported already; if the numbers match
-   * too, it has none too many.
+   * Checks an index's size. Missing entries have already been reported, so a matching size rules
+   * out extra ones.
    */
   private void checkSize(byte table, String name, long expected) {
     long indexed =

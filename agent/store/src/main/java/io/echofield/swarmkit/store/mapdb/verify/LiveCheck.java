@@ -18,7 +18,7 @@ import java.util.List;
 
 /**
  * Checks that each task's live list is what its history selects, and that the digest matches these
- * lists. One use.
+ * lists. Single-use.
  */
 final class LiveCheck {
   private final StoreView view;
@@ -38,7 +38,7 @@ final class LiveCheck {
     return tasks;
   }
 
-  /** {@code all}: the number of entries. */
+  /** Checks all live lists against the digest; {@code all} is the total number of entries. */
   void check(LiveDigest digest, long all) {
     LiveDigest counted =
         view.read(

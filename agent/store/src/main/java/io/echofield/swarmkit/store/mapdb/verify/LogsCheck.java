@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the stored state of each log matches its entries, and its head signature the hash
- * chain of these. One use.
+ * Checks that each log's stored state matches its entries, and that its head signature matches
+ * their hash chain. Single-use.
  *
  * <p>The chain of a forked log is not checked: more than one branch may be valid.
  */
@@ -56,7 +56,7 @@ final class LogsCheck {
     return missing;
   }
 
-  /** {@code all}: the number of entries in all logs. */
+  /** Checks every log; {@code all} is the total number of entries. */
   void check(List<LogState> states, Floor floor, long all) {
     for (LogState log : states) {
       logs++;
@@ -114,7 +114,10 @@ final class LogsCheck {
     }
   }
 
-  /** Never splits a sequence number between pages, so that the branches of a fork stay together. */
+  /**
+   * Reads the next page of a log. Never splits a sequence number between pages, so that the
+   * branches of a fork stay together.
+   */
   private List<StoredEntry> page(LogId log, long from) {
     return view.read(
         tables -> {

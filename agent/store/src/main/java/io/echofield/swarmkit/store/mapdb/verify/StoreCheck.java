@@ -14,7 +14,7 @@ import java.util.List;
  * chains, live lists, digests. Changes nothing.
  */
 public final class StoreCheck {
-  /** Further faults are only counted. */
+  /** Maximum number of errors listed in a report. Further ones are only counted. */
   public static final int FAULTS_MAX = 1_000;
 
   private StoreCheck() {}
@@ -26,7 +26,7 @@ public final class StoreCheck {
    * @param faultCount the number of all faults
    * @param missing entries that must exist, because later ones of their logs are stored; not a
    *     fault: peers or a snapshot may supply them
-   * @param compared false if damaged files prevented the comparison
+   * @param compared whether the content was checked; false if damaged files prevented that
    */
   public record Report(
       long entries,

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.store.mapdb.verify;
 
 /**
- * A fault in a store, for people.
+ * A human-readable description of damage or an inconsistency in a store.
  *
- * @param place file and byte, entry, log or task
- * @param what a phrase
+ * @param place the affected file and offset, entry, log or task
+ * @param what what is wrong there
  */
 public record StoreFault(String place, String what) {
   @Override

@@ -40,9 +40,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A read-only view of a store as it is now. It corrects, cuts and deletes nothing and takes no
- * lock, so an agent may be writing meanwhile. Damaged parts are reported as faults and left out.
- * One thread.
+ * A read-only view of a store as it is now. It changes nothing and takes no lock, so an agent may
+ * be writing meanwhile. Damaged parts are reported as faults and left out. Not thread-safe.
  *
  * @param faults the faults of the files, in the order of the files
  * @param lastBatch the last readable batch, 0 if there is none
@@ -50,7 +49,10 @@ import java.util.function.Function;
 public record StoreView(
     StoreFolder folder, Tables tables, WriteWire batches, List<StoreFault> faults, long lastBatch)
     implements AutoCloseable {
-  /** Merged runs may vanish while a view opens; then it tries again. */
+  /**
+   * Maximum number of attempts to open a view. An attempt fails if the agent deletes a merged run
+   * meanwhile.
+   */
   private static final int TRIES_MAX = 5;
 
   public StoreView {
@@ -87,8 +89,8 @@ public record StoreView(
   }
 
   /**
-   * Whether the agent deleted a run after merging it: data read since then may be wrong, and a
-   * fault may be none.
+   * Whether the agent has merged and deleted a run of this view. Data read since then may be wrong,
+   * and reported errors may be spurious.
    */
   public boolean stale() {
     RunFiles files = new RunFiles(folder);
@@ -183,7 +185,7 @@ public record StoreView(
         BatchRange span = sealed.get(i);
         progress.at("checking runs", i, sealed.size());
         if (span.first() < next) {
-          continue; // merged already
+          continue; // This run is covered by a merged one.
         }
         missing(span.first(), files.data(span));
         Optional<String> fault = scrubber.inRun(files, span);
@@ -206,7 +208,7 @@ public record StoreView(
       }
     }
 
-    /** Checks that a run still exists: one that the agent merged and deleted is no fault. */
+    /** Checks that a run still exists: one that the agent merged and deleted is not an error. */
     private void stillThere(BatchRange span) throws NoSuchFileException {
       if (!folder.disk().exists(files.seal(span))) {
         throw new NoSuchFileException(files.seal(span).toString());
