@@ -42,9 +42,10 @@ record AccessAuthenticator(AccessPolicy policy, Logins logins) implements Simple
       ConnectionAttributeStore attributes = connection.getConnectionAttributeStore();
       attributes.putAsString(ACCOUNT, admitted.account().text());
       logins.put(input.getConnectPacket().getClientId(), admitted.account());
-      // The authorizer decides. If the broker does not call it, nothing is allowed.
+      // Deny by default, in case the broker does not call the authorizer.
       output.getDefaultPermissions().setDefaultBehaviour(DefaultAuthorizationBehaviour.DENY);
-      // The broker checks a will once more, against these permissions alone. Admission has too.
+      // The broker checks the will against these default permissions only. The access policy has
+      // already approved its topic.
       input
           .getConnectPacket()
           .getWillPublish()

@@ -29,7 +29,7 @@ final class AccessCodec {
     }
     out.writeInt(access.invited().size());
     for (Invited invited : access.invited()) {
-      // An empty text means any name, because no node has an empty one.
+      // An empty string stands for any name, since node names are never empty.
       out.writeUTF(invited.node().map(NodeId::text).orElse(""));
       writeBytes(out, invited.accountKey());
       out.writeUTF(invited.over());

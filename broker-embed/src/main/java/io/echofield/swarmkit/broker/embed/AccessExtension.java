@@ -23,8 +23,8 @@ final class AccessExtension implements ExtensionMain {
   private final Logins logins = new Logins();
   private final ListenerProbe probe = new ListenerProbe();
 
-  // Set in extensionStart, admin last. Services is a process-wide static that a second broker
-  // overwrites.
+  // These fields are set in extensionStart, with admin last. They are cached because Services is a
+  // process-wide static that a second broker overwrites.
   private volatile Eviction eviction;
   private volatile AdminService admin;
   private volatile BrokerInternals internals;
@@ -34,13 +34,13 @@ final class AccessExtension implements ExtensionMain {
     this.relay = new PacketRelay(policy);
   }
 
-  /** Must be called once the broker has started. */
+  /** Supplies the broker's internal components. Must be called once the broker has started. */
   void attach(BrokerInternals started) {
     internals = started;
     relay.attach(started);
   }
 
-  /** Returns the broker's own information; empty until this extension has started completely. */
+  /** Returns the broker's admin service; empty until this extension has started completely. */
   Optional<AdminService> admin() {
     return Optional.ofNullable(admin);
   }
@@ -80,7 +80,10 @@ final class AccessExtension implements ExtensionMain {
     admin = Services.adminService();
   }
 
-  /** A tool that connects before the start has ended gets this with its next connection. */
+  /**
+   * Installs backpressure on a tool's connection. A tool that connects during startup gets it only
+   * when it reconnects.
+   */
   private void tolerateBursts(String clientId) {
     if (ClientIds.isTool(clientId)) {
       Optional.ofNullable(internals)

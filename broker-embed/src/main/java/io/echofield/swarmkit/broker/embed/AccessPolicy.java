@@ -16,12 +16,12 @@ import java.util.Set;
 /**
  * Decides who may connect, publish and subscribe. Denies everything that is not explicitly allowed.
  *
- * <p>Nodes write their own topics ({@link NodeTopics}) and notices for people ({@link
- * AlertTopics}), read all topics of the swarm, and may publish the health of other members as their
- * gateway. Tools read and write what their account allows, but never write below the swarm's root.
- * A client without a user name, if admitted at all, reads {@code <root>/health/#} on the plain
- * listener from loopback. The rule for a publish also applies to a will. Any thread; {@link
- * #replace} applies to the next packet.
+ * <p>Nodes write their own topics ({@link NodeTopics}) and alerts ({@link AlertTopics}), read all
+ * topics of the swarm, and may publish the health of other members as their gateway. Tools read and
+ * write what their account allows, but never write below the swarm's root. A client without a user
+ * name, if admitted at all, reads {@code <root>/health/#} on the plain listener from loopback. The
+ * rule for a publish also applies to a will. Thread-safe; {@link #replace} applies to the next
+ * packet.
  */
 final class AccessPolicy {
   private final NodeTopics topics;
@@ -38,7 +38,10 @@ final class AccessPolicy {
     table = next;
   }
 
-  /** Returns the client's ID, marked if it is not a node. An ID that is too long stays as it is. */
+  /**
+   * Returns the client ID, with a prefix unless the client is a node. An overlong ID is returned
+   * unchanged.
+   */
   String markedClientId(String clientId, Optional<String> userName, Optional<Bytes> password) {
     if (clientId.length() > BrokerLimits.CLIENT_ID_CHARACTERS_MAX) {
       return clientId;
@@ -141,7 +144,7 @@ final class AccessPolicy {
   /**
    * Whether an existing account may replace a retained message.
    *
-   * @param guests names of connected nodes, because an invitation need not name its machine
+   * @param guests the names of connected nodes, needed because an invitation may not specify a name
    */
   boolean keepsRetained(String topic, Set<String> guests) {
     if (!topics.contains(topic)) {
@@ -172,7 +175,10 @@ final class AccessPolicy {
                     : Optional.empty());
   }
 
-  /** Returns why an invitation of this machine is over; empty if it has none. */
+  /**
+   * Returns why a removed member or the holder of an ended invitation is refused; empty for other
+   * clients.
+   */
   private Optional<String> over(ConnectingClient applicant) {
     Bytes password = applicant.password().orElse(Bytes.EMPTY);
     return applicant

@@ -22,23 +22,26 @@ import java.util.Optional;
 
 /** Finds the accounts in a {@link BrokerAccess} by their credentials. Immutable. */
 final class AccessTable {
-  /** The credential of a client that has proven nothing. It never passes for a member. */
+  /**
+   * The credential of a client that was admitted without a valid password. Such a client is never
+   * treated as a member.
+   */
   private static final String UNPROVEN = digest(new Invited(Optional.empty(), Bytes.EMPTY));
 
   private final BrokerAccess access;
   private final List<Bytes> ownPins;
 
-  /** Machines that may log in to join, and those whose invitation is over. */
+  /** Invitations, partitioned into open (true) and ended (false). */
   private final Map<Boolean, List<Invited>> invitationsByIsOpen;
 
-  /** By name, each with the account that its password gives. */
+  /** Tool accounts by user name. */
   private final Map<String, Tool> tools = new HashMap<>();
 
   private record Tool(ToolAccount rights, Account account) {}
 
   /**
-   * @param ownPins of the broker's keys, for which members sign their passwords; empty without a
-   *     TLS listener
+   * @param ownPins the pins of the broker's keys, for which members sign their passwords; empty
+   *     without a TLS listener
    */
   AccessTable(BrokerAccess access, List<Bytes> ownPins) {
     this.access = access;
@@ -53,8 +56,8 @@ final class AccessTable {
   }
 
   /**
-   * Returns false for a closed swarm whose members are not known yet. Such a table admits no node,
-   * but does not mean that all were removed.
+   * Whether the table has membership information. Returns false for a closed swarm whose members
+   * are not known yet. Such a table admits no node, but does not mean that all were removed.
    */
   boolean knowsNodes() {
     return access.open() || !access.members().isEmpty();
@@ -98,7 +101,7 @@ final class AccessTable {
   }
 
   private Optional<Invited> invitation(boolean open, NodeId node, Bytes password, Origin origin) {
-    // Its password is derived from the invitation alone, so it must not cross a network
+    // An invitation's password is derived from its secret alone, so it must not cross a network
     // unencrypted.
     return origin == Origin.PLAIN_NETWORK
         ? Optional.empty()
@@ -180,7 +183,10 @@ final class AccessTable {
     return invited.node().map(node::equals).orElse(!access.members().containsKey(node));
   }
 
-  /** Returns the same value for both passwords of a member in a closed swarm. */
+  /**
+   * Returns a node's credential, which in a closed swarm is the same for its signed and its derived
+   * password.
+   */
   private String credentialOf(NodeId node) {
     return access.open() ? "open" : access.members().get(node).hex();
   }

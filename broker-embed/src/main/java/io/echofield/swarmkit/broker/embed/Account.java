@@ -3,8 +3,9 @@ package io.echofield.swarmkit.broker.embed;
 /**
  * An admitted client and the credential by which it was admitted.
  *
- * @param name of the node or tool; "-" for the anonymous account
- * @param credential changes with the key, password or rights of the account; never a secret
+ * @param name the name of the node or tool; "-" for the anonymous account
+ * @param credential a fingerprint that changes with the account's key, password or rights; never a
+ *     secret
  */
 record Account(Kind kind, String name, String credential) {
   static final Account ANONYMOUS = new Account(Kind.ANONYMOUS, "-", "-");
@@ -25,7 +26,7 @@ record Account(Kind kind, String name, String credential) {
     return kind == Kind.NODE || kind == Kind.INVITED;
   }
 
-  /** Returns three words that {@link #parse} can read. */
+  /** Serialises the account for {@link #parse}. */
   String text() {
     return kind + " " + name + " " + credential;
   }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
-/** The answer to an {@link ConnectingClient}. */
+/** The decision on whether a {@link ConnectingClient} may connect. */
 sealed interface Admission {
   /** The client may connect and uses this account. */
   record Admitted(Account account) implements Admission {}

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** An address on which the broker listens. */
 record BindAddress(InetAddress address) {
-  // Only literals, so that parsing never asks a name server.
+  // Only IP literals are accepted, so that parsing never causes a DNS lookup.
   private static final Pattern LITERAL =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
@@ -16,7 +16,7 @@ record BindAddress(InetAddress address) {
    * Reads an address for the TLS listener.
    *
    * @param text {@code localhost} or a literal IPv4 or IPv6 address
-   * @throws BrokerException if it is not such an address
+   * @throws BrokerException if the text is neither {@code localhost} nor an IP address
    */
   static BindAddress parse(String text) throws BrokerException {
     if (text.equals("localhost")) {

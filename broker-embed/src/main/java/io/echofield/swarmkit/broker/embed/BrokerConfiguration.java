@@ -33,7 +33,7 @@ import org.xml.sax.SAXException;
  * element.
  *
  * <p>If the broker cannot read the file, it listens on all addresses. So {@link #write} reads the
- * file again.
+ * file back to verify it.
  */
 final class BrokerConfiguration {
   private static final String ROOT = "hivemq";
@@ -42,8 +42,8 @@ final class BrokerConfiguration {
   private static final String REPEATED = "\0";
 
   /**
-   * The broker chooses the first that a client offers. Without the optimising compiler, Java does
-   * not use the CPU's AES instructions, and ChaCha20 takes a third of the time.
+   * TLS cipher suites in order of preference. Without the optimising compiler, Java does not use
+   * the CPU's AES instructions, and ChaCha20 takes a third of the time.
    */
   private static final String CIPHER_SUITES =
       String.join(
@@ -86,9 +86,9 @@ final class BrokerConfiguration {
   }
 
   /**
-   * Adds the listener for other machines.
+   * Adds the TLS listener for other machines.
    *
-   * @param bind its address as a literal
+   * @param bind the IP address to listen on
    */
   static void addTls(NavigableMap<String, String> values, String bind, TlsListener tls) {
     String listener = "listeners/tls-tcp-listener/";
@@ -130,7 +130,7 @@ final class BrokerConfiguration {
       throw new BrokerException(Reason.FAILED, "cannot read back " + file, e);
     }
     if (!found.equals(values)) {
-      // Only the names of elements, because the values contain a password.
+      // Report only element names, because the values include a password.
       Set<String> differing = new TreeSet<>(found.keySet());
       differing.addAll(values.keySet());
       differing.removeIf(path -> Objects.equals(found.get(path), values.get(path)));
@@ -212,7 +212,8 @@ final class BrokerConfiguration {
   }
 
   /**
-   * Adds the mark of {@link ClientIds}, and one character because the broker's limit is exclusive.
+   * Returns the client ID length limit to configure. It allows for the prefix of {@link ClientIds},
+   * plus one because the broker's limit is exclusive.
    */
   private static int clientIdCharactersMax() {
     return BrokerLimits.CLIENT_ID_CHARACTERS_MAX + ClientIds.MARK_CHARACTERS_MAX + 1;

@@ -58,7 +58,10 @@ record BrokerFolders(Path configuration, Path data, Path extensions, Path tempor
     }
   }
 
-  /** Deletes temporary files of killed brokers. The next start tries again to delete the rest. */
+  /**
+   * Deletes temporary files left by killed brokers. Files that cannot be deleted are retried at the
+   * next start.
+   */
   void sweepTemporary() {
     try (Stream<Path> files = Files.walk(temporary)) {
       files

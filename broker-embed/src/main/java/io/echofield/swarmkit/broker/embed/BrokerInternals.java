@@ -13,7 +13,10 @@ import io.netty.channel.group.ChannelGroup;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
-/** The parts of a running broker that its extension API lacks. They may change with its version. */
+/**
+ * Internal components of a running broker that its extension API does not expose. They may change
+ * between HiveMQ versions.
+ */
 record BrokerInternals(
     LocalTopicTree subscriptions,
     ConnectionPersistence connections,

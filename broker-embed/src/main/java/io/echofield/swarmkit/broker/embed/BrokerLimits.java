@@ -3,47 +3,53 @@ package io.echofield.swarmkit.broker.embed;
 /** The limits of the embedded broker, each with its effect. */
 final class BrokerLimits {
   /**
-   * A larger packet closes the connection (MQTT 5: reason 149). The largest frame of a node has 48
-   * KiB.
+   * Maximum packet size. A larger packet closes the connection (MQTT 5: reason 149). The largest
+   * frame of a node has 48 KiB.
    */
   static final int PACKET_BYTES_MAX = 65_536;
 
   /**
-   * A PUBLISH or SUBSCRIBE with a longer topic closes the connection. Topics of a swarm have at
-   * most 59 bytes.
+   * Maximum topic length. A PUBLISH or SUBSCRIBE with a longer topic closes the connection. Topics
+   * of a swarm have at most 59 bytes.
    */
   static final int TOPIC_CHARACTERS_MAX = 128;
 
-  /** A longer client ID is refused. Allows {@code <node>~<purpose>} with 32 and 31 characters. */
+  /**
+   * Maximum client ID length; longer IDs are refused. Allows {@code <node>~<purpose>} with 32 and
+   * 31 characters.
+   */
   static final int CLIENT_ID_CHARACTERS_MAX = 64;
 
-  /** A further connection is closed immediately. */
+  /** Maximum number of connections. Further ones are closed immediately. */
   static final int CONNECTIONS_MAX = 1_000;
 
   /**
-   * A connection is closed if its TLS handshake takes longer, or its CONNECT after that. Both need
-   * up to a minute on a slow line.
+   * Timeout for the TLS handshake, and again for the CONNECT that follows. Each can take a minute
+   * on a slow connection.
    */
   static final int CONNECT_WAIT_MILLIS = 120_000;
 
-  /** Connections that may use all of that time together; see {@link StalledLogins}. */
+  /** Maximum number of concurrent logins that get the full timeout; see {@link StalledLogins}. */
   static final int SLOW_LOGINS_MAX = 100;
 
-  /** The time that further connections have to log in. */
+  /** Login timeout for connections beyond {@link #SLOW_LOGINS_MAX}. */
   static final int CROWDED_WAIT_MILLIS = 4_000;
 
   /**
-   * An MQTT 5 client with a longer keep-alive must use this one. An MQTT 3.1.1 client with a longer
-   * one, or none, is refused.
+   * Maximum keep-alive interval. An MQTT 5 client with a longer keep-alive must use this one. An
+   * MQTT 3.1.1 client with a longer one, or none, is refused.
    */
   static final int KEEP_ALIVE_SECONDS_MAX = 600;
 
-  /** Longer requests are reduced to this. After that time the session and its queue are deleted. */
+  /**
+   * Maximum session expiry; longer requests are capped. An expired session is deleted with its
+   * queue.
+   */
   static final int SESSION_EXPIRY_SECONDS_MAX = 3_600;
 
   /**
-   * Messages that wait for one client. Beyond this the oldest is dropped; nodes resend its entries
-   * after comparing digests.
+   * Maximum number of messages queued for one client. Beyond this the oldest is dropped; nodes
+   * resend its entries after comparing digests.
    */
   static final int QUEUE_MESSAGES_MAX = 10_000;
 

@@ -38,7 +38,7 @@ final class BrokerMain {
     // A terminal or service manager signals all processes; only the agent stops its broker.
     Signals.ignore("HUP", "INT", "TERM", "USR1", "USR2");
     // Standard output carries the protocol, so all other output goes to standard error.
-    @SuppressWarnings("resource") // lives as long as the process
+    @SuppressWarnings("resource") // The stream stays open until the process exits.
     FileOutputStream agent = new FileOutputStream(FileDescriptor.out);
     System.setOut(new PrintStream(System.err, true, UTF_8));
     ChildLogging.install();
@@ -71,7 +71,7 @@ final class BrokerMain {
   }
 
   /**
-   * Executes the agent's orders until it requests a stop or is gone.
+   * Executes the agent's commands until it requests a stop or is gone.
    *
    * <p>Without an agent, the process halts immediately, as if it had been killed. Its files survive
    * that, and a restarted agent finds the port and folder free.
@@ -80,7 +80,8 @@ final class BrokerMain {
     // Evictions wait for a starting broker and for leaving clients, so they need a thread of their
     // own: new accounts must take effect without delay.
     ScheduledExecutorService evictions = Daemons.timer("evictions");
-    // By then each client of a killed broker has returned or its session has expired.
+    // Evict once more when every client of a previously killed broker has reconnected or its
+    // session has expired.
     ScheduledFuture<?> unused =
         evictions.schedule(
             broker::evict, BrokerLimits.SESSION_EXPIRY_SECONDS_MAX + 60L, TimeUnit.SECONDS);

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 /** Sets process-wide options of the broker that its configuration file does not offer. */
 final class BrokerTuning {
   /**
-   * Uses the pure Java store for everything. Determines the layout on disk, like {@link
-   * #STORE_BUCKETS}.
+   * The persistence type: the pure Java store, for all data. Determines the layout on disk, like
+   * {@link #STORE_BUCKETS}.
    *
    * <p>The default for retained messages, RocksDB, uses a share of the machine's memory instead of
    * the heap: with 24 GB, 910 MB of files for 50 MB of messages, and up to 750 MB of memory.
@@ -19,7 +19,7 @@ final class BrokerTuning {
   private static final PersistenceType STORE = PersistenceType.FILE;
 
   /**
-   * Number of parts of each store. Determines the layout on disk, so it must never change between
+   * Number of buckets in each store. Determines the layout on disk, so it must never change between
    * two starts with the same folder.
    *
    * <p>The default of 64 needs 1,230 open files and 60 MB.
@@ -45,7 +45,7 @@ final class BrokerTuning {
 
   private BrokerTuning() {}
 
-  /** Must be called before the broker's classes are used. */
+  /** Applies the options. Must be called before the broker's classes are used. */
   static void apply() {
     InternalConfigurations.RETAINED_MESSAGE_PERSISTENCE_TYPE.set(STORE);
     InternalConfigurations.PAYLOAD_PERSISTENCE_TYPE.set(STORE);
@@ -71,8 +71,8 @@ final class BrokerTuning {
   }
 
   /**
-   * Refuses clients while no authenticator is registered. Creating a broker object sets the
-   * opposite.
+   * Refuses clients while no authenticator is registered. Creating a broker object resets this
+   * option.
    */
   static void denyWithoutAuthenticator() {
     InternalConfigurations.AUTH_DENY_UNAUTHENTICATED_CONNECTIONS.set(true);

@@ -20,19 +20,19 @@ import java.util.random.RandomGenerator;
  * {@code stop} the same object can start again.
  */
 public final class ChildBroker implements LocalBroker {
-  /** A small computer with a slow card needs ten times the 2 s of a desktop. */
+  /** Startup timeout. A small computer with a slow SD card needs ten times the 2 s of a desktop. */
   public static final Duration START_MAX = Duration.ofSeconds(60);
 
-  // fixed
+  // Set at construction.
   private final BrokerSettings settings;
   private final String classPath;
   private final Duration startMax;
   private final RandomGenerator random;
 
-  // under this object's monitor
+  // Guarded by this object's monitor.
   private BrokerAccess access;
 
-  // while running, under this object's monitor
+  // Null unless running. Guarded by this object's monitor.
   private ChildSupervisor supervisor;
 
   /** Uses the class path of this JVM, and the broker's jars of the distribution if there is one. */
@@ -41,7 +41,7 @@ public final class ChildBroker implements LocalBroker {
   }
 
   /**
-   * @param classPath of the child: this library, the agent's, and the broker's jars
+   * @param classPath the child's class path: this library, the agent's, and the broker's jars
    */
   public ChildBroker(BrokerSettings settings, String classPath) {
     this(settings, classPath, START_MAX, RandomGenerator.getDefault());
@@ -103,7 +103,7 @@ public final class ChildBroker implements LocalBroker {
   /**
    * {@inheritDoc}
    *
-   * <p>Returns when the child has received the table, which it applies within a moment.
+   * <p>Returns when the child has received the account table, which it applies shortly afterwards.
    */
   @Override
   public void admit(BrokerAccess next) {

@@ -24,7 +24,7 @@ final class ChildCommand {
   /** Heap of the child. If it is too small, the child exits and is restarted. */
   static final int HEAP_MEBIBYTES_MAX = 48;
 
-  /** Path below the home of a distribution. */
+  /** Class path entry of the broker's jars, relative to a distribution's home. */
   private static final String BROKER_JARS = String.join(File.separator, "", "lib", "broker", "*");
 
   private static final int UNSAFE_MEMORY_FLAG_SINCE = 24;
@@ -62,7 +62,8 @@ final class ChildCommand {
   static List<String> arguments(String classPath, BrokerFolders folders, int javaVersion) {
     List<String> arguments = new ArrayList<>();
     Path own = Path.of(System.getProperty("java.home"), "bin", "java");
-    // An update may remove this Java's folder. The launcher's link then leads to its successor.
+    // An update may remove this JVM's folder. The launcher's symbolic link then points to the new
+    // JVM.
     boolean isGone = !Files.isExecutable(own);
     arguments.add(isGone ? System.getProperty("echofield.java", "java") : own.toString());
     arguments.addAll(
@@ -72,7 +73,8 @@ final class ChildCommand {
             "-Xshare:auto",
             "-XX:-UsePerfData",
             "-Xss256k",
-            // What it needs once it listens: each increase of the heap costs a full collection.
+            // Start with the heap that an idle broker needs, because each increase costs a full
+            // collection.
             "-XX:InitialHeapSize=24m",
             "-XX:MinHeapSize=8m",
             "-Xmn6m",
@@ -82,17 +84,19 @@ final class ChildCommand {
             "-XX:MaxHeapFreeRatio=15",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:ErrorFile=" + folders.temporary().resolve("hs_err.log"),
-            // The store's cache would take 60 %: too much to start again with 25 MB of messages.
+            // The store's cache defaults to 60 % of the heap, too much to restart with 25 MB of
+            // messages.
             "-Dexodus.memoryUsagePercentage=20",
             "-Dio.netty.allocator.numDirectArenas=1",
             "-Dio.netty.allocator.numHeapArenas=1",
-            // Each of the two takes RAM in pieces of 512 KiB instead of 4 MiB.
+            // Netty's two arenas allocate chunks of 512 KiB instead of 4 MiB.
             "-Dio.netty.allocator.maxOrder=6",
             "-Dguice_bytecode_gen_option=DISABLED",
             "-Dguice_include_stack_traces=OFF",
             // The broker checks no certificates, so it need not load the system's authorities.
             "-Djavax.net.ssl.trustStore=NONE",
-            // The default needs a helper program, which an update of Java makes unusable.
+            // The default launch mechanism needs a helper program, which an update of Java makes
+            // unusable.
             "-Djdk.lang.Process.launchMechanism=FORK",
             "-Djava.awt.headless=true",
             // Native libraries are unpacked here, and the next start deletes those of a killed

@@ -29,7 +29,7 @@ public final class ChildLogging implements SLF4JServiceProvider {
   private final IMarkerFactory markers = new BasicMarkerFactory();
   private final LogbackMDCAdapter mdc = new LogbackMDCAdapter();
 
-  /** Makes this JVM use this log. Must be called before anything is logged. */
+  /** Installs this SLF4J provider. Must be called before anything is logged. */
   static void install() {
     System.setProperty("slf4j.provider", ChildLogging.class.getName());
     System.setProperty("slf4j.internal.verbosity", "WARN");

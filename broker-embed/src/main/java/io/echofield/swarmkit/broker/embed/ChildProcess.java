@@ -38,7 +38,7 @@ final class ChildProcess {
   private final LastLines lastLines = new LastLines();
   private final CompletableFuture<BrokerEndpoints> ready = new CompletableFuture<>();
 
-  /** What the start is waiting for, in words for people. */
+  /** A description of the startup step that the child is waiting for. */
   private volatile String awaited = "its process";
 
   private ChildProcess(Process process) {
@@ -75,7 +75,7 @@ final class ChildProcess {
    * Waits until the broker listens. If it fails, kills the child first.
    *
    * @param millisSilent interval at which the log reports what the start is waiting for
-   * @throws BrokerException as the child reported, or because it ended or took too long
+   * @throws BrokerException if the child reports a failure, exits or times out
    */
   BrokerEndpoints awaitReady(long millisMax, long millisSilent) throws BrokerException {
     try {
@@ -115,7 +115,7 @@ final class ChildProcess {
     return ready.get(millisMax - passed, TimeUnit.MILLISECONDS);
   }
 
-  /** Sends a new table of accounts. A dying child is replaced by one that starts with it. */
+  /** Sends a new account table. If the child is dying, its replacement starts with that table. */
   void admit(BrokerAccess access) {
     try {
       order(ChildProtocol.admit(access));
@@ -145,7 +145,7 @@ final class ChildProcess {
         return;
       }
     } catch (IOException e) {
-      // It is ending already; kill it to make sure.
+      // The child is already exiting; kill it to make sure.
       lastLines.add("cannot send stop command: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -188,7 +188,7 @@ final class ChildProcess {
 
   /**
    * Reads the output to its end. A child that ends without a result has failed to start, and its
-   * other stream contains the reason.
+   * standard error contains the reason.
    */
   private void readToTheEnd(Thread errors) {
     readAll(process.getInputStream());

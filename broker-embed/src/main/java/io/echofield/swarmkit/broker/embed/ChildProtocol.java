@@ -20,7 +20,7 @@ import java.util.Optional;
 /**
  * The protocol between the agent and its broker child over the child's standard input and output.
  *
- * <p>The agent sends the settings once, then orders: {@link #ADMIT} with a new table of accounts,
+ * <p>The agent sends the settings once, then commands: {@link #ADMIT} with a new table of accounts,
  * or {@link #STOP} for a clean stop. The end of the stream means that the agent is gone. The child
  * sends lines {@code awaits STEP} during its start, then one {@code ready HOST PORT PID TLS_PORT}
  * or {@code failed REASON MESSAGE}, and {@code closed DETAILS} when it closes a connection. All
@@ -82,7 +82,7 @@ final class ChildProtocol {
         bind, port, folder, topicRoot, anonymous, tls, insecure, AccessCodec.read(in));
   }
 
-  /** Encodes the order to use another table of accounts. */
+  /** Encodes the command that replaces the account table. */
   static byte[] admit(BrokerAccess access) {
     return bytes(
         out -> {
@@ -96,12 +96,12 @@ final class ChildProtocol {
     return AccessCodec.read(new DataInputStream(stream));
   }
 
-  /** Reports what a starting broker is waiting for, in a few words for people. */
+  /** Encodes a line that describes what a starting broker is waiting for. */
   static byte[] awaits(String step) {
     return line(AWAITS + step);
   }
 
-  /** Reports a line of {@link DisconnectLog}. */
+  /** Encodes a line from {@link DisconnectLog}. */
   static byte[] closed(String details) {
     return line(CLOSED + details);
   }
@@ -119,21 +119,21 @@ final class ChildProtocol {
         FAILED + failure.reason() + " " + failure.getMessage().lines().findFirst().orElse(""));
   }
 
-  /** Returns the details; empty for any other line. */
+  /** Returns the details of a {@code closed} line; empty for any other line. */
   static Optional<String> parseClosed(String line) {
     return line.startsWith(CLOSED)
         ? Optional.of(line.substring(CLOSED.length()))
         : Optional.empty();
   }
 
-  /** Returns the step; empty for any other line. */
+  /** Returns the startup step of an {@code awaits} line; empty for any other line. */
   static Optional<String> parseAwaits(String line) {
     return line.startsWith(AWAITS)
         ? Optional.of(line.substring(AWAITS.length()))
         : Optional.empty();
   }
 
-  /** Returns the endpoints; empty for any other line. */
+  /** Returns the endpoints of a {@code ready} line; empty for any other line. */
   static Optional<BrokerEndpoints> parseReady(String line) {
     if (!line.startsWith(READY)) {
       return Optional.empty();
@@ -146,7 +146,7 @@ final class ChildProtocol {
             words[0], Integer.parseInt(words[1]), Long.parseLong(words[2]), tlsPort));
   }
 
-  /** Returns the failure; empty for any other line. */
+  /** Returns the error of a {@code failed} line; empty for any other line. */
   static Optional<BrokerException> parseFailed(String line) {
     if (!line.startsWith(FAILED)) {
       return Optional.empty();

@@ -25,21 +25,21 @@ import org.slf4j.LoggerFactory;
 final class ChildSupervisor {
   private static final long STOP_MILLIS_MAX = 15_000;
 
-  /** Wait before the first restart; doubled after each further failure ... */
+  /** Delay before the first restart. It doubles after each further failure. */
   private static final long RESTART_MILLIS_MIN = 250;
 
-  /** ... up to this. */
+  /** Maximum delay between restarts. */
   private static final long RESTART_MILLIS_MAX = 30_000;
 
-  /** A child that ran this long was healthy: the next wait is the shortest one again. */
+  /** Uptime after which a child is considered healthy and the backoff is reset. */
   private static final long HEALTHY_MILLIS = 60_000;
 
-  /** After this time the log reports what a start is waiting for. */
+  /** Interval at which a slow start logs what it is waiting for. */
   private static final long SILENT_MILLIS_MAX = 5_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(ChildBroker.class);
 
-  // fixed
+  // Set at construction.
   private final String classPath;
   private final BrokerFolders folders;
   private final Duration startMax;
@@ -47,16 +47,18 @@ final class ChildSupervisor {
   private final Consumer<BrokerState> onChange;
   private final CountDownLatch stopping = new CountDownLatch(1);
 
-  // under this object's monitor
+  // Guarded by this object's monitor.
   private ChildProcess child;
   private Thread thread;
   private BrokerAccess access;
   private Optional<BrokerEndpoints> listening = Optional.empty();
 
-  /** Held while a table is sent to a child, so that the latest one arrives last. */
+  /**
+   * Lock held while sending an account table to the child, so that the latest table arrives last.
+   */
   private final Object admitting = new Object();
 
-  // under the monitor of notifying: nothing is reported after STOPPED
+  // This lock guards the flag below, so that no state is reported after STOPPED.
   private final Object notifying = new Object();
   private boolean silent;
 
@@ -116,7 +118,8 @@ final class ChildSupervisor {
       last.stop(STOP_MILLIS_MAX);
     }
     if (watcher != null && watcher != Thread.currentThread()) {
-      Daemons.awaitEnd(watcher, STOP_MILLIS_MAX); // it ends as soon as its child has
+      // The watcher exits as soon as its child has exited.
+      Daemons.awaitEnd(watcher, STOP_MILLIS_MAX);
     }
     tell(BrokerState.STOPPED);
   }

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
  *
  * <p>In MQTT, a second client with the same ID disconnects the first. A node has the IDs {@code
  * <node>} and {@code <node>~<purpose>}. Other clients choose theirs freely and could choose that of
- * a node. So the broker adds a mark that no node ID starts with, which the client does not notice.
+ * a node. So the broker adds a prefix that no node ID starts with, which the client does not
+ * notice.
  */
 final class ClientIds {
   private static final Pattern PURPOSE = Pattern.compile("[a-z0-9-]{1,31}");
@@ -15,7 +16,7 @@ final class ClientIds {
   private static final String ANONYMOUS_MARK = "_";
   private static final String TOOL_MARK = "=";
 
-  /** Longest mark: that of a tool with 32 characters. */
+  /** Maximum length of a prefix, reached by a tool with a 32-character name. */
   static final int MARK_CHARACTERS_MAX = 34;
 
   private ClientIds() {}

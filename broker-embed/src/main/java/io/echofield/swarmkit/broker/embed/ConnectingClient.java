@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A client that wants to connect, with everything that the access policy needs.
  *
- * @param origin how it reached the broker
+ * @param origin how the client reached the broker
  * @param keepAliveSeconds the value that will apply; 0 means that the connection is never checked
  */
 record ConnectingClient(

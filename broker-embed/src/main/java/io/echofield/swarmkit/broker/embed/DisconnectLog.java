@@ -20,10 +20,13 @@ import org.slf4j.LoggerFactory;
  * unsupported protocol. Logback calls it from one thread at a time.
  */
 final class DisconnectLog extends AppenderBase<ILoggingEvent> {
-  /** A reason is reported once in this time for each account and address. */
+  /** Rate limit window, in which each reason is reported once per account and address. */
   static final long WINDOW_MILLIS = 60_000;
 
-  /** Lines in that time about tools, and as many about other clients; further ones are dropped. */
+  /**
+   * Maximum lines per window, counted separately for tools and other clients. Further ones are
+   * dropped.
+   */
   static final int LINES_MAX = 20;
 
   private static final int TEXT_CHARACTERS_MAX = 300;
@@ -35,7 +38,8 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
   private final Consumer<String> lines;
   private final LongSupplier monoMillis;
 
-  // When each was reported. Separate, so that a port scanner cannot crowd out the tools.
+  // Time of each recent report. Tools have their own map, so that a port scanner cannot crowd them
+  // out.
   private final Map<String, Long> tools = new HashMap<>();
   private final Map<String, Long> others = new HashMap<>();
 
@@ -44,7 +48,7 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
     this.monoMillis = monoMillis;
   }
 
-  /** Reports for this JVM's broker. Call it after {@link ChildLogging#install}. */
+  /** Attaches the appender to this JVM's broker. Call it after {@link ChildLogging#install}. */
   static void install(Consumer<String> lines) {
     Logger events = (Logger) LoggerFactory.getLogger(EventLog.EVENT_CLIENT_DISCONNECTED);
     DisconnectLog log =
@@ -64,9 +68,13 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
     }
   }
 
-  /** {@code clientId}: with the mark of {@link ClientIds}. */
+  /**
+   * Reports a closed connection, subject to the rate limit. {@code clientId} includes the prefix of
+   * {@link ClientIds}.
+   */
   void closed(String clientId, String address, String reason) {
-    // A client with an ID is past the handshake. HiveMQ also says this when such a client hangs up.
+    // HiveMQ also reports a failed handshake when a client hangs up. A client with an ID has
+    // completed its handshake.
     boolean hungUp = !clientId.equals("UNKNOWN") && reason.startsWith("SSL handshake failed");
     if (hungUp || clientId.startsWith(ListenerProbe.ID_PREFIX)) {
       return;
@@ -78,13 +86,16 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
     Map<String, Long> recent = tool ? tools : others;
     long now = monoMillis.getAsLong();
     recent.values().removeIf(reported -> now - reported >= WINDOW_MILLIS);
-    // Many clients choose a new ID for each attempt.
+    // Other clients are deduplicated without their ID, because many choose a new one for each
+    // attempt.
     if (recent.size() < LINES_MAX && recent.putIfAbsent(tool ? who + what : what, now) == null) {
       lines.accept(who + what);
     }
   }
 
-  /** The client chooses its ID and topics. */
+  /**
+   * Truncates, sanitises and quotes text for the log, since client IDs and topics are untrusted.
+   */
   private static String quoted(String text) {
     String cut = text.substring(0, Math.min(text.length(), TEXT_CHARACTERS_MAX));
     return '"' + Texts.withoutControls(cut).replace('"', '\'') + '"';

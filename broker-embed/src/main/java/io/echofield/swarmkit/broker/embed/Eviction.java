@@ -44,7 +44,8 @@ record Eviction(
   /**
    * Blocks until everything is removed. Never throws: logs failures, and the next call tries again.
    *
-   * @param topics of all retained messages; the store's own iteration holds 20 MB of payloads
+   * @param topics supplies the topics of all retained messages; the store's own iteration holds 20
+   *     MB of payloads
    */
   synchronized void run(Supplier<Future<Set<String>>> topics) {
     try {
@@ -88,8 +89,8 @@ record Eviction(
   }
 
   private boolean keeps(SessionInformation session, boolean connected, Optional<Account> account) {
-    // Without a known login, it is from before the broker's start or was forgotten. The next login
-    // will identify it.
+    // A session without a known login predates the broker's start, or its login was forgotten. The
+    // next login will identify it.
     return account.isPresent()
         ? policy.keeps(account.get())
         : !connected && !isOverdue(session) && policy.keepsSession(session.getClientIdentifier());
@@ -97,8 +98,8 @@ record Eviction(
 
   /**
    * Whether the client of a killed broker did not return in time. The broker never lets a session
-   * expire that is marked as connected, and stores messages for it. One without an expiry has no
-   * subscriptions any more.
+   * expire that is marked as connected, and stores messages for it. A session without an expiry has
+   * no subscriptions any more.
    */
   private boolean isOverdue(SessionInformation session) {
     long seconds = session.getSessionExpiryInterval();
@@ -113,7 +114,7 @@ record Eviction(
     try {
       await(clients.invalidateSession(clientId));
     } catch (ExecutionException e) {
-      // It had no session beyond its connection.
+      // The client had no persistent session.
       LOG.debug("broker client={} session=gone", clientId, e);
     }
     logins.forget(clientId, account);
@@ -128,7 +129,7 @@ record Eviction(
             clients.disconnectClient(
                 clientId, preventWill, DisconnectReasonCode.NOT_AUTHORIZED, "account removed"));
     if (!closed && account.isEmpty()) {
-      // Only marked as connected, see isConnected.
+      // The client was only marked as connected; see isConnected.
       return true;
     }
     // The call returns when the connection is closed, but the broker decides about the will a

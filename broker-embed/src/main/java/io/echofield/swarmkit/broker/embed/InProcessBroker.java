@@ -33,22 +33,25 @@ import org.slf4j.LoggerFactory;
 public final class InProcessBroker implements LocalBroker {
   private static final Logger LOG = LoggerFactory.getLogger(InProcessBroker.class);
 
-  /** Needed because the broker does not report every failure to start. */
+  /** Startup timeout, needed because the broker does not report every failure to start. */
   static final long START_SECONDS_MAX = 90;
 
-  // fixed
+  // Set at construction.
   private final BrokerSettings settings;
   private final Consumer<NavigableMap<String, String>> change;
   private final Consumer<String> steps;
 
-  /** Held only for moments, even while the broker starts or removes old data. */
+  /**
+   * Lock for the account table. It is held only briefly, even while the broker starts or removes
+   * old data.
+   */
   private final Object accounts = new Object();
 
-  // under the monitor of accounts
+  // Guarded by accountsLock.
   private BrokerAccess access;
   private Optional<Gate> gate = Optional.empty();
 
-  // while running, under this object's monitor
+  // Set while the broker is running. Guarded by this object's monitor.
   private Running running;
   private Consumer<BrokerState> listener;
 
@@ -64,7 +67,7 @@ public final class InProcessBroker implements LocalBroker {
   }
 
   /**
-   * For tests in which the broker does not follow its configuration.
+   * Creates a broker with a modified configuration file, for tests.
    *
    * @param change modifies the configuration before it is written
    */
@@ -73,7 +76,7 @@ public final class InProcessBroker implements LocalBroker {
   }
 
   /**
-   * @param steps receives what a start is waiting for, in words for people
+   * @param steps receives a description of each startup step
    */
   InProcessBroker(
       BrokerSettings settings,

@@ -87,6 +87,6 @@ final class InheritedKeyContexts extends SslContextFactory {
             remote.getAddress().getHostAddress(), local.getAddress().getHostAddress(), failed::get);
       }
     }
-    return new ServerKeys.Handshake("", "", () -> false); // it has closed meanwhile
+    return new ServerKeys.Handshake("", "", () -> false); // The connection has already closed.
   }
 }

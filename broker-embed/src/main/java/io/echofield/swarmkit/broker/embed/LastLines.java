@@ -2,7 +2,10 @@ package io.echofield.swarmkit.broker.embed;
 
 import java.util.ArrayDeque;
 
-/** Keeps the last lines that a child printed; drops older ones and cuts long ones. Any thread. */
+/**
+ * Keeps the last lines that a child process printed; drops older ones and truncates long ones.
+ * Thread-safe.
+ */
 final class LastLines {
   static final int LINES_MAX = 20;
   static final int LINE_CHARACTERS_MAX = 400;

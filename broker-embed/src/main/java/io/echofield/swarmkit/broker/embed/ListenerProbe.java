@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>If the broker has two listeners, it starts even if one port is in use, and reports that
  * listener as live. So the probe connects with a random client ID, which must reach this broker.
- * The broker refuses it like any stranger.
+ * The broker refuses it like any unknown client.
  */
 final class ListenerProbe {
   static final String ID_PREFIX = "-probe-";
@@ -24,7 +24,7 @@ final class ListenerProbe {
   private static final int WAIT_MILLIS_MAX = 5_000;
   private static final int KEEP_ALIVE_SECONDS = 10;
 
-  /** Neither the name of a node nor of a tool. */
+  /** The probe's user name, which belongs to no node or tool. */
   private static final String USER_NAME = "-";
 
   private final String clientId = ID_PREFIX + UUID.randomUUID();

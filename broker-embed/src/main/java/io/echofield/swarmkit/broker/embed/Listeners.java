@@ -11,8 +11,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 
 /**
- * The addresses on which a broker should listen. Checks them before the start and proves afterwards
- * that it does.
+ * The addresses on which a broker should listen. Checks them before the start and verifies
+ * afterwards that it does.
  */
 record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
 
@@ -47,7 +47,7 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
   /**
    * Checks that all ports are free.
    *
-   * @throws BrokerException with {@code PORT_IN_USE} if one is not
+   * @throws BrokerException with {@code PORT_IN_USE} if a port is in use
    */
   void requireFree() throws BrokerException {
     List<InetSocketAddress> addresses = new ArrayList<>();

@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * A listener, as configured or as the running broker reports it.
  *
- * @param kind the broker's name for the type
- * @param port 0 for a free one
+ * @param kind HiveMQ's name for the listener type
+ * @param port the port; 0 for any free port
  */
 record LiveListener(String kind, String bind, int port) {
   static final String PLAIN = "TCP_LISTENER";
@@ -19,7 +19,8 @@ record LiveListener(String kind, String bind, int port) {
    * Returns the ports in use, in the order of {@code asked}, if the broker has exactly these
    * listeners.
    *
-   * @throws BrokerException otherwise, because the broker may listen where it should not
+   * @throws BrokerException if the listeners differ, because the broker may listen where it should
+   *     not
    */
   static List<Integer> requireOnly(List<LiveListener> live, List<LiveListener> asked)
       throws BrokerException {

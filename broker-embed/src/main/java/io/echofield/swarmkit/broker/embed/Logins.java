@@ -6,12 +6,13 @@ import java.util.Optional;
 
 /**
  * Remembers the last account with which each client ID logged in. The broker reports the IDs of its
- * clients, but not their credentials. Any thread.
+ * clients, but not their credentials. Thread-safe.
  */
 final class Logins {
   /**
-   * Twice the number of possible connections. Beyond this, the ID with the oldest login is
-   * forgotten; the next change of accounts disconnects such a client, and it connects again.
+   * Maximum number of client IDs remembered: twice the connection limit. Beyond this, the ID with
+   * the oldest login is forgotten; the next change of accounts disconnects such a client, and it
+   * connects again.
    */
   static final int IDS_MAX = 2 * BrokerLimits.CONNECTIONS_MAX;
 

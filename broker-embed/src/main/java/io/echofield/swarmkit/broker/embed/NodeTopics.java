@@ -31,7 +31,7 @@ record NodeTopics(String root) {
     return levels.size() > 1 && levels.get(0).equals(root) && levels.get(1).equals(HEALTH);
   }
 
-  /** Whether this topic carries the packets of transfers. */
+  /** Whether this topic carries file transfer packets. */
   boolean isPacket(String topic) {
     return topic.startsWith(root + "/" + LEDGER + "/file/");
   }

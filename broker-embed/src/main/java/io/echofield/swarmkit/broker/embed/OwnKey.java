@@ -19,7 +19,7 @@ import javax.net.ssl.SSLSocket;
  * The broker's own key, by which members recognise it.
  *
  * @param pin SHA-256 of the public key, see {@link KeyPin#pinOf}
- * @param allPins this one, and those of the keys that the broker has inherited
+ * @param allPins the pins of this key and of all inherited keys
  */
 record OwnKey(Bytes pin, List<Bytes> allPins) {
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
@@ -49,7 +49,7 @@ record OwnKey(Bytes pin, List<Bytes> allPins) {
   /**
    * Checks with a TLS handshake that a listener uses this key.
    *
-   * @throws BrokerException if it has another one, or none
+   * @throws BrokerException if the listener presents a different key, or the handshake fails
    */
   void requireServed(InetSocketAddress listener) throws BrokerException {
     try (Socket plain = new Socket()) {

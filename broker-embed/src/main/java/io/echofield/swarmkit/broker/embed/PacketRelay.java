@@ -20,25 +20,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Passes the packets of transfers from connection to connection, at QoS 0. The broker itself would
- * write each to its store first, which wears the disk and takes a file's size of it for minutes.
- * Any thread.
+ * Forwards file transfer packets directly between connections, at QoS 0. The broker would first
+ * write each to its store, which wears the disk and occupies as much space as the file for minutes.
+ * Thread-safe.
  */
 final class PacketRelay implements PublishInboundInterceptor {
   /**
-   * Twice what one reader requests at a time. Beyond it packets are dropped and asked for again.
+   * Maximum bytes queued per client: twice what a receiver requests at a time. Further packets are
+   * dropped and requested again.
    */
   private static final int CLIENT_BYTES_MAX = 2 << 20;
 
   private static final int ALL_BYTES_MAX = 8 << 20;
 
-  /** What the broker's objects for one message weigh. */
+  /** Estimated memory overhead of the broker's objects for one message. */
   private static final int ENVELOPE_BYTES = 512;
 
   private final AccessPolicy policy;
   private volatile BrokerInternals broker;
 
-  // under this object's monitor
+  // Guarded by this object's monitor.
   private final Map<String, Integer> waiting = new HashMap<>();
   private int allWaiting;
 
@@ -54,7 +55,8 @@ final class PacketRelay implements PublishInboundInterceptor {
   public void onInboundPublish(PublishInboundInput input, PublishInboundOutput output) {
     PublishPacket packet = input.getPublishPacket();
     String topic = packet.getTopic();
-    // This runs before the authorizer, which refuses what is left to it here.
+    // This interceptor runs before the authorizer, so it skips unauthorised packets and lets the
+    // authorizer reject them.
     if (!policy.isPacket(topic)
         || AccessAuthenticator.accountOf(input.getConnectionInformation())
             .filter(account -> policy.mayPublish(account, topic))
@@ -91,7 +93,7 @@ final class PacketRelay implements PublishInboundInterceptor {
             .withOnwardQos(QoS.AT_MOST_ONCE)
             .withMessageExpiryInterval(PUBLISH.MESSAGE_EXPIRY_INTERVAL_NOT_SET)
             .build();
-    // Completed when the connection takes the message, or ends.
+    // This future completes when the connection accepts the message or closes.
     SettableFuture<PublishStatus> taken = SettableFuture.create();
     taken.addListener(() -> release(client, bytes), MoreExecutors.directExecutor());
     connection

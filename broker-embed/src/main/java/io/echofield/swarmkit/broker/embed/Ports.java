@@ -19,7 +19,7 @@ final class Ports {
   /**
    * Binds all ports at the same time for a moment, which also finds two listeners on one port.
    *
-   * @param addresses port 0 is always free
+   * @param addresses the addresses to check; port 0 always succeeds
    * @throws BrokerException with {@code PORT_IN_USE}
    */
   static void requireFree(List<InetSocketAddress> addresses) throws BrokerException {

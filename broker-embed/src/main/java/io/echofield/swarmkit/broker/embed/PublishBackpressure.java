@@ -21,7 +21,7 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   private int unanswered;
   private boolean paused;
 
-  /** Replaces HiveMQ's check, which only MQTT 5 connections have. Any thread. */
+  /** Replaces HiveMQ's flow control handler, which only MQTT 5 connections have. Thread-safe. */
   static void install(Channel channel) {
     String name = ChannelHandlerNames.MQTT_5_FLOW_CONTROL_HANDLER;
     channel
@@ -49,7 +49,8 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
       throws Exception {
-    // Not PUBCOMP: it answers a PUBREL, which a paused connection would never read.
+    // Count PUBREC rather than PUBCOMP, which answers a PUBREL that a paused connection would never
+    // read.
     if (message instanceof PUBACK || message instanceof PUBREC) {
       unanswered = Math.max(0, unanswered - 1);
       if (paused && unanswered < BrokerLimits.RECEIVE_MAXIMUM) {

@@ -7,19 +7,19 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps in RAM the payloads that wait for clients at QoS 0, as nodes subscribe. The broker would
- * write each to disk, although it forgets these queues when it ends. Any thread.
+ * Keeps queued QoS 0 payloads in RAM; nodes subscribe at that QoS. The broker would write each to
+ * disk, although it discards these queues when it stops. Thread-safe.
  *
  * <p>A payload may have references both here and in the store. Those here are released first,
  * whichever client is done, so the store keeps it for as long as a stored queue needs it.
  */
 final class QueuedPayloads implements PublishPayloadPersistence {
-  /** Further payloads go to the store. */
+  /** Maximum total size of the payloads in RAM. Further ones go to the store. */
   static final int BYTES_MAX = 2 << 20;
 
   private final PublishPayloadPersistence store;
 
-  // under this object's monitor
+  // Guarded by this object's monitor.
   private final Map<Long, byte[]> payloads = new HashMap<>();
   private final Multiset<Long> references = HashMultiset.create();
   private int bytes;
@@ -30,7 +30,8 @@ final class QueuedPayloads implements PublishPayloadPersistence {
 
   @Override
   public void add(byte[] payload, long id) {
-    // Only the calling method shows the QoS. If a later version renames it, all is stored again.
+    // Only the calling method's name reveals the QoS. If a later HiveMQ renames it, all payloads go
+    // to the store.
     String caller =
         StackWalker.getInstance().walk(calls -> calls.skip(1).findFirst()).get().getMethodName();
     if (!caller.equals("addQos0Publish") || !hold(payload, id)) {

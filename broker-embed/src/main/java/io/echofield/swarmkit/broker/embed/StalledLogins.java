@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 
 /**
  * Closes connections that do not log in, if there are many. The broker's own timeouts allow for
- * slow lines, so such callers could otherwise use up {@link BrokerLimits#CONNECTIONS_MAX}.
+ * slow links, so stalled clients could otherwise use up {@link BrokerLimits#CONNECTIONS_MAX}.
  *
  * <p>The addresses with the most such connections lose theirs first, so that one broken client
- * cannot lock out a machine on a slow line. One thread.
+ * cannot lock out a machine on a slow link. Not thread-safe.
  */
 final class StalledLogins {
   private static final long CHECK_MILLIS = 1_000;
