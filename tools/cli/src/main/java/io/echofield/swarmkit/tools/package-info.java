@@ -1,2 +1,2 @@
-/** The echofield command: user verbs, the demo and the launcher's main class. */
+/** The echofield command: its subcommands, the demo and the launcher's main class. */
 package io.echofield.swarmkit.tools;

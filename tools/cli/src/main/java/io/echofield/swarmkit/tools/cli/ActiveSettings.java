@@ -18,8 +18,8 @@ public final class ActiveSettings {
   private ActiveSettings() {}
 
   /**
-   * Returns the running agent's own answer; empty if it does not answer, is an earlier version, or
-   * got its settings from a program.
+   * Returns the settings that the running agent reports; empty if it does not answer, is an earlier
+   * release, or was configured through the library.
    */
   public static Optional<Map<String, Object>> ofAgent(
       Globals globals, RunningAgent running, boolean effective) {
@@ -29,17 +29,17 @@ public final class ActiveSettings {
     }
   }
 
-  /** Returns the shared texts with which the node of these settings would start. */
+  /** Returns the shared settings stored in the node's data folder. */
   public static List<SharedText> stored(SettingsResult.Loaded loaded) {
     return SharedFile.read(loaded.settings().dataDir()).texts();
   }
 
-  /** Returns the settings that an agent would read here. */
+  /** Returns the settings that an agent would load from the local files. */
   public static Map<String, Object> ofFiles(SettingsResult.Loaded loaded, boolean effective) {
     return ofFiles(loaded, stored(loaded), effective);
   }
 
-  /** Returns the settings of a file with these shared texts over them. */
+  /** Returns the settings of a file, merged with the given shared settings. */
   public static Map<String, Object> ofFiles(
       SettingsResult.Loaded loaded, List<SharedText> shared, boolean effective) {
     try {
@@ -51,7 +51,7 @@ public final class ActiveSettings {
 
   /**
    * Returns the chosen agent if it is running. Also empty if several agents match, or if the
-   * configuration file that would decide is faulty.
+   * configuration file that would select one is invalid.
    */
   public static Optional<RunningAgent> running(Globals globals) {
     try {

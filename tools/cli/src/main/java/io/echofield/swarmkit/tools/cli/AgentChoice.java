@@ -31,12 +31,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Finds the agent of this machine that the user means, or the settings of a node that is not
- * running.
- */
+/** Selects the local agent that a command addresses, or the settings of a stopped node. */
 public final class AgentChoice {
-  /** A machine that is busy with other things answers late. */
+  /**
+   * Call timeout for agents found by data folder. Generous, because a busy machine responds slowly.
+   */
   private static final int DEMO_TIMEOUT_MILLIS = 30_000;
 
   private AgentChoice() {}
@@ -45,7 +44,7 @@ public final class AgentChoice {
     return RunningAgents.of(Surroundings.ofThisProcess());
   }
 
-  /** Returns calls to the chosen agent. If it is not running, opens its store in this process. */
+  /** Connects to the selected agent. If it is not running, opens its store in this process. */
   static AgentCalls open(Globals globals) {
     Optional<RunningAgent> running = running(globals);
     if (running.isEmpty() && globals.effort().onlyRunning()) {
@@ -59,7 +58,7 @@ public final class AgentChoice {
         globals.effort().makesNode() ? settingsToCreate(globals) : settingsToWrite(globals));
   }
 
-  /** Returns the failure of a command that needs the chosen agent, which is not running. */
+  /** Returns the error for a command that requires the selected agent to be running. */
   public static Failure notRunning(Globals globals) {
     try {
       SettingsResult.Loaded loaded = chosen(globals);
@@ -70,14 +69,15 @@ public final class AgentChoice {
                       "no agent is running",
                       "start it: " + StartAdvice.command(globals, loaded.settings())));
     } catch (Failure e) {
-      // Monitors take this exit code for a node that is down, whatever keeps it from starting.
+      // Monitoring tools treat this exit code as "node down", so use it whatever prevents the
+      // start.
       return new Failure(Exit.UNAVAILABLE, e.what(), e.next(), e);
     }
   }
 
   /**
-   * Returns a failure if {@code -n} names no node of this machine although it has some. The user
-   * may mean another machine, and must not start a second node of that name here.
+   * Returns a failure if {@code -n} matches none of this machine's existing nodes. The user may
+   * mean another machine, and must not start a second node of that name here.
    */
   public static Optional<Failure> notHere(Globals globals, SettingsResult.Loaded loaded) {
     Path folder = loaded.settings().dataDir();
@@ -100,7 +100,7 @@ public final class AgentChoice {
         .map(names -> noSuchNode(globals, names));
   }
 
-  /** Whether {@code -n} names neither this node nor that of the configuration file. */
+  /** Whether {@code -n} differs from both the given node and the node in the configuration file. */
   private static boolean isAnother(Globals globals, NodeId node) {
     Optional<NodeId> configured = unchosen().map(own -> own.settings().nodeId());
     return globals
@@ -124,7 +124,7 @@ public final class AgentChoice {
         "the echofield service is not running", "start it: " + ServiceNode.startCommand());
   }
 
-  /** Returns the settings that apply without any option; empty if they are faulty. */
+  /** Returns the settings that apply without any option; empty if they are invalid. */
   static Optional<SettingsResult.Loaded> unchosen() {
     return RequiredSettings.read(AgentFlags.none()).fold(Optional::of, faulty -> Optional.empty());
   }
@@ -139,7 +139,9 @@ public final class AgentChoice {
             .isPresent();
   }
 
-  /** Returns the command that starts the called node; empty if its agent is running. */
+  /**
+   * Returns the command that starts the node behind {@code calls}; empty if it is already running.
+   */
   public static Optional<String> startCommand(AgentCalls calls) {
     return calls instanceof OfflineCalls stored ? Optional.of(stored.start()) : Optional.empty();
   }
@@ -186,7 +188,7 @@ public final class AgentChoice {
   private static Settings settingsToCreate(Globals globals) {
     Settings settings = chosen(globals).settings();
     if (meansService(globals) && !ServiceNode.owns(settings.dataDir())) {
-      throw serviceStopped(); // this user cannot read its configuration
+      throw serviceStopped(); // This user cannot read the service's configuration.
     }
     if (!Files.notExists(settings.dataDir())) {
       requireReadable(settings.dataDir());
@@ -196,9 +198,8 @@ public final class AgentChoice {
   }
 
   /**
-   * Returns the chosen agent if it is running. If the user did not choose one, this is the only
-   * agent of this user; else the only one that this user may command; else that of the
-   * configuration.
+   * Returns the selected agent if it is running. The default is this user's only agent, else the
+   * only agent that this user may access, else the agent in the configuration file.
    *
    * @throws Failure if several agents match
    */
@@ -224,7 +225,7 @@ public final class AgentChoice {
     return found.stream().findFirst();
   }
 
-  /** Returns the failure that asks to choose one of these agents. */
+  /** Returns the error that asks the user to select one of these agents. */
   static Failure several(List<RunningAgent> agents) {
     if (agents.stream().map(RunningAgent::node).distinct().count() == 1) {
       return new Failure(
@@ -243,7 +244,7 @@ public final class AgentChoice {
         Exit.USAGE, "several agents are running: " + list, "choose one with -n or --data-dir");
   }
 
-  /** Returns calls to the agent that runs on a data folder, for programs that know the folder. */
+  /** Connects to the agent that runs on the given data folder, if there is one. */
   public static Optional<AgentCalls> find(Path dataDir) {
     return known().find(Optional.empty(), Optional.of(dataDir)).stream()
         .findFirst()
@@ -271,7 +272,7 @@ public final class AgentChoice {
     }
   }
 
-  /** A service that has removed its copy of the token since it was found. */
+  /** Rejects all calls to a service that is stopping and has already removed its token copy. */
   private record Stopping(NodeId node) implements AgentCalls {
     @Override
     public ApiAnswer call(String name, Map<String, Object> arguments) {
@@ -301,7 +302,7 @@ public final class AgentChoice {
       return found;
     }
     Optional<RunningAgent> usual = inUsualFolder(globals, known);
-    // A configuration file that names a data folder leads to it with any -n.
+    // If the configuration file sets a data folder, any -n value resolves to it, so check the name.
     Optional<RunningAgent> other =
         usual.filter(
             agent ->
@@ -314,16 +315,14 @@ public final class AgentChoice {
     return usual.stream().toList();
   }
 
-  /**
-   * Finds an agent by the record in the data folder that the settings name, whichever user runs it.
-   */
+  /** Finds an agent by its run record in the configured data folder, whichever user runs it. */
   private static Optional<RunningAgent> inUsualFolder(Globals globals, RunningAgents known) {
     Optional<NodeId> node = globals.nodeId().map(AgentChoice::nodeId);
     Stream<Settings> own =
         RequiredSettings.read(AgentOptions.globalFlags(globals))
             .fold(
                 loaded -> Stream.of(loaded.settings()),
-                // A command that needs the settings reports their faults.
+                // Invalid settings are reported later, by commands that need them.
                 faulty -> Stream.<Settings>empty());
     Stream<Settings> service =
         globals.config().or(globals::dataDir).isPresent()
@@ -399,7 +398,7 @@ public final class AgentChoice {
    * one, this is the node of the configuration file; else the only node of this user; else the
    * service.
    *
-   * @param flags those of {@code globals}, and perhaps more
+   * @param flags the flags of {@code globals}, plus any flags of the command
    */
   static SettingsResult.Loaded chosen(Globals globals, AgentFlags flags) {
     SettingsResult.Loaded loaded = RequiredSettings.load(flags);
@@ -449,17 +448,17 @@ public final class AgentChoice {
   }
 
   /**
-   * Returns the failure for an agent that was not found. If this machine has a service that this
-   * user may not command, the failure says so instead.
+   * Returns the error for an agent that was not found. If this machine runs a service that this
+   * user may not access, the error reports that instead.
    *
-   * @param what the message otherwise
-   * @param next the next step otherwise
+   * @param what the default message
+   * @param next the default next step
    */
   public static Failure notFound(String what, String next) {
     return closedService().orElseGet(() -> new Failure(Exit.UNAVAILABLE, what, next));
   }
 
-  /** Returns a failure if the service of this machine runs, but does not answer this user. */
+  /** Returns a failure if the system service is running but this user may not access it. */
   public static Optional<Failure> closedService() {
     return known()
         .closedService()
@@ -524,7 +523,7 @@ public final class AgentChoice {
   }
 
   /**
-   * Calls to a store that this process opened.
+   * Serves calls for a stopped node from a store that this process opened.
    *
    * @param start the command that starts the node
    */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** One call of a command to its agent. */
+/** Builds and sends one call to the agent. */
 public final class AgentRequest {
 
   private final Globals globals;
@@ -25,7 +25,7 @@ public final class AgentRequest {
     this.name = name;
   }
 
-  /** Sets an argument, unless its value is null, as that of an option that was not typed. */
+  /** Sets an argument. Ignores a null value, which stands for an omitted option. */
   public AgentRequest with(String argument, Object value) {
     if (value != null) {
       arguments.put(argument, value);
@@ -38,7 +38,7 @@ public final class AgentRequest {
     return condition ? with(argument, value) : this;
   }
 
-  /** Sets what the call needs, if it is more than a quick answer. */
+  /** Sets the call's timeout and its other requirements on the agent. */
   public AgentRequest effort(AgentRequirement needed) {
     effort = needed;
     return this;
@@ -49,7 +49,7 @@ public final class AgentRequest {
     return doing(() -> text);
   }
 
-  /** As {@link #doing(String)}, for a text that changes meanwhile. */
+  /** Like {@link #doing(String)}, for a text that changes during the call. */
   public AgentRequest doing(Supplier<String> text) {
     doing = text;
     return this;
@@ -61,13 +61,13 @@ public final class AgentRequest {
     return this;
   }
 
-  /** Lets the command see each answer first, and change its exit code. */
+  /** Sets a function that inspects each answer first and may change its exit code. */
   public AgentRequest judgedBy(UnaryOperator<ApiAnswer> function) {
     judge = function;
     return this;
   }
 
-  /** Makes the call to an agent that the command has opened, even with {@code --dry-run}. */
+  /** Sends the call over an open connection, even with {@code --dry-run}. */
   public ApiAnswer send(AgentCalls agent) {
     return judge.apply(ProgressDisplay.call(globals, agent, name, arguments, doing));
   }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import java.time.Duration;
 
 /**
- * What a command needs of an agent.
+ * A command's timeout, and the state in which it needs its node.
  *
  * @param timeout longest wait for an answer if the user gives no {@code --timeout}
  * @param makesNode whether the command may create a node, with its data folder
@@ -25,7 +25,7 @@ public record AgentRequirement(Duration timeout, boolean makesNode, boolean only
   public static final AgentRequirement RESTART =
       new AgentRequirement(Duration.ofSeconds(45), false);
 
-  /** For a node that may be running or stopped. */
+  /** Creates a requirement that accepts a running or a stopped node. */
   public AgentRequirement(Duration timeout, boolean makesNode) {
     this(timeout, makesNode, false);
   }

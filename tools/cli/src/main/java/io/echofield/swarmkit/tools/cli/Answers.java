@@ -5,11 +5,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Makes changed copies of the agent's answers. */
+/** Creates modified copies of the agent's answers. */
 public final class Answers {
   private Answers() {}
 
-  /** Sets a field: a new one comes last, another keeps its place. */
+  /**
+   * Returns a copy with the field set. A new field is appended; an existing one keeps its position.
+   */
   public static ApiAnswer with(ApiAnswer answer, String field, Object value) {
     Map<String, Object> document = new LinkedHashMap<>(answer.document());
     document.put(field, value);

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /**
- * The options with which a machine joins or creates a swarm, and which an invitation prints for it.
+ * The {@code --accept} and {@code --label} options for joining or creating a swarm. Invitations
+ * include them in the join command.
  */
 public final class ConsentOptions {
   @Option(
@@ -31,7 +32,10 @@ public final class ConsentOptions {
     return words.isEmpty() && labels.isEmpty();
   }
 
-  /** Returns what is stored after a join. {@code --accept} names all that is accepted. */
+  /**
+   * Applies these options to the stored consent and labels. {@code --accept} replaces all earlier
+   * consent.
+   */
   public ConsentFile.Content over(ConsentFile.Content before) {
     try {
       Consent consent = words.isEmpty() ? before.consent() : Consent.parse(words);
@@ -44,7 +48,7 @@ public final class ConsentOptions {
   /**
    * Checks the options.
    *
-   * @throws Failure if one is wrong
+   * @throws Failure if an option is invalid
    */
   public void check() {
     ConsentFile.Content unused = alone();
@@ -55,7 +59,10 @@ public final class ConsentOptions {
     return over(new ConsentFile.Content(Consent.NONE, new TreeMap<>()));
   }
 
-  /** Returns a command with these options, which the service takes only from root. */
+  /**
+   * Appends these options to a command line. If there are any, adds sudo, because only root may set
+   * them for the service.
+   */
   public String addTo(String command) {
     StringBuilder line = new StringBuilder(isEmpty() ? "" : "sudo ").append(command);
     words.forEach(word -> line.append(" --accept ").append(ShellWord.of(word)));

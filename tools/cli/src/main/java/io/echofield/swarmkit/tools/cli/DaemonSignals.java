@@ -15,7 +15,10 @@ import java.util.concurrent.locks.LockSupport;
  * because signals belong to the process.
  */
 public final class DaemonSignals {
-  /** A shell passes HUP on to its jobs just before it ends and releases the terminal. */
+  /**
+   * Delay before checking whether the terminal is gone. A shell forwards HUP to its jobs just
+   * before it exits and releases the terminal.
+   */
   private static final long SHELL_END_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final AtomicBoolean PENDING = new AtomicBoolean();
@@ -23,7 +26,7 @@ public final class DaemonSignals {
 
   private DaemonSignals() {}
 
-  /** Takes over the signals. Call it first: until then HUP ends the process. */
+  /** Installs the signal handlers. Call this first: until then HUP terminates the process. */
   public static void install() {
     boolean logsToTerminal =
         System.getProperty("echofield.terminals", "").contains("err") && hasTerminal();
@@ -36,7 +39,10 @@ public final class DaemonSignals {
     RELOAD.complete(reload);
   }
 
-  /** As {@link #reloadWith}, for a new process that has yet to read its settings. */
+  /**
+   * Sets the action that forwards HUP to a new child process. Drops a pending HUP, because the
+   * child has yet to read its settings.
+   */
   static void forwardWith(Runnable forward) {
     PENDING.set(false);
     reloadWith(forward);

@@ -16,12 +16,12 @@ public final class DryRun {
     return say(globals, change, List.of());
   }
 
-  /** Returns {@code 3 machines}. */
+  /** Formats the number of machines, such as {@code 3 machines}. */
   public static String counted(List<String> machines) {
     return machines.size() + (machines.size() == 1 ? " machine" : " machines");
   }
 
-  /** Also lists the machines, one on each line. */
+  /** Prints the planned change and the affected machines, one per line. */
   public static int say(Globals globals, String change, List<String> machines) {
     PrintStream out = globals.terminal().out();
     if (globals.format() == Format.TABLE) {

@@ -12,7 +12,7 @@ public final class DurationArgument {
 
   private DurationArgument() {}
 
-  /** For an option whose 0 has only one meaning. */
+  /** Converts a duration and allows 0, for options where 0 is unambiguous. */
   public static final class OrZero implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -28,7 +28,7 @@ public final class DurationArgument {
     }
   }
 
-  /** Refuses 0, which many programs take for "no limit". */
+  /** Parses a positive duration. Rejects 0, which many programs treat as "no limit". */
   public static Duration parse(String text) {
     Duration span = new OrZero().convert(text);
     if (span.isZero()) {
@@ -38,12 +38,12 @@ public final class DurationArgument {
     return span;
   }
 
-  /** Returns whole seconds for a call, rounded up as the agent does: there, 0 means no limit. */
+  /** Converts to seconds, rounding up as the agent does, because the agent treats 0 as no limit. */
   public static long seconds(Duration span) {
     return span.plusMillis(999).toSeconds();
   }
 
-  /** Says how a duration was read, after {@link #seconds}: {@code 25 s}, {@code 90 min}. */
+  /** Formats a duration as rounded by {@link #seconds}, such as {@code 25 s} or {@code 90 min}. */
   public static String inSeconds(Duration span) {
     return Spans.exact(seconds(span) * 1_000);
   }

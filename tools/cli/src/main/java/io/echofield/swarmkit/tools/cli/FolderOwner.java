@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The user who owns a node's data.
  *
- * @param name the user's number if it has no name
+ * @param name the user name, or the numeric ID if the user has no name
  * @param hasNode whether the folder contains a node, with files that its user could lose access to
  */
 record FolderOwner(int uid, int gid, String name, boolean hasNode) {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 /** Output formats of {@code --output}. */
 public enum Format {
-  /** Text for people. */
+  /** Human-readable text. */
   TABLE,
   /** The whole answer as one JSON document. */
   JSON,

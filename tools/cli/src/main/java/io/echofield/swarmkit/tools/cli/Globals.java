@@ -133,14 +133,14 @@ public final class Globals implements Runnable {
     }
   }
 
-  /** Returns the commands of a first day, on one screen. */
+  /** Returns the short help, which lists the most common commands on one screen. */
   public static String overview() {
     return ResourceText.of(Globals.class, "help.txt");
   }
 
   /**
-   * Returns calls to the agent that the options choose. If it is not running, opens its store in
-   * this process.
+   * Connects to the agent that the options select. If it is not running, opens its store in this
+   * process.
    *
    * @throws Failure if the options do not choose one agent, or it is unreachable
    */
@@ -148,7 +148,7 @@ public final class Globals implements Runnable {
     return agents.apply(this);
   }
 
-  /** Like {@link #agent()}, for a call that needs more. */
+  /** Like {@link #agent()}, with a non-default timeout or other requirement. */
   public AgentCalls agent(AgentRequirement needed) {
     effort = needed;
     return agent();
@@ -163,7 +163,7 @@ public final class Globals implements Runnable {
     return Optional.ofNullable(config);
   }
 
-  /** Returns the name of the chosen node. Names have no capitals, so these do not matter. */
+  /** Returns the name of the selected node, in lower case like all node names. */
   public Optional<String> nodeId() {
     return Optional.ofNullable(nodeId).map(typed -> typed.toLowerCase(Locale.ROOT));
   }

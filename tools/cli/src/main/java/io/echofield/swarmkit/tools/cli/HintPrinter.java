@@ -4,7 +4,10 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.List;
 
-/** Prints hints for people beside an answer that must stay clean for programs or the clipboard. */
+/**
+ * Prints hints to standard error, so that standard output stays clean for programs and the
+ * clipboard.
+ */
 public final class HintPrinter {
   private HintPrinter() {}
 

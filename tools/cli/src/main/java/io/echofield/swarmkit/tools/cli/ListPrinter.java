@@ -34,7 +34,7 @@ final class ListPrinter {
   boolean print(Map<String, Object> answer, List<?> rows, boolean more) {
     PrintStream out = globals.terminal().out();
     if (rows.isEmpty() && more) {
-      return true; // the first page with rows has the heading
+      return true; // Defer the heading until a page has rows.
     }
     switch (globals.format()) {
       case TABLE -> table(answer, rows, more).forEach(out::println);

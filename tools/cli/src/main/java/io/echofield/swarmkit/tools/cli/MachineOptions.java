@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options with which every command names machines. */
+/** The options that select target machines, shared by all commands. */
 public final class MachineOptions {
   @Option(names = "--all", description = "all machines of the swarm")
   private boolean all;
@@ -27,7 +27,7 @@ public final class MachineOptions {
       description = "only machines with this label; may be repeated")
   private Map<String, String> labels = new LinkedHashMap<>();
 
-  /** Adds the machines that a command takes as its parameter. */
+  /** Adds machines that were given as a positional parameter. */
   public void add(String names) {
     on.add(names);
   }
@@ -47,7 +47,7 @@ public final class MachineOptions {
     return hasNames() && MachineChoice.isSeveral(names());
   }
 
-  /** Whether one name was typed, and nothing else. */
+  /** Whether the options select exactly one machine by name, without labels. */
   public boolean isOne() {
     return hasNames() && !isSeveral() && labels.isEmpty();
   }
@@ -57,8 +57,8 @@ public final class MachineOptions {
   }
 
   /**
-   * Returns the value of the argument {@code on}. All are {@code *}: an older agent refuses that,
-   * but would ignore {@code all} and act on its own machine.
+   * Returns the value of the call argument {@code on}. {@code --all} is sent as {@code *}: an older
+   * agent rejects that, whereas it would ignore {@code all} and act on its own machine.
    */
   public String names() {
     String typed = String.join(",", on);
@@ -70,7 +70,7 @@ public final class MachineOptions {
     return on.isEmpty() ? "*" : typed;
   }
 
-  /** Adds the arguments {@code on} and {@code labels}, as far as their options were typed. */
+  /** Adds the arguments {@code on} and {@code labels} if their options were given. */
   public AgentRequest addTo(AgentRequest request) {
     return request
         .with("on", hasNames() ? names() : null)

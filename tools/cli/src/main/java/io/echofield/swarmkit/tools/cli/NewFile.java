@@ -99,12 +99,12 @@ public final class NewFile implements AutoCloseable {
     Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Makes what was appended durable. */
+  /** Flushes the appended text to disk. */
   public void keepAppended() throws IOException {
     channel.force(true);
   }
 
-  /** Leaves only the secret in the file. */
+  /** Truncates the file to the secret, discarding appended text. */
   public void dropAppended() {
     try {
       channel.truncate(secretBytes);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a command of root again as the user who owns the node.
+ * Re-runs a command that root started as the user who owns the node.
  *
  * <p>A service cannot read files that root writes into its folder, and a file with a changed owner
  * looks like one restored from a copy. So when a command of root is about to open another user's
@@ -22,12 +22,16 @@ import java.util.Optional;
  */
 public final class OwnerProcess {
   /**
-   * Lets the process read and write every file that root can, such as a snapshot in root's home.
+   * Options for setpriv that let the child access every file that root can, such as a snapshot in
+   * root's home.
    */
   private static final List<String> RIGHTS_OF_ROOT =
       List.of("--inh-caps", "+dac_override", "--ambient-caps", "+dac_override");
 
-  /** Otherwise any process of the same user could load code into this one and use root's rights. */
+  /**
+   * JVM option that disables attaching. Without it, any process of the same user could load code
+   * into the child and gain root's file access.
+   */
   private static final String NO_ATTACHING = "-XX:+DisableAttachMechanism";
 
   private static final String MARK = "ECHOFIELD_FOR_ROOT";
@@ -37,7 +41,7 @@ public final class OwnerProcess {
 
   private OwnerProcess() {}
 
-  /** Whether this process runs a command of root again. */
+  /** Whether this process is the child that re-runs a command for root. */
   static boolean isThisOne() {
     return System.getenv(MARK) != null;
   }
@@ -56,17 +60,18 @@ public final class OwnerProcess {
       this.ofService = ofService;
     }
 
-    /** Adds what root does after the other process, and returns this. */
+    /** Sets the steps that root runs after the child process succeeds, and returns this. */
     Needed ifItSucceeds(Runnable steps) {
       finish = steps;
       return this;
     }
 
     /**
-     * Runs the command to its end. A signal that ends this process ends the other one first.
+     * Runs the command in a child process and waits for it. A signal that stops this process stops
+     * the child first.
      *
-     * @param arguments of this process
-     * @return the other one's exit code
+     * @param arguments the command-line arguments of this process
+     * @return the child's exit code
      */
     int run(String[] arguments) throws IOException, InterruptedException {
       RunningAgents.of(Surroundings.ofThisProcess()).prepare();
@@ -76,17 +81,16 @@ public final class OwnerProcess {
       ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
       builder.environment().put(MARK, "1");
       builder.environment().merge(JAVA_OPTIONS, NO_ATTACHING, (given, more) -> given + " " + more);
-      // With root's rights, it would create a class archive for root that the other user could
-      // change.
+      // The child must not create a class archive for root: the node's user could modify it.
       builder.environment().putIfAbsent("ECHOFIELD_CLASS_ARCHIVE", "use");
       if (ofService) {
-        // The other user cannot find out that root has no node of its own.
+        // Select the service explicitly: the child cannot tell that root has no node of its own.
         builder.environment().put("ECHOFIELD_CONFIG", ServiceNode.file().toString());
         builder.environment().putIfAbsent("ECHOFIELD_DATA", ServiceNode.DATA);
       }
       Process process = builder.start();
       DaemonSignals.forwardWith(() -> succeeds(List.of("sh", "-c", "kill -HUP " + process.pid())));
-      // Also runs after a normal end, where it has no effect.
+      // The hook also runs after a normal exit, where it has no effect.
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(end(process)), "stop"));
       int exit = process.waitFor();
@@ -103,7 +107,8 @@ public final class OwnerProcess {
   }
 
   /**
-   * Must be called before a command opens anything in a data folder for writing.
+   * Checks whether root must switch to the owner of the data folder. Must be called before a
+   * command opens anything in a data folder for writing.
    *
    * @throws Needed if this process is root and another user owns the folder
    * @throws Failure if writing as root would harm that user's node, and the system does not let
@@ -118,7 +123,7 @@ public final class OwnerProcess {
     try {
       owner = FolderOwner.of(dataDir);
     } catch (IOException | UnsupportedOperationException e) {
-      return; // the code that opens the folder reports the fault
+      return; // The code that opens the folder reports the error.
     }
     if (owner.uid() == 0) {
       return;
@@ -147,10 +152,10 @@ public final class OwnerProcess {
   }
 
   /**
-   * Lets the service's user judge the service's configuration, with the rights that the service
-   * has.
+   * Switches to the service's user, so that its configuration is checked with the service's
+   * permissions.
    *
-   * @param file the configuration that the user means
+   * @param file the configuration file to check
    * @throws Needed if this process is root and the file is that of the service
    */
   public static void judge(Path file) {
@@ -159,10 +164,10 @@ public final class OwnerProcess {
     }
     List<String> prefix = prefix(RootSetup.CALLER, RootSetup.CALLER, "--init-groups");
     if (ServiceNode.hasSystemd()) {
-      // As in its unit.
+      // Apply the same restrictions as the systemd unit.
       prefix.addAll(List.of("--no-new-privs", "--bounding-set", "-all,+net_raw"));
     }
-    // There may be no such user, or a container that lets root become nobody else.
+    // The user may not exist, or a container may forbid switching users.
     if (works(prefix, launcher().get())) {
       throw new Needed(prefix, true);
     }
@@ -184,7 +189,7 @@ public final class OwnerProcess {
   private static List<String> prefix(String user, String group, String others) {
     return new ArrayList<>(
         List.of(
-            // Without root's terminal, into which the other user could type.
+            // Detach from root's terminal, into which the node's user could inject input.
             "setsid",
             "--wait",
             SETPRIV,
@@ -193,7 +198,7 @@ public final class OwnerProcess {
             "--regid",
             group,
             others,
-            // This process cannot pass on a signal after it was killed.
+            // Kill the child if this process is killed, since SIGKILL cannot be forwarded.
             "--pdeathsig",
             "KILL"));
   }

@@ -12,10 +12,10 @@ import picocli.CommandLine.Option;
  * <p>Programs get the whole list; a terminal gets the beginning and a hint on how to see the rest.
  */
 public abstract class PagedCommand extends Subcommand {
-  /** Costs the agent a few hundredths of a second. */
+  /** Number of rows requested per page. A page takes the agent a few hundredths of a second. */
   private static final long PAGE_ROWS = 250;
 
-  /** Rows on a terminal without {@code --limit}. */
+  /** Default for {@code --limit} when printing to a terminal. */
   private static final long TERMINAL_ROWS = 100;
 
   @Option(

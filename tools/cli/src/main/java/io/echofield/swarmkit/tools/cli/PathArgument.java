@@ -18,7 +18,7 @@ public final class PathArgument {
     return Decoding.orThrow(read(text), TypeConversionException::new);
   }
 
-  /** Parses a text that may also be something other than a path. */
+  /** Parses a path from an argument that picocli passed on as a string. */
   public static Path parse(String text) {
     return Decoding.orThrow(
         read(text), reason -> new Failure(Exit.USAGE, "a file or folder " + reason, ""));

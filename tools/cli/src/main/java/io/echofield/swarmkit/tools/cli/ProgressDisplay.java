@@ -26,7 +26,7 @@ public final class ProgressDisplay {
   }
 
   /**
-   * Calls an agent.
+   * Calls an agent and shows progress while waiting.
    *
    * @param doing returns the progress text, which may change; called every {@value #TICK_MILLIS} ms
    */

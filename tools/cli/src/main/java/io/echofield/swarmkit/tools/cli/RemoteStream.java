@@ -18,7 +18,7 @@ public final class RemoteStream extends OutputStream {
   private final Optional<TerminalCodes> codes;
   private final String prefix;
 
-  // held back
+  // An incomplete character and an incomplete line, buffered until the rest arrives.
   private Bytes character = Bytes.EMPTY;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
@@ -28,17 +28,20 @@ public final class RemoteStream extends OutputStream {
     this.prefix = prefix;
   }
 
-  /** Prints to standard output. With a prefix it prints only whole lines, each after that. */
+  /**
+   * Returns a stream to standard output. With a prefix, it prints only complete lines and prefixes
+   * each.
+   */
   public static RemoteStream toOut(Terminal terminal, String prefix) {
     return new RemoteStream(terminal.out(), terminal.outIsTerminal(), prefix);
   }
 
-  /** The same for standard error. */
+  /** Like {@link #toOut}, for standard error. */
   public static RemoteStream toErr(Terminal terminal, String prefix) {
     return new RemoteStream(terminal.err(), terminal.errIsTerminal(), prefix);
   }
 
-  /** Returns the length without a last character of UTF-8 whose bytes are incomplete. */
+  /** Returns the length in bytes, excluding an incomplete UTF-8 character at the end. */
   public static int wholeCharacters(Bytes bytes) {
     for (int count = 1; count <= Math.min(3, bytes.size()); count++) {
       int first = Byte.toUnsignedInt(bytes.at(bytes.size() - count));

@@ -22,7 +22,7 @@ public final class RequiredSettings {
   /**
    * Returns the settings.
    *
-   * @throws Failure with the first fault; exit code 64 for an option, 78 for a file
+   * @throws Failure with the first error; exit code 64 for an option, 78 for a file
    */
   public static SettingsResult.Loaded load(AgentFlags flags) {
     return read(flags)

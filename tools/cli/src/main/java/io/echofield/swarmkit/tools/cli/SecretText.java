@@ -17,20 +17,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads a secret that the user gives as a word, in a file or on standard input. */
+/** Reads a secret that the user gives as an argument, in a file or on standard input. */
 public final class SecretText {
-  /** Longest invitation code or recovery file. */
+  /** Maximum size of an invitation code or recovery file. */
   public static final int BYTES_MAX = 64 * 1024;
 
-  /** Longest membership, without the pages of a long roster after it. */
+  /** Maximum size of a membership file, excluding the roster pages appended to it. */
   public static final int MEMBERSHIP_BYTES_MAX = 2_000_000;
 
-  /** Begins each line with a page of the roster. */
+  /** Prefix of each line that holds a roster page. */
   public static final String ROSTER_MARK = "#roster ";
 
   private static final String STANDARD_INPUT = "-";
 
-  /** What follows the code in the line of an invitation. */
+  /** Matches the options that follow the code in a pasted join command. */
   private static final Pattern OPTIONS = Pattern.compile("(?s)\\s--(?:accept|label)\\s.*");
 
   private SecretText() {}
@@ -38,7 +38,7 @@ public final class SecretText {
   /**
    * Returns the content of a file, or of standard input for {@code -}.
    *
-   * @param what name for messages: {@code recovery file}
+   * @param what what to call the file in messages, such as {@code recovery file}
    */
   public static String file(Globals globals, String name, String what) {
     try (Secret secret = open(globals, name, what, BYTES_MAX)) {
@@ -46,7 +46,7 @@ public final class SecretText {
     }
   }
 
-  /** A secret, and the open rest of its file: the pages of a long roster after a membership. */
+  /** A secret and the unread rest of its file, which holds any roster pages after a membership. */
   public record Secret(String text, InputStream rest) implements AutoCloseable {
     Secret(String text) {
       this(text, InputStream.nullInputStream());
@@ -87,8 +87,8 @@ public final class SecretText {
   }
 
   /**
-   * Returns the code of an invitation: the word itself, the content of the file with this name, or
-   * standard input. Without a word it asks at the terminal. Returns a membership unchanged.
+   * Reads an invitation code from the argument, the file it names, or standard input. Without an
+   * argument, prompts at the terminal. Returns a membership unchanged.
    *
    * @param hasConsent whether the command has {@code --accept} or {@code --label}
    */
@@ -123,7 +123,10 @@ public final class SecretText {
     return new Secret(code);
   }
 
-  /** Returns the bare code. Users paste the whole command, and mail programs break the line. */
+  /**
+   * Extracts the invitation code from pasted text. Users paste the entire command, and mail
+   * programs wrap the line.
+   */
   public static String bare(String text) {
     return OPTIONS
         .matcher(text)
@@ -132,7 +135,10 @@ public final class SecretText {
         .replaceAll("[\\s\\p{Zs}\\uFEFF]+", "");
   }
 
-  /** Codes contain neither dots nor slashes, so such a word names a file, even a missing one. */
+  /**
+   * Whether an argument names a file. Codes contain neither dots nor slashes, so an argument with
+   * one is a path, even if the file is missing.
+   */
   private static boolean isFile(String word) {
     try {
       return Files.isRegularFile(Path.of(word)) || word.matches("[^\\s./]*+[./]\\S*");

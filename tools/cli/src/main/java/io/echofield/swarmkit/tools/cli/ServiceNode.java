@@ -22,15 +22,15 @@ import java.util.Optional;
  * service's name, links and data. Commands need it only while the service is stopped.
  */
 public final class ServiceNode {
-  /** In the folder of the system-wide configuration file. */
+  /** Name of the service's configuration file, next to the system-wide one. */
   private static final String FILE = "service.yaml";
 
-  /** Data folder of a service whose file names none; its unit says the same. */
+  /** Default data folder of the service. Must match the systemd unit. */
   static final String DATA = "/var/lib/echofield/node";
 
   private ServiceNode() {}
 
-  /** Returns whether this machine has the service, even if its file is faulty or unreadable. */
+  /** Returns whether this machine has the service, even if its file is invalid or unreadable. */
   static boolean isInstalled() {
     return Files.exists(file());
   }
@@ -43,7 +43,7 @@ public final class ServiceNode {
     return Files.isDirectory(Path.of("/run/systemd/system"));
   }
 
-  /** Returns the command that starts it. */
+  /** Returns the command that starts the service. */
   public static String startCommand() {
     return hasSystemd()
         ? "sudo systemctl start echofield"
@@ -53,12 +53,12 @@ public final class ServiceNode {
             + ShellWord.of(file());
   }
 
-  /** Returns the command that lists the faults of its file. */
+  /** Returns the command that checks the service's configuration file. */
   public static String checkCommand() {
     return "sudo echofield config check " + ShellWord.of(file());
   }
 
-  /** Returns what is wrong with the service's settings, so that it cannot start. */
+  /** Returns the first configuration error that prevents the service from starting. */
   static Optional<String> fault() {
     return read(AgentFlags.none())
         .flatMap(
@@ -70,13 +70,13 @@ public final class ServiceNode {
 
   /**
    * Returns the service's settings; empty if this machine has no service, or its file is unreadable
-   * or faulty.
+   * or invalid.
    */
   static Optional<SettingsResult.Loaded> loaded(AgentFlags flags) {
     return read(flags).flatMap(result -> result.fold(Optional::of, faulty -> Optional.empty()));
   }
 
-  /** Returns what its file says; empty if there is none that this user may read. */
+  /** Reads the service's configuration file; empty if it is missing or unreadable. */
   private static Optional<SettingsResult> read(AgentFlags flags) {
     Surroundings own = Surroundings.ofThisProcess();
     Map<String, String> ofUnit = new HashMap<>(own.environment());
@@ -90,7 +90,7 @@ public final class ServiceNode {
         : Optional.empty();
   }
 
-  /** Returns the path of its configuration file, which may not exist. */
+  /** Returns the path of the service's configuration file, which may not exist. */
   public static Path file() {
     return Surroundings.ofThisProcess().systemConfig().resolveSibling(FILE);
   }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Says how to start a node, and fits general advice to it. An agent does not know whether it is the
- * service, or with which options the user chose it; a plain {@code agent run} may create a new
- * node.
+ * Builds the command that starts a node, and substitutes it into the agent's generic advice. An
+ * agent does not know whether it is the service, or with which options the user chose it; a plain
+ * {@code agent run} may create a new node.
  */
 public final class StartAdvice {
   public static final String ANY = "echofield agent run";
@@ -23,7 +23,7 @@ public final class StartAdvice {
     if (ServiceNode.owns(settings.dataDir()) || AgentChoice.meansService(globals)) {
       return ServiceNode.startCommand();
     }
-    // Commands find the only node of a user by themselves, but agent run needs its name.
+    // Other commands find a user's only node automatically, but agent run needs its name.
     String options = AgentChoice.nodeOptions(globals);
     boolean needsName =
         options.isEmpty()
@@ -33,7 +33,10 @@ public final class StartAdvice {
     return ANY + (needsName ? " -n " + settings.dataDir().getFileName() : options);
   }
 
-  /** Returns an exam with a command that works for the service: it has a file, and no options. */
+  /**
+   * Adapts the suggested command of a diagnosis to the service, which is configured by a file
+   * instead of options.
+   */
   public static Diagnosis forService(Diagnosis exam) {
     String command = exam.command();
     if (command.startsWith(ANY + " --")) {

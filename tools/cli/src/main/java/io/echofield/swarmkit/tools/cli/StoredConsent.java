@@ -31,7 +31,7 @@ public final class StoredConsent {
   private final List<String> notices = new ArrayList<>();
   private final ConsentFile.Content before;
 
-  /** Reads the file. */
+  /** Reads the consent file of the selected node. */
   public StoredConsent(Globals globals) {
     this.globals = globals;
     this.dataDir =
@@ -46,18 +46,18 @@ public final class StoredConsent {
     return file;
   }
 
-  /** Returns what the file had at first. */
+  /** Returns the content that the file had when this object was created. */
   public ConsentFile.Content before() {
     return before;
   }
 
-  /** Returns what was ignored of the file. */
+  /** Returns warnings about ignored parts of the file. */
   public List<String> notices() {
     return List.copyOf(notices);
   }
 
   /**
-   * Makes this the content of the file, also for a running agent.
+   * Writes the consent file and makes a running agent reload it.
    *
    * @throws Failure if the file cannot be written, or the agent does not apply it
    */
@@ -67,7 +67,8 @@ public final class StoredConsent {
       write(content);
       content.consent().items(Consent.Listed.FILES).forEach(folder -> provide(Path.of(folder)));
     }
-    // Also if the file is unchanged: an earlier command may have ended between the two steps.
+    // Reload even if the file is unchanged: an earlier command may have been interrupted after
+    // writing it.
     running().ifPresent(running -> reload(running, false));
   }
 
@@ -135,14 +136,14 @@ public final class StoredConsent {
   }
 
   /**
-   * Runs a command that joins a swarm, and stores this content once it has. So new consent never
-   * serves the earlier swarm, and a join that fails changes nothing.
+   * Runs a join command and stores the consent only after it succeeds. New consent therefore never
+   * applies to the previous swarm, and a failed join changes nothing.
    *
-   * @param command gets what it must run once it has joined, and returns its exit code
+   * @param command receives a callback to run after joining, and returns the exit code
    */
   public int afterJoin(ConsentFile.Content content, ToIntFunction<Runnable> command) {
     if (OwnerProcess.isThisOne()) {
-      return command.applyAsInt(() -> {}); // root does the rest
+      return command.applyAsInt(() -> {}); // The parent process stores the consent as root.
     } else if (!content.equals(before)) {
       requireRight();
     }

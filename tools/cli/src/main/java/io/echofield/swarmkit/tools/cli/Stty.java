@@ -22,7 +22,7 @@ public final class Stty {
   public static Optional<String> run(String... arguments) {
     List<String> command = new ArrayList<>(List.of("stty"));
     command.addAll(List.of(arguments));
-    // Without a terminal or that program, callers use their defaults.
+    // If there is no terminal or no stty, callers use their defaults.
     return ShortProgram.output(new ProcessBuilder(command).redirectInput(TERMINAL), SECONDS_MAX)
         .map(String::strip);
   }

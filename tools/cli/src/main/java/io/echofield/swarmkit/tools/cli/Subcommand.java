@@ -12,10 +12,10 @@ import picocli.CommandLine.Command;
 @Command(footerHeading = "%nExamples%n")
 public abstract class Subcommand implements Callable<Integer> {
 
-  /** Set by {@code Verb}, before picocli parses the arguments. */
+  /** The global options. Set by {@code Verb}, before picocli parses the arguments. */
   public Globals globals;
 
-  /** Begins a call to the agent. {@code name}: such as {@code task.list}. */
+  /** Creates a request for the named agent call, such as {@code task.list}. */
   public final AgentRequest request(String name) {
     return new AgentRequest(globals, name);
   }

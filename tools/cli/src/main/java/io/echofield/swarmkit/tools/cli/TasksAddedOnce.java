@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Calls an agent. If {@code task.add} gets no answer, the next equal call repeats its request, and
- * the agent adds only one task for both.
+ * Makes {@code task.add} safe to retry. If a call gets no answer, the next identical call reuses
+ * its request ID, so the agent adds only one task.
  *
- * <p>So each call that succeeds has a task of its own.
+ * <p>Each successful call still creates its own task.
  *
  * @param dataDir distinguishes the node from others
  */

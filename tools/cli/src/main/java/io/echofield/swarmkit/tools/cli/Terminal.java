@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The streams of a command.
+ * The standard streams of a command.
  *
  * <p>{@code out} gets answers only; {@code err} gets everything else.
  *
@@ -26,7 +26,7 @@ public record Terminal(
     boolean errIsTerminal) {
   public static final int COLUMNS = 80;
 
-  // See inode(7) and open(2).
+  // File type and status flags; see inode(7) and open(2).
   private static final int S_IFMT = 0170000;
   private static final int S_IFIFO = 0010000;
   private static final int S_IFSOCK = 0140000;
@@ -55,7 +55,8 @@ public record Terminal(
   /** Whether {@code out} is a pipe whose reader has stopped early, as {@code head} does. */
   public boolean readerHasLeft() {
     try {
-      // A PrintStream hides the cause of an error. A blocking pipe or socket can have no other.
+      // PrintStream hides the cause of an error, but a blocking pipe or socket fails only if its
+      // reader is gone.
       return out.checkError() && out.equals(System.out) && isBlockingPipe();
     } catch (IOException e) {
       return false;
@@ -84,11 +85,14 @@ public record Terminal(
       return Optional.of(
           Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/fd/" + number)).toString());
     } catch (IOException e) {
-      return Optional.empty(); // it has ended, or belongs to another user
+      return Optional.empty(); // The process has exited, or belongs to another user.
     }
   }
 
-  /** Whether output was lost that somebody wanted, as on a full disk. */
+  /**
+   * Whether writing to {@code out} failed for a reason other than a broken pipe, such as a full
+   * disk.
+   */
   public boolean hasLostOutput() {
     return out.checkError() && !readerHasLeft();
   }

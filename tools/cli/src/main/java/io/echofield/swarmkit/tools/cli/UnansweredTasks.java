@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Remembers for a while which commands to add a task got no answer.
+ * Records recent {@code task.add} requests that got no answer, so that a retry can reuse their ID.
  *
- * <p>Each is an empty file, named by a hash of the command and by the ID of its request. The time
- * of the file is that of the command's end. Only one process can delete it, so only one command
- * repeats the request. If the folder cannot be used, nothing is remembered.
+ * <p>Each record is an empty file, named after a hash of the command and the request ID. Its
+ * modification time is when the command ended. Only one process can delete it, so only one command
+ * repeats the request. If the folder is unusable, nothing is recorded.
  */
 record UnansweredTasks(Path folder) {
   /**
-   * Long enough to look and to type again. A later command means another task: timers often start
-   * one every 5 minutes.
+   * Maximum age at which an identical command counts as a retry. Long enough for a user to retry,
+   * but shorter than the common 5-minute timer, whose runs are separate tasks.
    */
   static final Duration AGE_MAX = Duration.ofMinutes(4);
 
-  /** Further commands are not remembered. */
+  /** Maximum number of recorded requests. Further ones are not recorded. */
   private static final int FILES_MAX = 1_000;
 
   private static final int HASH_DIGITS = 32;
@@ -45,7 +45,7 @@ record UnansweredTasks(Path folder) {
   /**
    * Returns the oldest unanswered request of a command and forgets it.
    *
-   * @param command text that distinguishes it from all other commands
+   * @param command a string that identifies the command
    */
   Optional<Request> take(String command) {
     return files(hash(command) + "-" + "?".repeat(ID_DIGITS)).stream()
@@ -56,7 +56,7 @@ record UnansweredTasks(Path folder) {
         .map(file -> new Request(file.name().substring(HASH_DIGITS + 1), file.ended));
   }
 
-  /** Remembers a request that got no answer now, and returns whether that was possible. */
+  /** Records an unanswered request, and returns whether that succeeded. */
   boolean add(String command, String request) {
     List<Found> files = files("*-*");
     files.stream().filter(file -> !isRecent(file)).forEach(file -> remove(file.path));
@@ -79,13 +79,13 @@ record UnansweredTasks(Path folder) {
   }
 
   private static boolean isRecent(Found file) {
-    // A time in the future was taken before the clock was set back.
+    // The file time may be in the future if the clock was set back.
     return Duration.between(file.ended, Instant.now()).abs().compareTo(AGE_MAX) < 0;
   }
 
   private List<Found> files(String pattern) {
     List<Found> files = new ArrayList<>();
-    // What cannot be read is not remembered.
+    // Unreadable files and folders are ignored.
     for (Path file : KernelFiles.list(folder, pattern)) {
       ended(file).ifPresent(time -> files.add(new Found(file, time)));
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A swarm for people to watch: real processes, a real broker and a connection that is really cut.
+ * Demonstrates a swarm with real processes, a real broker and a real network partition.
  *
  * <p>{@link #close} stops and deletes everything. A shutdown hook may call it while another thread
  * runs the demo.

@@ -156,7 +156,7 @@ public final class DemoCommand extends Subcommand {
     }
   }
 
-  /** Runs as a shutdown hook, so it also chooses the exit code. */
+  /** Stops the demo from the shutdown hook, and sets the exit code. */
   private void stopNow(Demo demo) {
     interrupted.countDown();
     demo.close();
@@ -204,7 +204,7 @@ public final class DemoCommand extends Subcommand {
     if (toStdout() && terminal.redraws() && !headless) {
       return new LiveScreen(new TerminalRedraw(terminal.out(), new TerminalSize()));
     }
-    // Plain lines are for people even in a file, so they fit a terminal of the usual width.
+    // Wrap to the default terminal width even in a file, because people read this output.
     int columns = colours().columns() == Integer.MAX_VALUE ? Terminal.COLUMNS : colours().columns();
     return new PlainScreen(toStdout() ? terminal.out() : terminal.err(), columns);
   }

@@ -34,15 +34,18 @@ final class DemoNode {
   /** Time for child processes to end after the node. */
   private static final long CHILD_MILLIS_MAX = 2_000;
 
-  /** A start takes a few seconds of CPU time. One that takes more than this is an endless loop. */
+  /**
+   * Maximum CPU time that counts as startup progress. A start takes a few seconds; more than this
+   * means an endless loop.
+   */
   private static final long START_CPU_SECONDS_MAX = 120;
 
-  // fixed
+  // Set at construction.
   private final String name;
   private final Path dataDir;
   private final Path log;
 
-  // while the process runs
+  // State of the running process.
   private Process process;
   private List<ProcessHandle> children = List.of();
   private Optional<AgentCalls> calls = Optional.empty();
@@ -83,7 +86,7 @@ final class DemoNode {
   }
 
   /**
-   * Returns the node's own account of its state; without data if it has not started yet.
+   * Returns the state that the node reports; an empty snapshot if it has not started yet.
    *
    * @throws Failure if its process has ended
    */
@@ -94,7 +97,7 @@ final class DemoNode {
     }
     AnswerFields status = ask("status", Map.of());
     if (status.fields().isEmpty()) {
-      // Each further call to a node that hangs would wait for its timeout too.
+      // Skip the other calls: if the node hangs, each would time out too.
       return new DemoSnapshot(name, status.as(NodeStatus.class), "", List.of());
     }
     hasAnswered = true;
@@ -104,9 +107,8 @@ final class DemoNode {
   }
 
   /**
-   * Returns the seconds of CPU time that the node has used while it starts, and then those of its
-   * broker while that starts, as facts for {@link StepTimeout}. A starting JVM shows no other
-   * progress.
+   * Returns the CPU seconds used by the starting node or its broker, as progress markers for {@link
+   * StepTimeout}. A starting JVM shows no other progress.
    */
   List<String> startFacts(DemoSnapshot photo) {
     if (process == null) {
@@ -129,7 +131,7 @@ final class DemoNode {
     return Math.min(seconds, START_CPU_SECONDS_MAX);
   }
 
-  /** Returns the link to the node's web page; empty until the node runs. */
+  /** Returns the link to the node's dashboard; empty until the node runs. */
   Optional<String> page() {
     return Optional.of(ask("page.link", Map.of()).text("link")).filter(link -> !link.isEmpty());
   }

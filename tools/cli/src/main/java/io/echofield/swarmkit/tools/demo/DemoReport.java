@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the results of a demo while it runs. One thread. */
+/** Collects the results of a demo while it runs. Not thread-safe. */
 final class DemoReport {
   final List<DemoTask> tasks = new ArrayList<>();
   final List<Sentence> story = new ArrayList<>();
@@ -22,10 +22,10 @@ final class DemoReport {
   private long totalMillis;
 
   /**
-   * A sentence of the story.
+   * One sentence of the demo's narration.
    *
    * @param millis time since the start
-   * @param below further lines, as a node returned them
+   * @param below detail lines, as a node returned them
    */
   record Sentence(long millis, String text, List<String> below) {}
 

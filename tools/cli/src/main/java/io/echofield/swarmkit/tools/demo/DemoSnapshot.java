@@ -33,7 +33,7 @@ record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow>
     return !ledger.isEmpty();
   }
 
-  /** Returns what the node has reached, as facts for {@link StepTimeout}. */
+  /** Describes the node's state as progress markers for {@link StepTimeout}. */
   List<String> facts() {
     List<String> facts = new ArrayList<>();
     if (answered()) {

@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
 /**
  * Runs the steps of a demo and reports them as they happen.
  *
- * <p>All information comes from the agents' own answers. One thread.
+ * <p>All information comes from the agents' own answers. Not thread-safe.
  */
 final class DemoStory {
   private static final long LOOK_EVERY_MILLIS = 250;
   private static final String START_SHOP = "start-shop";
   private static final Pattern BROKER = Pattern.compile("\\S*:(\\d{1,5})(?:\\s.*)?");
 
-  // fixed
+  // Set at construction.
   private final DemoSwarm swarm;
   private final DemoOptions options;
   private final Screen screen;
@@ -123,7 +123,7 @@ final class DemoStory {
       throw new Failure(Exit.FAILED, "cannot kill the shop: " + e.getMessage(), "", e);
     }
     say("Killed the shop service that " + keeper + " monitors. Its orders pile up.");
-    // On a slow machine the whole outage may pass between two looks.
+    // On a slow machine, the entire outage may fall between two polls.
     Predicate<List<DemoSnapshot>> critical =
         photos -> photos.get(0).stateOf(keeper).equals("critical");
     Predicate<List<DemoSnapshot>> repaired = photos -> rescue(photos.get(0)).isPresent();
@@ -268,7 +268,7 @@ final class DemoStory {
   }
 
   /**
-   * Waits for the next look.
+   * Sleeps until the next poll.
    *
    * @throws Failure if nothing progressed within the limit
    */

@@ -28,8 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
- * The swarm of a demo: a temporary folder, temporary keys, agents as processes, and a cable to the
- * last one.
+ * The swarm of a demo: a temporary folder, temporary keys, agents as processes, and a TCP proxy
+ * that can disconnect the last one.
  *
  * <p>{@link #close} leaves no process or file behind. It may be called twice, and from another
  * thread.
@@ -42,7 +42,7 @@ final class DemoSwarm implements AutoCloseable {
 
   /**
    * The start of each node's configuration, ending inside {@code health.checks}. The nodes share
-   * one machine and cause much of its load themselves, so they do not judge it.
+   * one machine and cause much of its load themselves, so the load thresholds are out of reach.
    */
   static final String CONFIGURATION =
       """
@@ -57,7 +57,7 @@ final class DemoSwarm implements AutoCloseable {
   private static final List<String> FLAGS =
       List.of("--health-interval", "2s", "--sync-interval", "1s", "--swarm", SWARM);
 
-  // fixed
+  // Set at construction.
   private final Path folder;
   private final List<DemoNode> nodes = new ArrayList<>();
   private final List<String> program;
@@ -65,7 +65,7 @@ final class DemoSwarm implements AutoCloseable {
   /** Broker port of each node; empty if only the first node runs a broker. */
   private final List<Integer> ports = new ArrayList<>();
 
-  // while the swarm runs
+  // State of the running swarm.
   private final List<TcpProxy> cables = new CopyOnWriteArrayList<>();
   private volatile DemoShop shop;
 
@@ -172,7 +172,7 @@ final class DemoSwarm implements AutoCloseable {
     return flags;
   }
 
-  /** Starts the other nodes. Only the last one connects through the cable. */
+  /** Starts the other nodes. Only the last one connects through the proxy. */
   void startOthers(int brokerPort) throws InterruptedException {
     Path keeping;
     try {
@@ -219,7 +219,7 @@ final class DemoSwarm implements AutoCloseable {
     return photos;
   }
 
-  /** Returns the facts for {@link StepTimeout}, given the result of {@link #photos}. */
+  /** Returns the progress markers for {@link StepTimeout}, given the result of {@link #photos}. */
   List<String> facts(List<DemoSnapshot> photos) {
     List<String> facts = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {

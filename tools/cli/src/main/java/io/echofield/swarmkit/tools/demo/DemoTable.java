@@ -11,7 +11,7 @@ import java.util.List;
 final class DemoTable {
   private static final int HASH_DIGITS = 8;
 
-  /** With more tasks, the column shows a number instead of digits. */
+  /** Maximum number of tasks drawn individually. Above it, the column shows a count. */
   private static final int TASKS_DRAWN_MAX = 20;
 
   private DemoTable() {}

@@ -19,7 +19,7 @@ public record PlainScreen(PrintStream out, int columns) implements Screen {
 
   @Override
   public void refresh(FittedText table) {
-    // Shows only the tables of important moments; otherwise they would fill a file.
+    // Print only milestone tables, so that refreshes do not fill a file.
   }
 
   @Override

@@ -41,7 +41,7 @@ public record ReportFile(Path file) {
     }
   }
 
-  /** Returns the reason without the path with which most of these messages begin. */
+  /** Returns the cause of an I/O error, without the path that most such messages begin with. */
   private String reason(IOException e) {
     if (e instanceof NoSuchFileException) {
       Path folder = file.toAbsolutePath().getParent();

@@ -2,14 +2,14 @@ package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.tools.show.FittedText;
 
-/** Shows a demo to people. Called from one thread. */
+/** Displays the demo's output. Not thread-safe. */
 public interface Screen {
-  /** Shows a sentence of the story. */
+  /** Shows one sentence of narration. */
   void say(FittedText sentence);
 
   /** Updates the table. A screen that cannot redraw ignores this. */
   void refresh(FittedText table);
 
-  /** Shows the table at an important moment. */
+  /** Shows the table after a completed step, even on a screen that cannot redraw. */
   void keep(FittedText table);
 }

@@ -7,8 +7,8 @@ import java.util.Set;
 /**
  * Measures how long one step of a demo has made no progress.
  *
- * <p>Progress is a fact about the swarm that this step has not seen before. A fact that disappears
- * or returns is none, so a flapping link cannot keep a stuck demo alive. One thread.
+ * <p>Progress means a state marker that this step has not seen before. A marker that disappears or
+ * returns does not count, so a flapping link cannot keep a stuck demo alive. Not thread-safe.
  */
 final class StepTimeout {
   private final Set<String> seen = new HashSet<>();
@@ -18,7 +18,7 @@ final class StepTimeout {
     lastMillis = startMillis;
   }
 
-  /** Records the facts of this moment, and returns the time since the last new one. */
+  /** Records the current progress markers, and returns the time since the last new one. */
   long stalledMillis(Collection<String> facts, long nowMillis) {
     if (seen.addAll(facts)) {
       lastMillis = nowMillis;

@@ -9,13 +9,13 @@ import java.util.Map;
 
 /**
  * The demo as a web page: the tasks of each node, and what happened so far. One document without
- * external files, in the style of the nodes' own page.
+ * external files, in the style of the dashboard.
  *
- * @param links addresses of the nodes' own pages, by node name
+ * @param links the dashboard URL of each node, by name
  * @param live whether browsers show the page while the demo runs
  */
 record StoryPage(Map<String, String> links, boolean live) {
-  /** Style sheets of the nodes' own page. */
+  /** The dashboard's style sheets. */
   private static final List<String> STYLES =
       List.of("/io/echofield/swarmkit/page/base.css", "/io/echofield/swarmkit/page/sizes.css");
 

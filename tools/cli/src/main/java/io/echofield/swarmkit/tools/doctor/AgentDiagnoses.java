@@ -93,7 +93,8 @@ public final class AgentDiagnoses {
   /**
    * Checks this machine's clock.
    *
-   * @param readings without an agent there are none, and nothing compares the clock with the peers
+   * @param readings the node's readings; empty without an agent, in which case the clock is not
+   *     compared with peers
    */
   public static Diagnosis clock(List<ReadingRow> readings, long nowMillis) {
     if (!WallTime.isPossible(nowMillis)) {
@@ -144,7 +145,8 @@ public final class AgentDiagnoses {
                 "echofield link show " + link.name()));
       } else {
         String next = link.next();
-        // Neighbours leave, and a shared address may be meant for later.
+        // A fallback link that is down is not an error: neighbours leave, and a shared address may
+        // not be in use yet.
         boolean spare =
             link.activity().found().orElse(false) && OwnLinks.isFallback(new LinkName(link.name()));
         boolean typed = next.matches("(echofield|meshtastic) [^;]*");
@@ -167,9 +169,7 @@ public final class AgentDiagnoses {
         : exams;
   }
 
-  /**
-   * Members that dial an address which this machine has lost are not to blame for their silence.
-   */
+  /** Diagnoses a change of this machine's address, which can explain why members are silent. */
   private static List<Diagnosis> moved(
       AddressFields.Change change, List<NodeRow> peers, List<LinkRow> links, AnswerFields shared) {
     String found = "changed from " + change.before() + " to " + change.now();
@@ -192,7 +192,7 @@ public final class AgentDiagnoses {
               "check that one of them leads here",
               "echofield link share"));
     }
-    // If others have found the way, these may be missing for reasons of their own.
+    // If some peers have reconnected, the rest may be missing for unrelated reasons.
     boolean all = gone.size() == peers.size();
     return List.of(
         new Diagnosis(
@@ -203,7 +203,7 @@ public final class AgentDiagnoses {
             "echofield swarm invite " + uninformed.get(0)));
   }
 
-  /** Returns the first machine that should be back by now. */
+  /** Reports the first machine that should be back by now. */
   private static Optional<Diagnosis> overdue(List<ProblemRow> problems) {
     return problems.stream()
         .filter(problem -> List.of("shut-down", "late").contains(problem.code()))

@@ -21,7 +21,7 @@ public final class AgentLog {
       Path file = Path.of("/proc", Long.toString(pid), "fd", "2").toRealPath();
       return Files.isRegularFile(file) ? Optional.of(end(file)) : Optional.empty();
     } catch (IOException e) {
-      // A terminal, a pipe, or another user's process.
+      // Standard error is a terminal or a pipe, or the process belongs to another user.
       return Optional.empty();
     }
   }

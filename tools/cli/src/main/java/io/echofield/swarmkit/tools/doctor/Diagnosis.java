@@ -10,10 +10,10 @@ import java.util.Map;
 /**
  * The result of one check.
  *
- * @param what one or two words: {@code data folder}
+ * @param what the subject of the check, such as {@code data folder}
  * @param found the finding, as one phrase
  * @param next what to do; empty if all is well
- * @param command the command for that, or empty
+ * @param command the command that carries out the next step, or empty
  * @param independent whether a full disk or a lost link cannot explain the finding
  */
 public record Diagnosis(
@@ -24,7 +24,7 @@ public record Diagnosis(
 
   /** Result of a check. */
   public enum Verdict {
-    /** All is well. */
+    /** The check passed. */
     OK,
     /** It works, but the user may want to know something. */
     NOTE,
@@ -52,7 +52,10 @@ public record Diagnosis(
     return new Diagnosis(what, verdict, found, next, command, value);
   }
 
-  /** Ends a document of {@code doctor} with the results. It fails if the user must fix one. */
+  /**
+   * Adds the diagnoses to a {@code doctor} document. The exit code signals failure if any needs a
+   * fix.
+   */
   public static ApiAnswer answer(Row document, List<Diagnosis> exams) {
     boolean good = exams.stream().noneMatch(exam -> exam.verdict == Verdict.FIX);
     document.with("good", good).with("exams", exams.stream().map(Diagnosis::document).toList());

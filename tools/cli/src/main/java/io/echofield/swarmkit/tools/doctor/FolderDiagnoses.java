@@ -31,13 +31,15 @@ public final class FolderDiagnoses {
   private static final String DISK = "disk";
   private static final String KEYS = "keys";
 
-  /** Enough for the store to continue for a while. */
+  /** Minimum free space, enough for the store to keep running for a while. */
   private static final long FREE_BYTES_MIN = 100_000_000;
 
   private static final int WRITES = 5;
   private static final int WRITE_BYTES = 65_536;
 
-  /** Adding a task waits for one such write. */
+  /**
+   * Synced-write latency from which a disk counts as slow. Adding a task waits for one such write.
+   */
   private static final long SLOW_MILLIS = 200;
 
   private static final Set<PosixFilePermission> OF_OTHERS =

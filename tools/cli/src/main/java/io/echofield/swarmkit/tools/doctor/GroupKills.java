@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads how many processes of a control group the kernel has killed for lack of memory, in both
- * versions of its interface. The count ends with the group, which a restart usually replaces.
+ * Reads the OOM kill count of a cgroup, v1 or v2. The count is lost with the cgroup, which a
+ * restart usually replaces.
  *
- * @param root has the folders {@code proc} and {@code sys}
+ * @param root the file system root, which contains {@code proc} and {@code sys}
  */
 record GroupKills(Path root) {
   private static final Pattern UNIFIED = Pattern.compile("(?m)^0::/(.*)$");
@@ -23,7 +23,7 @@ record GroupKills(Path root) {
   private static final Pattern LINE =
       Pattern.compile("(?m)^group_kills ([0-9]{1,18}) ([0-9]+) (/.*)$");
 
-  /** The inode tells a group from a later one of the same name. */
+  /** An OOM kill count. The inode distinguishes a cgroup from a later one with the same name. */
   private record Count(long kills, String inode, Path file) {}
 
   /** Returns a line with the count of this process's group; an empty string if it has none. */
@@ -48,7 +48,10 @@ record GroupKills(Path root) {
         : Optional.empty();
   }
 
-  /** A container may see its group at the top, under the name that it has outside. */
+  /**
+   * Reads the count of this process's cgroup. Also tries the mount root, where a container may see
+   * its own cgroup.
+   */
   private Optional<Count> ownCount(Matcher group, String top, String name) {
     String folder = root.resolve(top) + "/";
     return group.find()

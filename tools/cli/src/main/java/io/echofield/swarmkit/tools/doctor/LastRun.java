@@ -19,21 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the file from which {@code doctor} learns that an agent ended for lack of memory.
+ * Maintains the file that lets {@code doctor} detect that an agent ran out of memory.
  *
- * <p>A running agent notes its process, its memory and how many processes the kernel has killed for
- * lack of memory, and keeps the file open. If the heap ends, a command that the start script gave
- * Java appends a line; so does the entry script of a container if the kernel kills the agent. If
- * the process is gone without such a line and the count has risen, the kernel probably killed it.
- * The count is that of its control group while the group exists, else that of the machine, which
- * says nothing about a container. The next agent carries the finding over. A file that cannot be
- * written costs only the diagnosis.
+ * <p>A running agent records its process, memory limits and the kernel's OOM kill count, and keeps
+ * the file open. On heap exhaustion, a command that the start script passed to Java appends a line;
+ * so does a container's entry script after an OOM kill. If the process is gone without such a line
+ * and the count has risen, the kernel probably killed it. The cgroup's count is used while the
+ * cgroup exists, else the machine's, which is meaningless for a container. The next agent preserves
+ * the finding. If the file cannot be written, only the diagnosis is lost.
  */
 public final class LastRun implements AutoCloseable {
-  /** Begins the line that the start script has appended. */
+  /** Start of the line that the start script appends when the heap is exhausted. */
   static final String OUT_OF_HEAP = "out of heap";
 
-  /** The line that the entry script of a container has appended. */
+  /** The line that a container's entry script appends after an OOM kill. */
   static final String OUT_OF_RAM = "out of RAM";
 
   /** How long an exit is reported after the agent was started again. */
@@ -45,18 +44,18 @@ public final class LastRun implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LastRun.class);
   static final String MEMORY = "memory";
 
-  // fixed
+  // Set at construction.
   private final Path file;
   private final LongSupplier kernelKills;
   private final GroupKills groupKills;
   private final MemoryLimit limit;
 
-  // from begin to close
+  // State between begin() and close().
   private Optional<OutputStream> open = Optional.empty();
   private Optional<MemoryExit> earlier = Optional.empty();
 
   /**
-   * An exit for lack of memory.
+   * An exit caused by running out of memory.
    *
    * @param wallMillis when Java ended the process, or when the kernel's kill was noticed
    */
@@ -72,7 +71,7 @@ public final class LastRun implements AutoCloseable {
     }
   }
 
-  /** Reads and writes nothing yet. */
+  /** Creates an instance for a data folder, without accessing the file yet. */
   public LastRun(Path dataFolder) {
     this(
         dataFolder,
@@ -88,13 +87,15 @@ public final class LastRun implements AutoCloseable {
     this.groupKills = groupKills;
   }
 
-  /** Linux counts since its start, the kills in control groups too; 0 elsewhere. */
+  /**
+   * Returns the number of OOM kills since boot, including those in cgroups; 0 if this is not Linux.
+   */
   private static long kernelKills() {
     return number(KernelFiles.whole(Path.of("/proc/vmstat")), "oom_kill", 0);
   }
 
   /**
-   * Notes that this process runs the node. Does nothing if it has done so, if another agent is
+   * Records that this process runs the node. Does nothing if it has done so, if another agent is
    * running, or if the data folder does not exist yet.
    */
   public void begin(long nowMillis) {
@@ -131,7 +132,7 @@ public final class LastRun implements AutoCloseable {
     }
   }
 
-  /** Notes that this process ends in an orderly way. */
+  /** Records that this process is shutting down cleanly. */
   @Override
   public void close() {
     if (open.isEmpty()) {
@@ -161,8 +162,7 @@ public final class LastRun implements AutoCloseable {
   }
 
   /**
-   * Returns what is wrong with the memory limit of the agent that runs or was killed; without one,
-   * of this process.
+   * Checks the memory limit of the running or killed agent, or of this process if there is none.
    */
   public Optional<Diagnosis> limitDiagnosis() {
     String text = KernelFiles.text(file).orElse("");
@@ -218,7 +218,7 @@ public final class LastRun implements AutoCloseable {
     return process.start().substring(0, process.start().indexOf(':') + 1);
   }
 
-  /** Returns the exit that a later agent has noted. */
+  /** Returns an earlier out-of-memory exit that a later agent preserved in the file. */
   private static Optional<MemoryExit> carried(String text, long nowMillis) {
     return word(text, "exit", 0)
         .map(
@@ -235,7 +235,10 @@ public final class LastRun implements AutoCloseable {
         : Optional.of(new ProcessMark(pid, word(text, "process", 1).orElse("")));
   }
 
-  /** Returns a word after the title of a line; a damaged file may lack it. */
+  /**
+   * Returns a field of the line that starts with {@code title}; empty if it is missing, as in a
+   * damaged file.
+   */
   private static Optional<String> word(String text, String title, int index) {
     return text.lines()
         .filter(line -> line.startsWith(title + " "))

@@ -8,10 +8,10 @@ import java.util.Optional;
  * @param megabytes the RAM, or the limit of the container or service; 0 if unknown
  */
 record MemoryLimit(long megabytes, long heapMegabytes) {
-  /** The start script then leaves 32 MB for the heap. */
+  /** Minimum RAM for an agent. At this limit, the start script sets a 32 MB heap. */
   private static final long MEGABYTES_MIN = 96;
 
-  /** What Java needs beside the heap. */
+  /** RAM that the JVM needs in addition to the heap. */
   private static final long JAVA_MEGABYTES = 55;
 
   /** Returns the limit that the start script has found for this process. */

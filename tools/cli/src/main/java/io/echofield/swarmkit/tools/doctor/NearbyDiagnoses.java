@@ -30,7 +30,9 @@ final class NearbyDiagnoses {
     return exams;
   }
 
-  /** Discovery fails silently, so this says what the node hears. */
+  /**
+   * Reports the state of neighbour discovery and the nodes found, because discovery fails silently.
+   */
   private static Diagnosis nearby(NearbyFields.Search nearby, List<LinkRow> links) {
     List<String> heard = nearby.heard();
     String networks = String.join(", ", nearby.networks());

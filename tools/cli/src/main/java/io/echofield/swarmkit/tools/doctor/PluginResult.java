@@ -43,14 +43,14 @@ public final class PluginResult {
     data.append(' ').append(label.replaceAll("[^A-Za-z0-9_.-]", "_")).append('=').append(value);
   }
 
-  /** Adds a number from 0 on, without thresholds. */
+  /** Adds a non-negative count as performance data, without thresholds. */
   public void count(String label, long value) {
     data(label, value + ";;;0");
   }
 
   /**
-   * Adds the number that is checked, from 0 to {@code most}, which may be empty. Returns its state
-   * by the thresholds, or {@code usual} if there are none.
+   * Adds the checked value as performance data, with an optional maximum {@code most}. Returns its
+   * state according to the thresholds, or {@code usual} if there are none.
    */
   public State judge(String label, long value, String most, State usual) {
     String ranges =

@@ -18,7 +18,10 @@ public final class ProgramDiagnoses {
 
   private ProgramDiagnoses() {}
 
-  /** Names the Java of this process, which an agent would use. An older one cannot load it. */
+  /**
+   * Reports the Java version in use. Always OK, because an unsupported version could not have
+   * loaded this class.
+   */
   public static Diagnosis java() {
     String version = System.getProperty("java.version") + ", " + System.getProperty("java.home");
     return Diagnosis.ok("java", version);

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds a proxy that the user's shell names and a service does not know. */
+/** Detects a proxy that is set in the user's shell but not configured for the agent. */
 public final class ProxyDiagnosis {
   private ProxyDiagnosis() {}
 
@@ -17,7 +17,7 @@ public final class ProxyDiagnosis {
    *
    * @param settings the agent's answer to {@code config.show}, with its defaults
    * @param links its answer to {@code link.list}
-   * @param environment of this command
+   * @param environment the environment variables of this command
    */
   public static Optional<Diagnosis> of(
       AnswerFields settings, AnswerFields links, Map<String, String> environment) {

@@ -35,13 +35,16 @@ public final class SecretRemover {
   /** The token or password in a file that contains no other text of this length. */
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9+/_=-]{12,}");
 
-  /** {@code password: x}, {@code token=x}, {@code Authorization: Bearer x}. */
+  /**
+   * Matches labelled secrets: {@code password: x}, {@code token=x}, {@code Authorization: Bearer
+   * x}.
+   */
   private static final Pattern NAMED =
       Pattern.compile(
           "(?i)((?:password|passwd|passphrase|secret|token|credential|authorization|api[_-]?key)"
               + "[a-z0-9_-]*\"?\\s*[:=]\\s*(?:(?:bearer|basic)\\s+)?\"?)([^\\s\",;&}]+)");
 
-  /** {@code //user:password@}. */
+  /** Matches a password in a URL: {@code //user:password@}. */
   private static final Pattern IN_ADDRESS = Pattern.compile("(//[^/@:\\s\"]*:)[^/@\\s\"]+@");
 
   /** An invitation code, which is secret until it is used. */

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
 
-/** Names what would stop if this machine were lost. */
+/** Reports the functions for which this machine is a single point of failure. */
 public final class SoleDiagnoses {
   private static final Map<String, Diagnosis> NOTES =
       Map.of(

@@ -4,7 +4,7 @@ import java.util.List;
 import picocli.CommandLine.Model.ArgSpec;
 
 /**
- * An option or parameter of a command, for documents.
+ * An option or parameter of a command, for the manual page and shell completion.
  *
  * @param names names of an option, the long one last; empty for a parameter
  * @param description its description, in one line

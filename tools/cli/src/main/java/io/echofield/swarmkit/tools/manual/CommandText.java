@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * The help of a command and its subcommands, for documents.
+ * The help of a command and its subcommands, for the manual page and shell completion.
  *
  * @param path the full name: {@code task add}; empty for the program itself
  * @param synopsis the complete synopsis on one line
@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * @param options the command's own options; global ones belong to the program
  * @param operands its parameters
  * @param note a sentence on exit codes, or empty
- * @param examples each may have a comment after two or more spaces
+ * @param examples example command lines; each may have a comment after two or more spaces
  */
 public record CommandText(
     String path,

@@ -54,7 +54,10 @@ public final class SettingsManual {
         .toList();
   }
 
-  /** Returns the topic of a key; if it has none, those below it, or else the nearest above it. */
+  /**
+   * Returns the topic of a key. Falls back to the topics of its child keys, then to its nearest
+   * parent.
+   */
   public static List<Topic> about(String key) {
     List<Topic> topics = topics();
     List<Topic> exact = having(topics, key::equals);

@@ -1,4 +1,2 @@
-/**
- * What is written about the command, made from its own tree of verbs: manual page and completions.
- */
+/** Generates the manual page and shell completions from the command tree. */
 package io.echofield.swarmkit.tools.manual;

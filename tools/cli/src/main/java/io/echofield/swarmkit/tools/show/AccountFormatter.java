@@ -67,8 +67,8 @@ public final class AccountFormatter {
   }
 
   /**
-   * Returns the address that other machines can most likely reach. Prefers numbers, because names
-   * need a name server. Skips IPv6, which mosquitto's clients cannot use.
+   * Returns the address that other machines can most likely reach. Prefers IP addresses, because
+   * host names need DNS. Skips IPv6, which mosquitto's clients cannot use.
    */
   static String host(List<String> addresses) {
     List<String> usable = addresses.stream().filter(one -> !one.contains(":")).toList();

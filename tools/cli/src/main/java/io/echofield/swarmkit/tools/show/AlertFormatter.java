@@ -11,13 +11,13 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats where messages to people go, and which machines are expected to be away. */
+/** Formats alert destinations, planned absences and acknowledgements. */
 public final class AlertFormatter {
   private static final String SETTING = "  notices: {to: \"ntfy://HOST/TOPIC\"}";
 
   private AlertFormatter() {}
 
-  /** Lists the destinations, and below them each fault with its next step. */
+  /** Lists the destinations, and below them each error with its next step. */
   public static List<String> list(AnswerFields answer, Colours colours) {
     List<AnswerFields> rows = answer.docs("destinations");
     if (rows.isEmpty()) {
@@ -98,7 +98,7 @@ public final class AlertFormatter {
     return lines.fit(colours);
   }
 
-  /** Says until when a machine is away. */
+  /** Formats the confirmation that machines are declared away, with the end time. */
   public static List<String> away(AnswerFields answer, Colours colours, Instant now) {
     Optional<Instant> until = time(answer, "until");
     String time =
@@ -126,7 +126,7 @@ public final class AlertFormatter {
     return Table.printable(MessageCatalog.names(nodes)) + (nodes.size() == 1 ? " is" : " are");
   }
 
-  /** Says which problems are known now, or are not any more. */
+  /** Lists the problems whose acknowledgement was set or removed. */
   public static List<String> known(AnswerFields answer, Colours colours) {
     Optional<String> until =
         time(answer, "until").map(end -> ReturnTimeFormat.exact(end, ZoneId.systemDefault()));
@@ -144,7 +144,7 @@ public final class AlertFormatter {
         .fit(colours);
   }
 
-  /** Says that a machine is not away any more. */
+  /** Formats the confirmation that an absence has ended. */
   public static List<String> back(AnswerFields answer) {
     if (answer.has("nodes")) {
       return List.of(

@@ -22,7 +22,10 @@ public record AnswerFields(Map<String, Object> fields) {
     return new AnswerFields(answer.document());
   }
 
-  /** Makes a call without arguments. An error has none of the fields that the caller expects. */
+  /**
+   * Calls the agent without arguments and returns the answer's fields. After an error, the expected
+   * fields read as missing.
+   */
   public static AnswerFields of(AgentCalls agent, String call) {
     return of(agent.call(call, Map.of()));
   }
@@ -54,12 +57,12 @@ public record AnswerFields(Map<String, Object> fields) {
     return Stream.of(forms).map(this::fill).toList();
   }
 
-  /** Returns a number with its noun. */
+  /** Formats a numeric field with a noun in singular or plural, such as {@code 3 tasks}. */
   String counted(String name, String noun) {
     return Plural.of(number(name), noun);
   }
 
-  /** Returns those of the fields that are not empty, joined. */
+  /** Joins the named fields, skipping empty ones. */
   String joined(String between, String... names) {
     return Lines.joined(between, Stream.of(names).map(this::text).toArray(String[]::new));
   }
@@ -72,7 +75,7 @@ public record AnswerFields(Map<String, Object> fields) {
     return fields.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
-  /** Returns a number with its fraction. */
+  /** Returns a numeric field as a double. */
   public double real(String name) {
     return fields.get(name) instanceof Number number ? number.doubleValue() : 0;
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 /**
- * Colours text for its destination.
+ * Applies ANSI colours to text, and holds the output's line width.
  *
  * @param on whether to use colours. They only repeat what the words say.
  * @param columns maximum width of a line

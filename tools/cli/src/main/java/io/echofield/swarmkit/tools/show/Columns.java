@@ -3,11 +3,11 @@ package io.echofield.swarmkit.tools.show;
 /**
  * Measures text in terminal columns, and shortens it to a number of them.
  *
- * <p>Chinese, Japanese and Korean characters and most pictures take two columns. A combining accent
+ * <p>Chinese, Japanese and Korean characters and most emoji take two columns. A combining accent
  * takes none. Source: Unicode Standard Annex 11, "East Asian Width".
  */
 final class Columns {
-  /** Replaces the omitted part. */
+  /** Marks the omitted part of a shortened text. */
   private static final String CUT = "~";
 
   /** First and last code point of each range of wide characters, in ascending order. */
@@ -93,7 +93,7 @@ final class Columns {
   }
 
   private static String end(String text, int columns) {
-    // StringBuilder keeps the two halves of a code point in their order.
+    // StringBuilder.reverse() keeps surrogate pairs intact.
     String backwards = new StringBuilder(text).reverse().toString();
     return text.substring(text.length() - start(backwards, columns).length());
   }

@@ -4,14 +4,14 @@ import io.echofield.swarmkit.api.node.LinkRow;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats what links moved on the wire, and what is left of their budgets. */
+/** Formats the data usage of links and their remaining budgets. */
 final class DataUseLines {
   /** A tenth of a megabyte. */
   private static final long TENTH = 100_000;
 
   private DataUseLines() {}
 
-  /** Returns the lines for the page of one link. */
+  /** Returns the data usage lines of {@code link show}. */
   static List<String> of(LinkRow.Traffic use) {
     String pace =
         use.monthAtThisPace()
@@ -25,7 +25,7 @@ final class DataUseLines {
         .list();
   }
 
-  /** Returns a table of all links that count; nothing if none does. */
+  /** Returns a table of the links that measure their traffic; empty if there are none. */
   static List<String> table(List<LinkRow> links, Colours colours) {
     List<LinkRow> counted = links.stream().filter(link -> link.traffic().isPresent()).toList();
     Table table =
@@ -57,7 +57,7 @@ final class DataUseLines {
     return bytes.map(DataUseLines::amount).orElse("-");
   }
 
-  /** Formats an amount as bills have it: with one decimal where that matters. */
+  /** Formats a data volume as on a phone bill, with one decimal between 1 and 100 MB. */
   private static String amount(long bytes) {
     long tenths = (bytes + TENTH / 2) / TENTH;
     if (tenths < 10) {
@@ -68,7 +68,7 @@ final class DataUseLines {
         : tenths / 10 + "." + tenths % 10 + " MB";
   }
 
-  /** Returns how the node saves bytes; empty if it does not. */
+  /** Describes how the node slows its reports to save data; empty if it does not. */
   private static String slower(LinkRow.Traffic use) {
     return use.slower().orElse(1) > 1
         ? ": to save bytes the node waits "

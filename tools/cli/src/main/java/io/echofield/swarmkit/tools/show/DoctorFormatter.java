@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Formats the results of {@code doctor}: a table, advice for each fault, and the conclusion in the
- * last line.
+ * Formats the results of {@code doctor}: a table, advice for each problem, and the conclusion in
+ * the last line.
  */
 public final class DoctorFormatter {
   private DoctorFormatter() {}

@@ -102,7 +102,7 @@ final class FleetLines {
         lines.addAll(Paragraph.broken(below, below, next, colours.columns()));
       }
       if (problem.command().isPresent() && problem.known().isEmpty()) {
-        // Never wrapped, because users copy it.
+        // Never wrap the command, because users copy it.
         lines.add(below + Table.printable(problem.command().orElse("")));
       }
     }
@@ -121,7 +121,7 @@ final class FleetLines {
     return problem.byItself() ? "Recovers automatically" : "Needs you";
   }
 
-  /** Returns the sign of a problem and the time when it began: {@code X 01:47 }. */
+  /** Returns the symbol of a problem and the time when it began: {@code X 01:47 }. */
   static String start(ProblemRow problem, Colours colours, Instant now) {
     String since = TimeText.clock(problem.since().orElse(""), now);
     return StateSymbols.painted(problem.state(), colours)

@@ -13,7 +13,7 @@ import java.util.List;
 public final class FrameTable {
   private static final int GAP = 2;
 
-  /** Shortening never makes a column narrower than this. */
+  /** Minimum width to which a column is shortened. */
   private static final int SHORT_MIN = 6;
 
   private static final int SENTENCE_MIN = 16;

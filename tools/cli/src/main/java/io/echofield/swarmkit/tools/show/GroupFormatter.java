@@ -10,7 +10,10 @@ import java.util.List;
 
 /** Formats the tasks of several machines. */
 public final class GroupFormatter {
-  /** As wide as {@code 119 min}, so that lines printed one by one are aligned. */
+  /**
+   * Width of the duration column. Fixed to fit {@code 119 min}, so that lines printed one by one
+   * align.
+   */
   private static final int TIME_COLUMNS = 7;
 
   private static final int STATUS_COLUMNS = "waiting".length();
@@ -38,7 +41,7 @@ public final class GroupFormatter {
   }
 
   /**
-   * Returns a line for each of some machines of a group; a long text continues below itself.
+   * Returns a line for each given machine of a group, wrapping long text with an indent.
    *
    * @param withIds whether to show the ID of each task
    */
@@ -82,7 +85,7 @@ public final class GroupFormatter {
   /**
    * Returns the counts and the next step.
    *
-   * @param later whether to say how to look at the group again, unless all is done
+   * @param later whether to add the command that shows the group again, unless it is done
    */
   public static List<String> summary(TaskShow group, boolean later, Colours colours) {
     TaskRow task = group.row();

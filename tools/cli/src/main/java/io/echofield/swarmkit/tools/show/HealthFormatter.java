@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Formats one node's health and its readings. */
 public final class HealthFormatter {
-  /** Endings of details that explain a missing reading. */
+  /** Maps the name suffix of a detail that explains a missing reading to the state shown for it. */
   private static final Map<String, String> IDLE =
       Map.of("_stopped", "stopped", "_starting", "starting", "_waits", "waiting");
 
@@ -43,7 +43,7 @@ public final class HealthFormatter {
   }
 
   /**
-   * Returns the cells of a reading. A check that is idle, which is no fault, shows that as its
+   * Returns the cells of a reading. A check that is idle, which is not an error, shows that as its
    * state.
    */
   private static List<String> cells(ReadingRow reading) {
@@ -66,7 +66,7 @@ public final class HealthFormatter {
     return value.signum() == 0 ? "down" : "up";
   }
 
-  /** Words a reading of an answer: {@code nginx is down}. */
+  /** Describes a reading in words, such as {@code nginx is down}. */
   public static String clause(ReadingRow reading) {
     String name = reading.name();
     long milli = reading.milli();

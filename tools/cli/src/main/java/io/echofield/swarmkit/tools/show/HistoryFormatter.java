@@ -16,7 +16,7 @@ public final class HistoryFormatter {
     return new Lines().all(known).all(missing(answer)).list();
   }
 
-  /** Lists the times of which another node's history is unknown, each reason once. */
+  /** Lists the gaps in another node's history, giving the reason once for consecutive gaps. */
   private static List<String> missing(AnswerFields answer) {
     Lines lines = new Lines();
     List<AnswerFields> missing = answer.docs("missing");
@@ -102,7 +102,7 @@ public final class HistoryFormatter {
     return table.lines();
   }
 
-  /** Entries written before the machine's clock was set have no time. */
+  /** Formats a timestamp field. Entries written before the machine's clock was set have no time. */
   private static String time(AnswerFields row, String field) {
     return row.has(field) ? TimeText.exact(row.text(field)) : "clock not set";
   }

@@ -24,7 +24,10 @@ public final class JsonText {
           .disable(JSON.Feature.HANDLE_JAVA_BEANS)
           .build();
 
-  /** The control characters that Jackson does not escape. They could steer a terminal. */
+  /**
+   * The control characters that Jackson does not escape. A terminal could interpret them as
+   * commands.
+   */
   private static final Pattern UNESCAPED = Pattern.compile("[\\x7f-\\x9f]");
 
   private JsonText() {}

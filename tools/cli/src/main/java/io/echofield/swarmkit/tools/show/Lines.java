@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the lines of an answer. Text is made printable unless it is added as painted. */
+/**
+ * Builds the output lines of a command. Replaces control characters, except in lines that are added
+ * as already formatted.
+ */
 final class Lines {
   private final List<String> lines = new ArrayList<>();
 
@@ -20,7 +23,7 @@ final class Lines {
     return condition ? add(texts) : this;
   }
 
-  /** Adds a text behind its label, unless the text is empty. */
+  /** Adds a label followed by a text, unless the text is empty. */
   Lines labelled(String label, String text) {
     return addIf(!text.isEmpty(), label + text);
   }
@@ -46,7 +49,7 @@ final class Lines {
     return all(Paragraph.below(text));
   }
 
-  /** As {@link #all}, after an empty line if there are any. */
+  /** Adds an empty line followed by these formatted lines. Does nothing if there are none. */
   Lines section(List<String> painted) {
     return addIf(!painted.isEmpty(), "").all(painted);
   }

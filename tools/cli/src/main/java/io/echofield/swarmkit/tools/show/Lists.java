@@ -91,8 +91,8 @@ public final class Lists {
   }
 
   /**
-   * Lists the links, and below them the reason and next step of each faulty one, and what they
-   * moved on the wire.
+   * Lists the links, followed by the reason and next step for each link with a problem, and by data
+   * usage.
    */
   public static List<String> links(AnswerFields answer, Colours colours, Instant now) {
     List<LinkRow> links = answer.as(LinkList.class).links();

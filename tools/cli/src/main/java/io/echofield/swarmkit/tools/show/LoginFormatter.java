@@ -11,7 +11,10 @@ public final class LoginFormatter {
 
   private LoginFormatter() {}
 
-  /** Returns a login link; {@code withCode} also as a QR code, if a phone can reach it. */
+  /**
+   * Returns the login links. If {@code withCode} is set and a phone can reach the dashboard, adds a
+   * QR code.
+   */
   public static List<String> link(AnswerFields answer, Colours colours, boolean withCode) {
     List<String> elsewhere = answer.texts("elsewhere");
     List<String> lines = new ArrayList<>();

@@ -4,7 +4,10 @@ import io.echofield.swarmkit.app.nearby.NearbyFields;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.List;
 
-/** Names the neighbours that cannot be called. Between two attempts they have no link to list. */
+/**
+ * Lists neighbours that were discovered but cannot be reached. Between connection attempts, they do
+ * not appear as links.
+ */
 final class NeighbourLines {
   private NeighbourLines() {}
 

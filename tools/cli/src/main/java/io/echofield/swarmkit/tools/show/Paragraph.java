@@ -10,7 +10,7 @@ public final class Paragraph {
 
   private Paragraph() {}
 
-  /** Wraps a text for a small terminal, whatever the output is. Indents all lines but the first. */
+  /** Wraps a text at 80 columns, regardless of the terminal. Indents all lines but the first. */
   public static List<String> lines(String text) {
     return broken("", INDENT, Table.printable(text), COLUMNS);
   }

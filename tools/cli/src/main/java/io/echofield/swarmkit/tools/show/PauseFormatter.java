@@ -5,13 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Formats the answers of other machines to a pause or its end. */
+/** Formats the responses of other machines to a pause or resume. */
 public final class PauseFormatter {
   private PauseFormatter() {}
 
   /**
-   * Returns a line for the machines with each answer. {@code applied}: the words for those that
-   * obeyed.
+   * Returns one line per distinct response, with its machines. {@code applied} is the text for
+   * machines that applied the change.
    */
   public static List<String> machines(AnswerFields answer, String applied, Colours colours) {
     Map<String, List<String>> byAnswer = new LinkedHashMap<>();

@@ -7,13 +7,13 @@ import java.util.function.Supplier;
 
 /**
  * Shows the progress of long work on a terminal, and nothing elsewhere. {@link #close} clears the
- * line. One thread.
+ * line. Not thread-safe.
  */
 public final class ProgressLine implements AutoCloseable {
   private static final int WIDTH = 30;
   private static final int LINE = 78;
 
-  /** Ten updates per second look smooth and cost almost nothing. */
+  /** Minimum time between updates. Ten updates per second look smooth and cost almost nothing. */
   private static final long PAUSE_NANOS = 100_000_000L;
 
   private final PrintStream terminal;

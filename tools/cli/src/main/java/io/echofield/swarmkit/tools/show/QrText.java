@@ -6,18 +6,18 @@ import java.util.List;
 
 /** Draws a QR code with two rows of modules in each line. */
 public final class QrText {
-  /** The light border that a camera needs. */
+  /** Width of the quiet zone that scanners need, in modules. */
   private static final int BORDER = 4;
 
   private static final String WHITE_ON_BLACK = "\033[97;40m";
   private static final String RESET = "\033[0m";
 
-  /** By the light halves: none, the upper one, the lower one, both. */
+  /** Block characters, indexed by which halves are light: none, upper, lower, both. */
   private static final String BLOCKS = " \u2580\u2584\u2588";
 
   private QrText() {}
 
-  /** Without colours it is drawn for a dark background. */
+  /** Draws the text as a QR code. Without colours, assumes a dark background. */
   public static List<String> lines(String text, Colours colours) {
     QrCode code = QrCode.encodeText(text, QrCode.Ecc.LOW);
     List<String> lines = new ArrayList<>();

@@ -34,7 +34,7 @@ public enum ReadingColumn {
     return of(JsonRecords.read(NodeRow.class, row)).map(value -> sign * value).orElse(Double.NaN);
   }
 
-  /** The values of an old report, or of a machine that is gone, stand in brackets. */
+  /** Formats a node's value, in parentheses if its report is old or the node is unreachable. */
   String text(NodeRow node) {
     String integerForm = reading.endsWith("_pct") ? "%.0f%%" : "%.0f";
     String form = this == LOAD ? "%.2f" : integerForm;

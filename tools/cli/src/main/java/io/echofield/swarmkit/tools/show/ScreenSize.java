@@ -7,7 +7,7 @@ package io.echofield.swarmkit.tools.show;
  * @param lines visible lines
  */
 public record ScreenSize(int columns, int lines) {
-  /** For a terminal that does not report its size. */
+  /** The size assumed for a terminal that does not report one. */
   public static final ScreenSize USUAL = new ScreenSize(80, 24);
 
   /** Returns the usable width. Some terminals start a new line after text in the last column. */

@@ -66,7 +66,10 @@ public final class SharedFormatter {
     return lines.list();
   }
 
-  /** Names the settings that win over the new ones, by their labels, and how to end them. */
+  /**
+   * Lists the earlier settings that take precedence over the new ones, and how to stop sharing
+   * them.
+   */
   private static List<String> stronger(List<String> labels) {
     if (labels.isEmpty()) {
       return List.of();
@@ -93,7 +96,7 @@ public final class SharedFormatter {
   /** Returns the lines for {@code config shared}. */
   public static List<String> shared(AnswerFields answer, Colours colours, Instant now) {
     Lines lines = new Lines();
-    // A machine reports its repairs for the strongest settings that have the rule.
+    // A machine reports repairs only under the highest-precedence settings that contain the rule.
     Set<String> repairing =
         answer.docs("settings").stream()
             .flatMap(settings -> settings.docs("nodes").stream())
@@ -101,7 +104,7 @@ public final class SharedFormatter {
             .map(node -> node.text("node"))
             .collect(Collectors.toSet());
     for (AnswerFields settings : answer.docs("settings")) {
-      // An end of sharing that every machine has followed is history.
+      // Hide withdrawn settings once every machine has applied the withdrawal.
       if (!settings.flag("stop") || applied(settings) < settings.docs("nodes").size()) {
         lines.addIf(!lines.list().isEmpty(), "").all(settings(settings, repairing, colours, now));
       }
@@ -130,7 +133,7 @@ public final class SharedFormatter {
     return lines.list();
   }
 
-  /** Returns the command that gives the consent which shared settings need on some machines. */
+  /** Returns advice on granting the consent that shared settings need on these machines. */
   static List<String> needs(String machines, List<String> words) {
     String typed = words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     return words.isEmpty()
@@ -166,7 +169,7 @@ public final class SharedFormatter {
     String machines = Plural.of(nodes.size(), "machine") + ".";
     lines.add(nodes.isEmpty() ? NOBODY : "Applied on " + applied(settings) + " of " + machines);
     lines.addIf(!settings.flag("complete"), "Parts of the text have not arrived here yet.");
-    // Machines with the same answer share their lines.
+    // Group machines with the same status on one line.
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (AnswerFields node : nodes) {
       groups.computeIfAbsent(said(node, settings), any -> new ArrayList<>()).add(node.text("node"));
@@ -191,7 +194,7 @@ public final class SharedFormatter {
     return lines.fit(colours);
   }
 
-  /** Returns what a machine of an earlier release does not get. */
+  /** Describes the parts of the settings that an earlier release does not support. */
   private static String lack(AnswerFields settings) {
     List<String> all = new ArrayList<>();
     settings.doc("scripts").fields().keySet().forEach(name -> all.add("the script " + name));

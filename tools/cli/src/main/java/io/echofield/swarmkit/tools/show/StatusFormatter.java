@@ -111,7 +111,7 @@ public final class StatusFormatter {
         + swarm.rosterVersion();
   }
 
-  /** Counts tasks under way. Expired tasks are open, but not under way. */
+  /** Formats the ledger summary. Expired tasks are open, but do not count as under way. */
   private static String ledger(NodeStatus status, Optional<TaskCounts> tasks) {
     String open =
         tasks
@@ -120,7 +120,7 @@ public final class StatusFormatter {
             .orElse(Plural.of(status.tasksOpen(), "task") + " open, ");
     String ledger =
         status.ledger() + ", " + open + Plural.of(status.outbox(), "entry") + " pending";
-    // That number leaves out links on which no peer could confirm anything.
+    // The outbox count excludes links that have no peer to confirm entries.
     long most = status.links().stream().mapToLong(LinkRow::owed).max().orElse(0);
     if (most > status.outbox()) {
       ledger += " for peers, " + most + " on a link without any";

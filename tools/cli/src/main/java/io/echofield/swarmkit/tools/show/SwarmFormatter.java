@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** Formats changes of a closed swarm, with the commands to type next. */
 public final class SwarmFormatter {
-  /** Enough to tell members apart; {@code -o json} has the complete key. */
+  /** Number of key digits shown, enough to tell members apart. {@code -o json} has the full key. */
   private static final int KEY_DIGITS = 16;
 
   private static final String NEW = "the new machine";
@@ -137,7 +137,7 @@ public final class SwarmFormatter {
     String valid = (uses == 1 ? "once, " : uses + " times, ") + until(answer.expires(), now);
     return lines
         .add(howToUse)
-        // The user may mean a new machine.
+        // The name is already in use, and the user may have meant a replacement machine.
         .addIf(
             answer.memberAlready(),
             node + " is a member: the line gives that machine one more link to this one.",
@@ -390,13 +390,15 @@ public final class SwarmFormatter {
     return lines.list();
   }
 
-  /** Explains that a line that others may still use is no longer valid, and how to replace it. */
+  /**
+   * Lists the invitations that a removal withdrew, and how to replace one that others still needed.
+   */
   private static List<String> ended(List<InvitationRow> withdrawn) {
     Lines lines = new Lines();
     for (InvitationRow one : withdrawn) {
       long left = one.usesLeft();
       String others = left == 1 ? "Another machine" : left + " other machines";
-      if (one.node().isPresent()) { // for one machine, so nobody else waits for it
+      if (one.node().isPresent()) { // A named invitation needs no replacement.
         lines.add(withdrawal(one));
       } else {
         lines.add(
@@ -450,7 +452,7 @@ public final class SwarmFormatter {
         .orElse(List.of());
   }
 
-  /** Reports that the swarm encrypts, or which members hold that back. */
+  /** Reports that the swarm is encrypted, or which members have yet to confirm support. */
   public static List<String> encryption(EncryptionState answer, Colours colours) {
     if (answer.encrypted()) {
       return List.of(
@@ -464,7 +466,7 @@ public final class SwarmFormatter {
         .fit(colours);
   }
 
-  /** Reports what the swarm keeps, and which members hold that back. */
+  /** Reports how many tasks the swarm keeps, and which members have yet to confirm support. */
   public static List<String> retention(RetentionState answer, Colours colours) {
     return new Lines()
         .add(
@@ -572,7 +574,9 @@ public final class SwarmFormatter {
     return lines.section(next(next)).list();
   }
 
-  /** Says which members cannot follow the lost machine's address, and what to do. */
+  /**
+   * Explains why some members cannot reconnect through the lost machine's address, and what to do.
+   */
   private static List<String> lockedOut(LockedOut out) {
     String listener = out.listener().orElse("");
     String cause =

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Formats answers about exchange on request and through removable disks. */
+/** Formats the output of the {@code sync} commands. */
 public final class SyncFormatter {
   private SyncFormatter() {}
 

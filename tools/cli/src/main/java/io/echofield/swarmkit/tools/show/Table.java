@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * Formats rows in columns, each as wide as its widest cell, separated by two spaces.
  *
- * <p>{@code >} at the start of a heading right-aligns its column; {@code ~} allows to shorten it.
- * Replaces control characters, so that text from a peer can never move the cursor.
+ * <p>{@code >} at the start of a heading right-aligns its column; {@code ~} allows it to be
+ * shortened. Replaces control characters, so that text from a peer can never move the cursor.
  */
 public final class Table {
   private static final int GAP = 2;
@@ -21,10 +21,10 @@ public final class Table {
   /** Replaces the end of a shortened text. */
   private static final String CUT = "..";
 
-  /** Shortening never makes a column narrower than this. */
+  /** Minimum width to which a column is shortened. */
   private static final int CUT_MIN = 8;
 
-  /** Wrapped text gets at least this width; it stands below its row if its column is narrower. */
+  /** Minimum width of wrapped text. If its column is narrower, the text goes below the row. */
   private static final int WRAPPED_MIN = 16;
 
   private final List<String> headings = new ArrayList<>();
@@ -63,7 +63,7 @@ public final class Table {
     return this;
   }
 
-  /** Removes columns from the rows so far, unless they are worth their width. */
+  /** Removes the named columns unless the condition holds. Call it after adding all rows. */
   Table keepIf(boolean worth, String... columns) {
     for (String heading : worth ? List.<String>of() : List.of(columns)) {
       int column = headings.indexOf(heading);

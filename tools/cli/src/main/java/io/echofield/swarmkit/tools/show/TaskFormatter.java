@@ -36,7 +36,7 @@ public final class TaskFormatter {
 
   private static final int PARAMETER_COLUMNS_NARROW = 16;
 
-  /** These say more about a task than its first parameter. */
+  /** Parameters that identify a task best, and are shown in preference to its first one. */
   private static final List<String> SUBJECTS = List.of(Transfer.PATH, Transfer.LOG);
 
   private TaskFormatter() {}
@@ -48,7 +48,7 @@ public final class TaskFormatter {
   }
 
   /**
-   * Explains a task that may be there because of an earlier command that got no answer.
+   * Explains that an earlier, unanswered command may already have added the task.
    *
    * @param unansweredAt when that command ended; empty if there was none
    */
@@ -135,7 +135,7 @@ public final class TaskFormatter {
         .orElse("");
   }
 
-  /** Returns no parameters of an internal task: its summary says what they mean. */
+  /** Returns the parameters to show; none for an internal task, whose summary explains them. */
   private static Map<String, String> parameters(TaskRow task) {
     return task.summary().isPresent() ? Map.of() : task.parameters();
   }
@@ -292,7 +292,7 @@ public final class TaskFormatter {
     return new Lines().section(table.linesOr()).all(outputs.list()).list();
   }
 
-  /** What a script printed keeps its lines, which a table has no room for. */
+  /** Whether a remark is multi-line script output, which is printed below the table. */
   private static boolean isOutput(Remark remark) {
     return remark.kind().equals("result") && remark.text().contains("\n");
   }
@@ -336,7 +336,8 @@ public final class TaskFormatter {
             task.cancelling().orElse(false),
             task.expired());
     String age = TimeText.age(task.since().orElse(""), now);
-    // The last change was before the expiry, and the next sentence gives that time.
+    // Omit the time for an expired task: its last change predates the expiry, which the next
+    // sentence gives.
     if (age.equals("-") || task.expired()) {
       return "is " + colours.state(status.word());
     }

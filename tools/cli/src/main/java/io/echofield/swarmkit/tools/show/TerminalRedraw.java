@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  *
  * <p>Queries the size before each frame. Draws each frame over the last one and clears only the
  * rest of each line, so nothing flickers. Terminals wrap old lines in different ways when they
- * change size; then it clears the screen and prints the latest text again. One thread.
+ * change size; then it clears the screen and prints the latest text again. Not thread-safe.
  */
 public final class TerminalRedraw {
   private static final String HOME = "\u001b[H";
@@ -21,14 +21,14 @@ public final class TerminalRedraw {
   private static final String CLEAR_BELOW = "\u001b[J";
   private static final int REMEMBERED = 50;
 
-  // fixed
+  // Set at construction.
   private final PrintStream out;
   private final Supplier<ScreenSize> size;
 
   /** Text that scrolled, newest last, to print it again after a change of size. */
   private final Deque<FittedText> scrolled = new ArrayDeque<>();
 
-  // the latest frame
+  // The screen size and line count of the latest frame.
   private ScreenSize drawnFor;
   private int drawnLines;
 

@@ -17,7 +17,7 @@ public final class TimeText {
   private static final long HOUR = 60 * MINUTE;
   private static final long DAY = 24 * HOUR;
 
-  /** A time of last night is shown without its date. */
+  /** Age below which a time is shown without its date, even if it was yesterday. */
   private static final long LATELY_HOURS = 12;
 
   private static final DateTimeFormatter HOUR_MINUTE =
@@ -85,7 +85,9 @@ public final class TimeText {
     return (lately ? HOUR_MINUTE : DAY_MONTH).format(then.atZone(zone));
   }
 
-  /** Returns a time as {@link ReturnTimeFormat#text} does; {@code -} if the text is no time. */
+  /**
+   * Returns a time as {@link ReturnTimeFormat#text} does; {@code -} if the text is not a timestamp.
+   */
   static String near(String time, Instant now) {
     Instant then = parse(time);
     return then == null ? "-" : ReturnTimeFormat.text(then, now, ZoneId.systemDefault());
@@ -116,7 +118,7 @@ public final class TimeText {
     return RFC_3339.matcher(sentence).replaceAll(time -> exact(time.group()));
   }
 
-  /** Returns null if the text is no time. */
+  /** Parses an RFC 3339 timestamp; returns null if it is empty or invalid. */
   public static Instant parse(String time) {
     try {
       return time.isEmpty() ? null : Instant.parse(time);

@@ -17,7 +17,7 @@ import java.util.List;
  * <p>No frame exceeds the terminal. Machines without a problem are omitted first.
  */
 public record WatchFrames(Colours colours) {
-  /** Narrower terminals get shorter texts. */
+  /** Terminal width below which shorter texts are used. */
   private static final int NARROW_COLUMNS = 60;
 
   private static final int ROLL_LINES_MAX = 3;
@@ -25,7 +25,7 @@ public record WatchFrames(Colours colours) {
   /** Width of a task's first parameter. */
   private static final int TEXT_COLUMNS = 20;
 
-  /** Terminals up to this height show problems but no characters for the machines. */
+  /** Terminal height up to which the row of machine symbols is omitted. */
   private static final int LOW_LINES = 7;
 
   /** The view below the headline. */
@@ -172,13 +172,16 @@ public record WatchFrames(Colours colours) {
     return lines;
   }
 
-  /** Reserves a line for the heading and one for the number of omitted rows. */
+  /**
+   * Returns the rows that fit, reserving one line for the heading and one for the count of omitted
+   * rows.
+   */
   private static List<NodeRow> fitting(List<NodeRow> rows, int room) {
     return rows.size() < room ? rows : rows.subList(0, Math.max(0, room - 2));
   }
 
   private List<String> tasks(List<TaskRow> rows, int columns, int room, Instant now) {
-    // Agents of earlier versions hide nothing.
+    // Filter here too, because older agents do not hide internal tasks.
     List<TaskRow> tasks = rows.stream().filter(row -> !TaskFormatter.isInternal(row)).toList();
     if (tasks.isEmpty()) {
       return List.of("no tasks");

@@ -39,7 +39,10 @@ public final class WhyFormatter {
   /** The document of {@code why outbox}. */
   public record WhyOutbox(List<Waiting> links) {}
 
-  /** A link with pending entries. {@code owed}: the released name of {@code pending}. */
+  /**
+   * A link with pending entries. {@code owed} duplicates {@code pending} under its earlier JSON
+   * name.
+   */
   public record Waiting(
       String name,
       String state,
@@ -108,7 +111,7 @@ public final class WhyFormatter {
                     "It accepts from operators: "
                         + (words.isEmpty() ? "nothing" : String.join(" ", words))));
     lines.all(SharedFormatter.needs(name, why.needs().orElse(List.of())));
-    // Whether the node's last link works for others.
+    // Report whether the node's last link still works for other nodes.
     List<String> others = why.heardThere().orElse(List.of());
     if (gone && why.heardThere().isPresent()) {
       lines.add(

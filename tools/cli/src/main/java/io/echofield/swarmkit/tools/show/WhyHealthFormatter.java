@@ -6,7 +6,7 @@ import io.echofield.swarmkit.api.node.ReadingRow;
 import java.time.Instant;
 import java.util.List;
 
-/** Explains why a node is unwell, what its rules do about it, and what helped before. */
+/** Explains why a node is unhealthy, what its rules do about it, and what helped before. */
 public final class WhyHealthFormatter {
   private WhyHealthFormatter() {}
 

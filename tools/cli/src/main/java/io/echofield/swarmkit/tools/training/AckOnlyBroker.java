@@ -55,7 +55,7 @@ final class AckOnlyBroker {
         client.getOutputStream().write(answer(header, in.readNBytes(length(in))));
       }
     } catch (IOException e) {
-      // The node has stopped; if it has not, the training fails for lack of messages.
+      // The node has stopped. After any other error, training fails because no messages arrive.
     }
   }
 
@@ -69,7 +69,10 @@ final class AckOnlyBroker {
     };
   }
 
-  /** A SUBSCRIBE has its ID, properties, and for each filter a text and one byte of options. */
+  /**
+   * Builds the SUBACK for a SUBSCRIBE, which has a packet ID, properties, and a string and an
+   * options byte per filter.
+   */
   private static byte[] granted(byte[] subscribe) throws IOException {
     DataInputStream in =
         new DataInputStream(new ByteArrayInputStream(subscribe, 2, subscribe.length));
@@ -85,7 +88,7 @@ final class AckOnlyBroker {
     return answer;
   }
 
-  /** The ID of a PUBLISH follows its topic. */
+  /** Builds the PUBACK for a PUBLISH, whose packet ID follows its topic. */
   private static byte[] received(byte[] publish) {
     int id = 2 + ByteBuffer.wrap(publish).getShort();
     return new byte[] {PUBACK, 2, publish[id], publish[id + 1]};

@@ -54,7 +54,7 @@ public final class CommandTraining {
       client.shutdownOutput();
       client.getInputStream().transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
-      // The archive then lacks a few classes.
+      // Harmless: the class archive will only lack a few classes.
     }
   }
 }

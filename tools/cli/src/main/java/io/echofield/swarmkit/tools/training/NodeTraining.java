@@ -47,7 +47,10 @@ public final class NodeTraining {
         });
   }
 
-  /** Halts the process: the classes of an orderly stop would stay in memory for months unused. */
+  /**
+   * Exercises the node, then halts. A clean shutdown would add classes to the archive that stay in
+   * memory unused for months.
+   */
   private static void useAndHalt(AckOnlyBroker broker, Path data) {
     int exit = Exit.FAILED;
     try {
@@ -69,7 +72,10 @@ public final class NodeTraining {
     return RunningAgents.of(Surroundings.ofThisProcess()).find(Optional.empty(), Optional.of(data));
   }
 
-  /** Returns the whole answer. Uses a socket, because a node does not need Java's HTTP client. */
+  /**
+   * Calls the node and returns the raw HTTP response. Uses a plain socket, to keep Java's HTTP
+   * client out of the class archive.
+   */
   private static String call(RunningAgent node, String name, String json) throws IOException {
     String request =
         "POST /v1/%s HTTP/1.0\r\nHost: %s\r\nAuthorization: Bearer %s\r\nContent-Length: %s\r\n\r\n%s"

@@ -1,2 +1,4 @@
-/** The run from which the start script learns which classes a node needs. */
+/**
+ * Training runs that determine which classes the start script puts into the JVM's class archives.
+ */
 package io.echofield.swarmkit.tools.training;

@@ -54,7 +54,7 @@ final class AgentProcess {
   private final Optional<ServiceNotifier> manager;
   private final LastRun lastRun;
 
-  /** Null before the start. Guarded by this object's monitor. */
+  /** The running agent; null before the start. Guarded by {@code this}. */
   private Agent agent;
 
   AgentProcess(Globals globals, AgentFlags flags) {
@@ -73,7 +73,7 @@ final class AgentProcess {
     this.manager = ServiceNotifier.of(System.getenv());
   }
 
-  /** Runs until a signal, a {@code stop} call or, if wanted, the end of standard input. */
+  /** Runs until a signal, a {@code stop} call or, if requested, the end of standard input. */
   int run(boolean untilStdinCloses) {
     StopHook hook = stopOnSignal();
     Optional<Throwable> broken;
@@ -112,7 +112,7 @@ final class AgentProcess {
       Map<String, Object> all = Map.of("removed_links", true);
       String start = StartAdvice.command(globals, loaded.settings());
       document = StartAdvice.in(running.api().call("status", all).document(), start);
-      // Nobody expects this node to keep running.
+      // Stop explicitly, so that peers do not expect this node to keep running.
       ApiAnswer unused = running.api().call("stop", Map.of());
     } finally {
       stop();
@@ -124,7 +124,8 @@ final class AgentProcess {
   }
 
   private synchronized Agent start() {
-    // Opening a store may take the most heap. Nothing may be written below a bare mount point.
+    // Record the run before opening the store, which may need the most heap. Never write below an
+    // unmounted mount point.
     Path data = loaded.settings().dataDir();
     boolean mounted = new FolderDisk(data).missing().isEmpty();
     if (mounted && Files.isDirectory(new NodeFolders(data).store())) {
@@ -138,7 +139,8 @@ final class AgentProcess {
               Optional.of(ChildBroker::new));
       agent.reloadFrom(() -> RequiredSettings.read(flags));
       if (!mounted && Files.exists(ConsentFile.in(data).path())) {
-        // The settings were read before that file's disk was there. A refusal is logged.
+        // The consent file's disk was mounted after the settings were read, so reload. The agent
+        // logs any failure.
         ApiAnswer unused = agent.api().call("agent.reload", Map.of());
       }
       lastRun.begin(System.currentTimeMillis());
@@ -150,7 +152,7 @@ final class AgentProcess {
     }
   }
 
-  /** The sender of a signal gets no answer, so the log has it. */
+  /** Reloads the configuration on SIGHUP and logs the result, since a signal has no reply. */
   private static void reload(Agent running) {
     ApiAnswer answer = running.api().call("agent.reload", Map.of());
     Logger log = LoggerFactory.getLogger(AgentProcess.class);
@@ -218,7 +220,7 @@ final class AgentProcess {
           try {
             System.in.transferTo(OutputStream.nullOutputStream());
           } catch (IOException e) {
-            // An unreadable input counts as ended.
+            // Treat a read error as the end of input.
           }
           end.complete(Optional.empty());
         });

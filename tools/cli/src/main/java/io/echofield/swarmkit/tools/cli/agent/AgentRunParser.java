@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Parses the usual forms of {@code agent run} without picocli: a node runs for months, and would
- * keep 5 MB of that library in memory. Picocli handles every other form and all mistakes.
+ * keep 5 MB of that library in memory. Picocli handles every other form and all usage errors.
  */
 public final class AgentRunParser {
   private static final Set<Flag> WITHOUT_VALUE = EnumSet.of(Flag.INSECURE, Flag.UNPROTECTED_DATA);
@@ -44,7 +44,7 @@ public final class AgentRunParser {
     }
   }
 
-  /** Parses the words and returns whether all of them are plain. */
+  /** Parses the arguments, and returns whether this parser supports all of them. */
   boolean read(List<String> words) {
     int next = 0;
     while (next < words.size()) {

@@ -60,7 +60,7 @@ import picocli.CommandLine.Option;
 public final class DoctorCommand extends Subcommand {
   private static final String LINKS = "link.list";
 
-  /** Calls whose answers the exams read. The archive contains these and more. */
+  /** The agent calls that the diagnoses need. The archive also includes {@link #MORE_CALLS}. */
   private static final List<String> CALLS = List.of("status", "health.show", LINKS, "node.list");
 
   private static final List<String> MORE_CALLS =
@@ -142,7 +142,10 @@ public final class DoctorCommand extends Subcommand {
     return exit;
   }
 
-  /** Ignores a faulty configuration file, because {@link #settings()} reports it. */
+  /**
+   * Returns the running agent, if any. Ignores configuration errors, which {@link #settings()}
+   * reports.
+   */
   private Optional<RunningAgent> running() {
     try {
       return AgentChoice.running(globals);
@@ -238,7 +241,10 @@ public final class DoctorCommand extends Subcommand {
             "agent", verdict, isNew ? "has never run here" : "is not running", "start it", start));
   }
 
-  /** {@code folder}: of the chosen node; empty if its configuration is faulty. */
+  /**
+   * Whether the selected node is the service. {@code folder} is its data folder, or empty if its
+   * configuration is invalid.
+   */
   private boolean isService(Optional<Path> folder) {
     return folder.map(ServiceNode::owns).orElseGet(() -> AgentChoice.meansService(globals));
   }

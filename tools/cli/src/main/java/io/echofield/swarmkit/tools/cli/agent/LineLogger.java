@@ -15,7 +15,7 @@ import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LoggingEventAware;
 
-/** Writes the time, the level and the message to standard error, in UTF-8. Any thread. */
+/** Writes the time, the level and the message to standard error, in UTF-8. Thread-safe. */
 final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware {
   private static final long serialVersionUID = 1;
   private static final int LEVEL_CHARACTERS = 5;
@@ -26,7 +26,7 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
   private final Level least;
   private final boolean traces;
 
-  /** {@code traces}: whether the stack trace of an exception follows its line. */
+  /** Creates a logger. If {@code traces} is set, it also prints the stack traces of exceptions. */
   LineLogger(String name, Level least, boolean traces) {
     this.name = name;
     this.least = least;
@@ -58,7 +58,7 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
     if (traces && cause != null) {
       text += Trace.of(cause);
     }
-    // One call, so that the lines of two threads do not mix.
+    // Write in a single call, so that lines from different threads do not interleave.
     System.err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     System.err.flush();
   }
@@ -97,7 +97,7 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
     return level.toInt() >= least.toInt();
   }
 
-  /** A class of its own, so that only a process that prints a stack trace loads Logback. */
+  /** Formats stack traces. A separate class, so that Logback is loaded only when one is printed. */
   private static final class Trace {
     private Trace() {}
 

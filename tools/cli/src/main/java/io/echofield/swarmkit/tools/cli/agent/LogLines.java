@@ -14,8 +14,8 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * The log of a command: one line for each state change, on standard error, because standard output
- * is for answers.
+ * A minimal SLF4J provider. Logs to standard error, because standard output is reserved for
+ * results.
  *
  * <p>Logback would write the same lines, but keep 200 classes in the memory of every node.
  */
@@ -23,7 +23,10 @@ public final class LogLines implements SLF4JServiceProvider {
   private static final String API_VERSION = "2.0.99";
   private static final String OWN = "io.echofield.swarmkit.";
 
-  /** This library logs an error for each network cable that is unplugged. */
+  /**
+   * Logger prefix of JmDNS, which is silenced because it logs an error whenever a network cable is
+   * unplugged.
+   */
   private static final String SILENCED = "javax.jmdns.";
 
   private final Level ownLevel = Logging.level();

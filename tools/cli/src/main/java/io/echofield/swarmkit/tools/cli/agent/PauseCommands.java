@@ -33,7 +33,7 @@ public final class PauseCommands {
             states.contains("refused") ? Exit.FAILED : Exit.DEGRADED, answer.document());
   }
 
-  /** When a pause ends by itself, and what it is for. */
+  /** The options that set the duration and reason of a pause. */
   private static final class Term {
     @Option(
         names = "--for",
@@ -49,19 +49,22 @@ public final class PauseCommands {
 
     AgentRequest addTo(AgentRequest request) {
       if (span != null) {
-        // The ledger has whole seconds. Rounded down, a short pause would be over already.
+        // The ledger stores whole seconds. Round up, or a short pause would already be over.
         Instant end = Instant.now().plus(span).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
         request.with("until", end.toString());
       }
       return request.with("reason", reason);
     }
 
-    /** Says how the option was read: {@code for 2 h}; empty without an end. */
+    /** Formats the duration, such as {@code for 2 h}; empty for an indefinite pause. */
     String length() {
       return span == null ? "" : " for " + Spans.exact(span.toMillis());
     }
 
-    /** Returns {@code for 2 h, until 18:00}; empty without an end. */
+    /**
+     * Formats the duration and end, such as {@code for 2 h, until 18:00}; empty for an indefinite
+     * pause.
+     */
     String until(String time) {
       if (time.isEmpty()) {
         return "";

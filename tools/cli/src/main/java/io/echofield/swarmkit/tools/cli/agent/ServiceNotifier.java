@@ -24,39 +24,48 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Runs the program {@code systemd-notify}, because Java 17 cannot send to the manager's socket.
  * Sends messages in order, one at a time; only {@link #close} waits for them. If one fails, logs
- * that once and the agent continues. Any thread.
+ * that once and the agent continues. Thread-safe.
  */
 final class ServiceNotifier implements AutoCloseable {
-  /** The manager's socket. */
+  /** Environment variable with the address of the service manager's socket. */
   static final String SOCKET = "NOTIFY_SOCKET";
 
-  /** Microseconds without a keep-alive message after which the manager kills the process. */
+  /**
+   * Environment variable with the watchdog timeout in microseconds, after which the manager kills
+   * the process.
+   */
   static final String WATCHDOG = "WATCHDOG_USEC";
 
-  /** ID of the process that the watchdog watches; if not set, every process of the service. */
+  /**
+   * Environment variable with the PID that the watchdog monitors. If unset, every process of the
+   * service is monitored.
+   */
   static final String WATCHDOG_PID = "WATCHDOG_PID";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServiceNotifier.class);
   private static final String PROGRAM = "systemd-notify";
 
-  /** Gives up a message after this time: the manager does not listen. */
+  /** Timeout for sending one message, in case the manager is not listening. */
   private static final long MESSAGE_MILLIS_MAX = 10_000;
 
-  /** A signal to all processes of the service also ends the program, which is then run again. */
+  /**
+   * Maximum number of attempts per message. A signal to all processes of the service also kills
+   * systemd-notify.
+   */
   private static final int ATTEMPTS_MAX = 3;
 
   private static final int EXIT_BY_SIGNAL = 128;
   private static final int ERROR_BYTES_MAX = 300;
   private static final Pattern MICROS = Pattern.compile("[1-9][0-9]{0,17}");
 
-  // fixed
+  // Set at construction.
   private final String socket;
   private final Optional<Long> feedMicros;
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(
           1, Daemons.named("service-manager"), new ThreadPoolExecutor.DiscardPolicy());
 
-  // used only by the executor's thread
+  // Confined to the executor's thread.
   private boolean failed;
 
   private ServiceNotifier(String socket, Optional<Long> feedMicros) {
@@ -65,7 +74,7 @@ final class ServiceNotifier implements AutoCloseable {
   }
 
   /**
-   * Returns a connection to the manager that these variables name; empty if this process is no
+   * Returns a connection to the manager that these variables name; empty if this process is not a
    * service.
    */
   static Optional<ServiceNotifier> of(Map<String, String> environment) {
@@ -92,7 +101,7 @@ final class ServiceNotifier implements AutoCloseable {
    * Reports that the node accepts commands, and starts the keep-alive messages if the watchdog is
    * on.
    *
-   * @param loop checks that the node's thread works
+   * @param loop checks that the driver thread is responsive
    */
   void ready(String status, Supplier<CompletableFuture<Boolean>> loop) {
     send("READY=1", "STATUS=" + status);
@@ -115,7 +124,7 @@ final class ServiceNotifier implements AutoCloseable {
     Daemons.end(thread, MESSAGE_MILLIS_MAX);
   }
 
-  /** Has no effect after {@link #close}. */
+  /** Queues a message. Has no effect after {@link #close}. */
   private void send(String... assignments) {
     thread.execute(() -> run(List.of(assignments)));
   }
@@ -128,7 +137,7 @@ final class ServiceNotifier implements AutoCloseable {
     failed = fault.isPresent();
   }
 
-  /** Runs the program and returns its error, if any. */
+  /** Runs systemd-notify and returns its error, if any. */
   private Optional<String> fault(List<String> assignments, int attempts) {
     List<String> command = new ArrayList<>(List.of(PROGRAM));
     command.addAll(assignments);

@@ -4,10 +4,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Sends keep-alive messages to a watchdog only while the node's thread works.
+ * Sends keep-alive messages to a watchdog only while the driver thread is responsive.
  *
- * <p>Each tick asks that thread for an answer, and the message follows the answer. While one
- * request is open, it sends no other. One thread calls {@link #tick}.
+ * <p>Each tick pings that thread and sends a keep-alive once it replies. At most one ping is
+ * outstanding. Call {@link #tick} from a single thread.
  */
 final class WatchdogFeeder {
   private final Supplier<CompletableFuture<Boolean>> loop;
@@ -15,7 +15,7 @@ final class WatchdogFeeder {
   private CompletableFuture<?> asked = CompletableFuture.completedFuture(null);
 
   /**
-   * @param loop sends a request to the node's thread; see {@link
+   * @param loop sends a request to the driver thread; see {@link
    *     io.echofield.swarmkit.app.Agent#alive}
    * @param feed sends the keep-alive message. Runs on the thread that brings the answer, and must
    *     not block.

@@ -81,7 +81,7 @@ public final class ConfigAcceptCommand extends Subcommand {
   public Integer call() {
     StoredConsent stored = new StoredConsent(globals);
     if (!stored.file().ofRoot() && AgentChoice.running(globals).isEmpty()) {
-      Settings unused = AgentChoice.settingsOfStopped(globals); // refuses a node without data
+      Settings unused = AgentChoice.settingsOfStopped(globals); // Throws if the node has no data.
     }
     ConsentFile.Content content = changed(stored.before());
     boolean changes = !Stream.of(added, removed, labels, removedLabels).allMatch(List::isEmpty);
@@ -114,7 +114,10 @@ public final class ConfigAcceptCommand extends Subcommand {
     }
   }
 
-  /** Says what was to be removed and was not there, or is still covered by {@code *}. */
+  /**
+   * Returns warnings for removals that had no effect, because the item was absent or is still
+   * covered by {@code *}.
+   */
   private List<String> notRemoved(StoredConsent stored, Consent applied) {
     Stream<String> absent =
         stored.before().consent().lacking(removed).stream()
@@ -138,7 +141,10 @@ public final class ConfigAcceptCommand extends Subcommand {
                 .toList());
   }
 
-  /** Returns what the configuration file adds or overrules, which this command cannot change. */
+  /**
+   * Returns the consent and label settings from the configuration file, which this command cannot
+   * change.
+   */
   private List<Row> configured(ConsentFile file) {
     Map<String, Object> settings =
         ActiveSettings.running(globals)

@@ -120,7 +120,9 @@ public final class ConfigCheckCommand extends Subcommand {
         : ToleratedErrors.refused(RequiredSettings.read(flags)).fold(this::right, this::wrong);
   }
 
-  /** Also asks what a start asks of the data folder, as far as that changes nothing. */
+  /**
+   * Implements {@code --would-start}. Also runs the read-only startup checks on the data folder.
+   */
   private int starts(SettingsResult.Loaded loaded) {
     loaded.file().ifPresent(OwnerProcess::judge);
     NodeFolders folder = new NodeFolders(loaded.settings().dataDir());
@@ -149,11 +151,14 @@ public final class ConfigCheckCommand extends Subcommand {
           && !path.endsWith("echo_config.yaml")
           && ScriptList.isIn(FileText.read(path, SharedText.BYTES_MAX));
     } catch (IOException | InvalidPathException e) {
-      return false; // the usual check reports it
+      return false; // The regular check reports the error.
     }
   }
 
-  /** Needs no node, so actions of other machines are only warnings. So are guessed secrets. */
+  /**
+   * Checks a file for {@code config share} without a node. Unknown actions, which other machines
+   * may have, and suspected secrets are only warnings.
+   */
   private int checkShared() {
     SharedContent content = ShareCommands.Share.content(PathArgument.parse(file));
     List<Action> known = ActionCatalog.builtIn("/");
@@ -185,7 +190,9 @@ public final class ConfigCheckCommand extends Subcommand {
     return report(Exit.OK, document, lines);
   }
 
-  /** Returns the shared texts of the node that uses the file. A draft has no node. */
+  /**
+   * Returns the shared settings of the node that uses the file; none for a draft that no node uses.
+   */
   private List<SharedText> shared(SettingsResult.Loaded own) {
     boolean isDraft = file != null && own.chosen().get("data_dir").origin().equals(Origin.DEFAULT);
     return LatestReadings.shared(own)
@@ -211,7 +218,7 @@ public final class ConfigCheckCommand extends Subcommand {
     lines.addAll(rules.lines());
     OrderSentences.of(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));
     ScheduleCheck.sentences(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));
-    // The worst comes last, where people look first.
+    // Print the most serious warnings last, where users look first.
     List<String> warnings = new ArrayList<>(obstacles);
     warnings.addAll(rules.warnings());
     if (!warnings.isEmpty()) {

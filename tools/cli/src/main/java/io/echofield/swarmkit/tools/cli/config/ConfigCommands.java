@@ -101,7 +101,7 @@ public final class ConfigCommands {
 
     @Override
     public Integer call() {
-      // With -c the user asks for the content of that file, whatever is running.
+      // With -c, show that file's settings even if an agent is running.
       Map<String, Object> document =
           (globals.config().isPresent()
                   ? Optional.<RunningAgent>empty()

@@ -39,11 +39,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * What is known of this machine's health for a configuration file.
+ * The latest health readings of this machine, for evaluating the rules of a configuration file.
  *
- * @param now the rules by these readings; empty if there are none
+ * @param now evaluates rules against the readings; empty if there are no readings
  * @param from the node whose agent took them; empty if they were taken here
- * @param line says where they come from, or how to get some; may be empty
+ * @param line tells the user where the readings come from, or how to get them; may be empty
  */
 record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, String line) {
   static final LatestReadings NONE =
@@ -52,10 +52,10 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
           Optional.empty(),
           "To see which rules are true now, add --now: it runs the checks once.");
 
-  /** An agent that does not answer must not delay the command for long. */
+  /** Timeout for each call. Short, so that an unresponsive agent does not delay the command. */
   private static final int CALL_MILLIS_MAX = 3_000;
 
-  /** After this time no further agent is asked. */
+  /** Time limit for the search. No further agent is queried after it. */
   private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   private static final List<String> ABOUT_RULES = List.of("health.checks.", "remediation.");
@@ -72,7 +72,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
         "");
   }
 
-  /** Asks the running agent that uses the same file. Runs no check. */
+  /** Returns the readings of the running agent that uses the same file. Runs no checks. */
   static LatestReadings ofAgent(SettingsResult.Loaded loaded) {
     return fromAgent(loaded, (calls, settings) -> readings(calls, settings, loaded)).orElse(NONE);
   }
@@ -83,14 +83,17 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
         loaded, (calls, settings) -> Optional.of(SharedText.of(settings.document().get("shared"))));
   }
 
-  /** Asks an agent, whose answer to {@code config.show} is known. */
+  /**
+   * Runs a query on the agent that uses the same file, passing it that agent's {@code config.show}
+   * answer.
+   */
   private static <T> Optional<T> fromAgent(
       SettingsResult.Loaded loaded, BiFunction<AgentCalls, ApiAnswer, Optional<T>> question) {
     RunningAgents known = RunningAgents.of(Surroundings.ofThisProcess());
     Set<RunningAgent> agents =
         new LinkedHashSet<>(known.find(Optional.empty(), Optional.of(loaded.settings().dataDir())));
     if (loaded.file().isPresent()) {
-      // Options may have given it another data folder than the file.
+      // Try all agents, because command-line options may override the file's data folder.
       agents.addAll(known.list());
     }
     long begun = System.nanoTime();
@@ -100,7 +103,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
         .findFirst();
   }
 
-  /** Empty if the agent uses another file. */
+  /** Runs the query on one agent; empty if the agent uses another file. */
   private static <T> Optional<T> ask(
       RunningAgent agent,
       SettingsResult.Loaded loaded,
@@ -111,11 +114,11 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
           ? Optional.empty()
           : question.apply(calls, settings);
     } catch (IOException e) {
-      return Optional.empty(); // it has just ended, or does not answer this user
+      return Optional.empty(); // The agent has just exited, or denies this user access.
     }
   }
 
-  /** Empty if the agent has no readings yet. */
+  /** Returns the agent's readings; empty if it has none yet. */
   private static Optional<LatestReadings> readings(
       AgentCalls calls, ApiAnswer settings, SettingsResult.Loaded loaded) {
     ApiAnswer answer = calls.call("health.show", Map.of());
@@ -129,7 +132,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
         .forEach(one -> used.put(one.text("setting"), one.text("value")));
     String node = health.node();
     String age = TimeText.age(health.time().orElse(""), Instant.now());
-    // Without a time if the machine's clock was not set.
+    // The age is unknown if the machine's clock was not set.
     String line =
         "Based on the readings of " + node + (age.equals("-") ? "." : ", " + age + " ago.");
     boolean isEdited = !aboutRules(used).equals(aboutRules(given(loaded)));
@@ -154,11 +157,11 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
           ? other.isEmpty()
           : !other.isEmpty() && Files.isSameFile(file.get(), Path.of(other));
     } catch (IOException e) {
-      return false; // the agent's file is gone
+      return false; // The agent's file no longer exists.
     }
   }
 
-  /** The settings that differ from the defaults, as {@code config show} has them. */
+  /** Returns the non-default settings, formatted as by {@code config show}. */
   private static SortedMap<String, String> given(SettingsResult.Loaded loaded) {
     SortedMap<String, String> given = new TreeMap<>();
     for (Map.Entry<String, EffectiveSetting> one : loaded.chosen().entrySet()) {
@@ -175,7 +178,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
     return some;
   }
 
-  /** Why checks of the file have no readings, or none that count. */
+  /** Returns, by check name, why a check has no usable readings. */
   private static Map<String, String> silent(
       SettingsResult.Loaded loaded, SortedMap<String, String> used, NodeHealth health) {
     Map<String, String> silent = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the rules of a configuration do, and what they would do at this moment. */
+/** Describes the rules of a configuration, and what they would do now. */
 final class RulesReport {
   private final SettingsResult.Loaded loaded;
   private final LatestReadings latest;
@@ -21,20 +21,20 @@ final class RulesReport {
 
   private final List<Object> rows = new ArrayList<>();
 
-  /** About rules that are not true now, and about those that are. */
+  /** Output lines for rules that do not currently match; {@code acting} has those that do. */
   private final List<String> calm = new ArrayList<>();
 
   private final List<String> acting = new ArrayList<>();
 
-  /** What hinders rules, and what makes them do harm. */
+  /** Problems that keep a rule from working; {@code dangers} has those that make a rule harmful. */
   private final List<String> warnings = new ArrayList<>();
 
   private final List<String> dangers = new ArrayList<>();
 
   /**
-   * Judges the rules.
+   * Evaluates the rules.
    *
-   * @param known warnings that the user gets anyway
+   * @param known warnings that are printed elsewhere and must not be repeated
    */
   RulesReport(SettingsResult.Loaded loaded, LatestReadings latest, List<String> known) {
     this.loaded = loaded;
@@ -68,13 +68,16 @@ final class RulesReport {
         warnings.add(at + would.get().text());
       }
     }
-    // Several rules may share a limit that permits too much.
+    // Report each danger once: several rules may share the same permissive limit.
     told.dangers().stream()
         .filter(why -> dangers.stream().noneMatch(line -> line.endsWith(": " + why)))
         .forEach(why -> dangers.add(at + why));
   }
 
-  /** Returns the rules in sentences, those that are true now last, and what holds for all. */
+  /**
+   * Returns a description of each rule, matching rules last, followed by the common limits and
+   * mode.
+   */
   List<String> lines() {
     List<String> lines = new ArrayList<>(calm);
     lines.addAll(acting);

@@ -93,7 +93,8 @@ public final class ShareCommands {
             .withIf(!content.scripts().isEmpty(), "scripts", content.scripts());
       }
       if (machines.labels().size() > 1 || !machines.names().equals("*")) {
-        // An older agent would share it with all.
+        // Match first, which fails on an older agent: it would ignore the selection and share with
+        // all machines.
         List<String> unused = machines.match(globals);
         machines.addTo(request).effort(AgentRequirement.MANY_MACHINES);
       } else {
@@ -118,7 +119,8 @@ public final class ShareCommands {
       for (ScriptList.Listed script : ScriptList.in(file.toString(), yaml)) {
         Path path = file.resolveSibling(PathArgument.parse(script.path()));
         if (!Files.exists(path)) {
-          // "config shared --text" names the file sync_data as sync-data.
+          // "config shared --text" prints the file name sync_data as sync-data, so look for other
+          // spellings.
           path =
               new ScriptFolder(path.toAbsolutePath().getParent())
                   .find(path.getFileName().toString())
@@ -188,7 +190,10 @@ public final class ShareCommands {
       return request("config.shared").judgedBy(this::judge).print("settings", page);
     }
 
-    /** Does not choose between the scripts of settings for different machines. */
+    /**
+     * Returns the lines of the named script. Fails if it is missing, or differs between groups of
+     * machines.
+     */
     private List<String> scriptLines(AnswerFields answer) {
       Stream<AnswerFields> all = answer.docs("settings").stream().map(one -> one.doc("scripts"));
       List<String> texts =

@@ -28,12 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks files that other nodes exported, and imports them if wanted.
+ * Verifies files that other nodes exported, and optionally imports them.
  *
  * <p>In a folder, an unusable file does not keep the others from being imported.
  */
 record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean inFolder) {
-  /** New entries need a commit, which takes some seconds on a slow and busy card. */
+  /** Uses a long timeout, because committing new entries takes seconds on a slow, busy SD card. */
   private static final AgentRequirement EFFORT =
       new AgentRequirement(Duration.ofSeconds(60), false);
 
@@ -41,7 +41,7 @@ record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean in
    * The result for one file.
    *
    * @param exit exit code for this file alone
-   * @param checked empty if the file is unusable
+   * @param checked the verification result; empty if the file is unusable
    * @param document the row of the answer
    */
   private record Row(
@@ -83,8 +83,8 @@ record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean in
   }
 
   /**
-   * Returns the exit code of the first fault. Files of other swarms beside usable ones are no
-   * fault: a disk may serve several swarms, and a script has nothing to repeat.
+   * Returns the exit code of the first failure. Files of other swarms are ignored unless there are
+   * no others: a disk may serve several swarms, and a retry would not help.
    */
   private static int exit(List<Integer> exits) {
     boolean onlyOthers = exits.stream().allMatch(exit -> exit == Exit.DENIED);
@@ -173,7 +173,8 @@ record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean in
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       return row(new BundleImporter(agent, Optional.empty(), line::at), file);
     } catch (CallRefusal e) {
-      // Any other code is a fault of the node, such as a full disk: it would refuse all files.
+      // Any other exit code means that the node itself failed, as with a full disk, and would
+      // reject every file.
       if (inFolder && (e.exit() == Exit.DENIED || e.exit() == Exit.FAILED)) {
         return Row.unusable(file, e.exit(), e.getMessage(), e.next());
       }

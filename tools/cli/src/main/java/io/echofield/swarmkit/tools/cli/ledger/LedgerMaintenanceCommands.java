@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that check, save, repair and compact a ledger. */
 public final class LedgerMaintenanceCommands {
-  /** One hour: compacting a large ledger takes long. */
+  /** Timeout for compaction: one hour, because a large ledger is slow to compact. */
   private static final int COMPACT_TIMEOUT_MILLIS = 3_600_000;
 
   private LedgerMaintenanceCommands() {}

@@ -17,13 +17,13 @@ import io.echofield.swarmkit.tools.show.ProgressLine;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Opens the ledger of the chosen node, beside its running agent or alone. */
+/** Opens the ledger of the selected node, whether or not its agent is running. */
 final class LedgerOpener {
   private static final String HOLDER = "echofield ledger";
 
   private LedgerOpener() {}
 
-  /** Work on a ledger, which reports its progress to the line. */
+  /** An operation on a ledger that reports its progress. */
   interface Work<T> {
     T run(LedgerMaintenance care, ProgressLine line) throws AgentException;
   }
@@ -73,7 +73,10 @@ final class LedgerOpener {
     return AgentChoice.settingsToWrite(globals);
   }
 
-  /** Asks the agent for the swarm's name, because the entry IDs of an open swarm depend on it. */
+  /**
+   * Opens the ledger of a running agent. Asks the agent for the swarm's name, because the entry IDs
+   * of an open swarm depend on it.
+   */
   private static LedgerMaintenance besideAgent(Globals globals, RunningAgent agent)
       throws AgentException {
     if (!Files.isReadable(agent.dataDir())) {

@@ -12,19 +12,19 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds missing volumes of the exports in a folder. One thread. */
+/** Finds missing volumes of the exports in a folder. Not thread-safe. */
 final class MissingVolumes {
   private static final Pattern FURTHER = Pattern.compile("(.+)\\.([1-9][0-9]{0,8})");
 
   /**
-   * Key: path of the first volume, which may itself be missing. The value is empty for an unusable
-   * file.
+   * The volumes found for each export, keyed by the path of its first volume, which may itself be
+   * missing. An unusable file has an empty value.
    */
   private final Map<Path, SortedMap<Integer, Optional<BundleImporter.Checked>>> exports =
       new TreeMap<>();
 
   /**
-   * A run of missing volumes.
+   * A range of consecutive missing volumes.
    *
    * @param export path of the first volume
    * @param from number of the first missing volume
@@ -39,7 +39,7 @@ final class MissingVolumes {
 
   /** Adds a file; {@code checked} is empty if the file is unusable. */
   void add(Path file, Optional<BundleImporter.Checked> checked) {
-    // Nodes delete files of their own from a travelling stick one by one, so gaps are normal there.
+    // Gaps are normal in an inbox: nodes delete their own files from the USB drive one by one.
     if (BundleFiles.isOfInbox(file)) {
       return;
     }
@@ -51,7 +51,7 @@ final class MissingVolumes {
       put(file, 1, checked);
     } else if (volume == named) {
       put(file.resolveSibling(further.group(1)), named, checked);
-    } // a renamed volume does not tell the names of the others.
+    } // A renamed volume is ignored: the names of the other volumes cannot be derived from it.
   }
 
   static long volume(BundleImporter.Checked checked) {

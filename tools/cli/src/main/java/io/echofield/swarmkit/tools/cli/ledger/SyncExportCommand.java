@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
       "  echofield sync export /media/usb --volume 700M"
     })
 public final class SyncExportCommand extends Subcommand {
-  /** Ends the names of exported files; a number may follow. */
+  /** File name extension of exports. A volume number may follow it. */
   static final String SUFFIX = ".bundle";
 
   @Parameters(
@@ -93,13 +93,16 @@ public final class SyncExportCommand extends Subcommand {
     return print(document.ok(), "files", (doc, colours, now) -> SyncFormatter.exported(doc));
   }
 
-  /** Refuses a read-only file system first: the error of a failed write advises on a full disk. */
+  /**
+   * Rejects a read-only file system early, because the error for a failed write suggests a full
+   * disk.
+   */
   static void requireWritable(Path folder) {
     boolean readOnly;
     try {
       readOnly = Files.getFileStore(folder).isReadOnly();
     } catch (IOException e) {
-      return; // the write itself reports the fault
+      return; // The write itself will report the error.
     }
     if (readOnly) {
       throw new Failure(

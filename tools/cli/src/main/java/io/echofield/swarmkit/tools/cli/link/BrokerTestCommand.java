@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
       "  echofield broker test 'mqtts://me@example.org?password_file=mqtt.pw'"
     })
 public final class BrokerTestCommand extends Subcommand {
-  /** A test sends some messages one after the other, perhaps over a slow line. */
+  /**
+   * Minimum timeout for the test, which sends several messages in sequence, possibly over a slow
+   * link.
+   */
   private static final int MILLIS_MAX = 60_000;
 
   @Parameters(paramLabel = "BROKER", description = "a host, an address or a configured link")
@@ -43,7 +46,10 @@ public final class BrokerTestCommand extends Subcommand {
     return print(BrokerCheck.judged(test()), "findings", LinkFormatter::broker);
   }
 
-  /** A running agent tests the broker itself: its network, proxy and rights may be others. */
+  /**
+   * Runs the test, in the running agent if there is one: its network, proxy and permissions may
+   * differ from this process's.
+   */
   private ApiAnswer test() throws InterruptedException {
     Optional<RunningAgent> running = ActiveSettings.running(globals);
     if (running.isPresent()) {

@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows and sets the addresses that members dial while they are cut off. */
+/**
+ * Shows and sets the fallback addresses that members use when their own links reach no operator.
+ */
 @Command(
     customSynopsis = "echofield link share [URL...] [--replace] [--stop] [-o json]",
     description = {

@@ -9,15 +9,18 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 
-/** Commands about the messages that people get. */
+/** Commands that list and test alert destinations. */
 public final class AlertCommands {
-  /** The agent waits 2 minutes for the destinations, and 1 for the dead man's switch. */
+  /**
+   * Timeout for {@code notices test}. The agent waits 2 minutes for the destinations, and 1 for the
+   * dead man's switch.
+   */
   private static final AgentRequirement TEST =
       new AgentRequirement(Duration.ofSeconds(200), false, true);
 
   private AlertCommands() {}
 
-  /** Also runs if {@code notices} has no subcommand. */
+  /** Lists the alert destinations. Also runs if {@code notices} has no subcommand. */
   @Command(
       customSynopsis = "echofield notices list [-o json]",
       description = {

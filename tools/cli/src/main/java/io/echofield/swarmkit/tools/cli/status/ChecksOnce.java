@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * The results of health checks that ran once in this process, without an agent.
  *
- * @param faults of checks that failed, by their names
+ * @param faults the error of each failed check, by check name
  */
 public record ChecksOnce(Findings found, SortedMap<String, String> faults) {
   /** Extra wait for a check that ends exactly at the deadline. */

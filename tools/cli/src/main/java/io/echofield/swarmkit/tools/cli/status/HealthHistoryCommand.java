@@ -28,10 +28,10 @@ import picocli.CommandLine.Parameters;
       "  echofield health history --on van-2            what happened to van-2"
     })
 public final class HealthHistoryCommand extends Subcommand {
-  /** Fits a small terminal. */
+  /** Number of data points in table output, chosen to fit a small terminal. */
   private static final int TERMINAL_POINTS = 20;
 
-  /** Metered links may be slow. */
+  /** Time to wait for another machine's history. Metered links may be slow. */
   private static final Duration FETCH_WAIT = Duration.ofSeconds(35);
 
   @Parameters(

@@ -19,8 +19,8 @@ record KeyReader(InputStream in, Optional<String> before) implements AutoCloseab
   private static final int WAIT_TENTHS = 2;
 
   /**
-   * Opens the keyboard; {@code typed} is false if the input is no terminal, and then no key ever
-   * comes.
+   * Switches the terminal to single-key input. If {@code typed} is false, the reader never returns
+   * a key.
    */
   static KeyReader open(InputStream in, boolean typed) {
     Optional<String> before = typed ? Stty.run("-g") : Optional.empty();

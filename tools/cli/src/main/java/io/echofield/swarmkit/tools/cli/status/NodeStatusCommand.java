@@ -60,14 +60,14 @@ public final class NodeStatusCommand extends Subcommand {
     }
   }
 
-  /** Returns nothing for an agent of an earlier version. */
+  /** Returns the fleet overview; empty if the agent is too old to provide it. */
   private static Optional<Overview> overview(AgentCalls agent) {
     return Optional.of(agent.call("overview", Map.of()))
         .filter(answer -> !answer.isError())
         .map(answer -> AnswerFields.of(answer).as(Overview.class));
   }
 
-  /** An agent that ended for lack of memory could not say so itself. */
+  /** Prints a hint if the stopped agent ran out of memory, which it could not report itself. */
   private void hintAtMemory(NodeStatus status) {
     if (!status.running() && !status.dataDir().isEmpty()) {
       new LastRun(Path.of(status.dataDir()))

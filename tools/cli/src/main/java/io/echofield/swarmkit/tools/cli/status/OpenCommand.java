@@ -78,7 +78,10 @@ public final class OpenCommand extends Subcommand {
         .print((doc, colours, now) -> lines(doc));
   }
 
-  /** Starts no browser: that would use up the link that is meant for a phone. */
+  /**
+   * Prints a single-use login link. Does not open a browser, which would use up a link meant for a
+   * phone.
+   */
   private int logIn() {
     String user = System.getenv().getOrDefault("SUDO_USER", ThisUser.name());
     boolean withCode = globals.terminal().outIsTerminal() && !print;

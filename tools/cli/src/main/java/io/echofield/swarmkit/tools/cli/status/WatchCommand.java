@@ -49,7 +49,7 @@ public final class WatchCommand extends Subcommand {
   private int changes(AgentCalls agent) throws InterruptedException {
     PrintStream out = globals.terminal().out();
     boolean people = globals.format() == Format.TABLE;
-    // Before the headline, so that no change between the two is lost.
+    // Read the latest event ID before the headline, so that no change in between is lost.
     long last =
         ask(agent, "log.list", Map.of("limit", 1L)).docs("events").stream()
             .mapToLong(event -> event.number("id"))

@@ -31,20 +31,20 @@ final class WatchScreen {
   private static final int CALL_MILLIS_MAX = 3_000;
 
   /**
-   * Switches to the alternate screen without a cursor. {@link #LEAVE} restores the previous
-   * content.
+   * Escape sequence that switches to the alternate screen and hides the cursor. {@link #LEAVE}
+   * undoes it.
    */
   private static final String ENTER = "\u001b[?1049h\u001b[?25l\u001b[H";
 
   private static final String LEAVE = "\u001b[?25h\u001b[?1049l";
 
-  // fixed
+  // Set at construction.
   private final Globals globals;
   private final PrintStream out;
   private final TerminalRedraw drawing;
   private final WatchFrames frames;
 
-  // current content
+  // The state that is currently displayed.
   private View view = View.FLEET;
   private AnswerFields overview = new AnswerFields(Map.of());
   private AnswerFields tasks = new AnswerFields(Map.of());
@@ -96,7 +96,8 @@ final class WatchScreen {
   }
 
   /**
-   * Synchronized with {@link #draw}: after a signal, no frame may overwrite the restored screen.
+   * Restores the terminal. Synchronized with {@link #draw}: after a signal, no frame may overwrite
+   * the restored screen.
    */
   private synchronized void close(KeyReader keys) {
     if (!closed) {

@@ -53,7 +53,7 @@ public class WhyNodeCommand extends Subcommand {
       String step = lost && isOnlyAuthority(agent, health.node()) ? "swarm recover FILE" : removal;
       String forget = "echofield " + step + AgentChoice.nodeOptions(globals);
       WhyNode why = combine(node, health, overview.as(Overview.class).nodes(), forget);
-      // The problems stay as the agent sent them, also with fields that are unknown here.
+      // Pass the problems through unchanged, including fields unknown to this version.
       List<Map<String, Object>> problems =
           overview.docs("problems").stream()
               .filter(problem -> problem.as(ProblemRow.class).nodes().contains(why.node()))
@@ -64,7 +64,7 @@ public class WhyNodeCommand extends Subcommand {
     }
   }
 
-  /** Whether no other member could remove this one. */
+  /** Whether the named member is the only authority, so that no other member can remove it. */
   private static boolean isOnlyAuthority(AgentCalls agent, String name) {
     return AnswerFields.of(agent, "swarm.members").as(MemberList.class).members().stream()
         .filter(MemberRow::authority)
@@ -76,7 +76,7 @@ public class WhyNodeCommand extends Subcommand {
   /**
    * Combines a node's health with its row in the overview.
    *
-   * @param typed its name or key
+   * @param typed the node's name or key, as the user gave it
    */
   private static WhyNode combine(
       String typed, NodeHealth health, List<NodeRow> nodes, String forget) {

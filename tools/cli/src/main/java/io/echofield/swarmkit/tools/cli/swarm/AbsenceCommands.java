@@ -18,20 +18,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that declare a machine away or its problem known, so that nobody is told. */
+/** Commands that suppress alerts by declaring a machine away or acknowledging a problem. */
 public final class AbsenceCommands {
   private static final Duration USUAL = Duration.ofDays(7);
 
-  /** Longer absences are probably a mistake in the year. */
+  /** Maximum length of an absence: 10 years. Anything longer is probably a mistyped year. */
   private static final Duration LONGEST = Duration.ofDays(3_653);
 
   private AbsenceCommands() {}
 
-  /** A command about the machines that its parameter NODE or its options name. */
+  /** Base class for commands that select machines by the parameter NODE or by options. */
   abstract static class OfMachines extends Subcommand {
     @Mixin MachineOptions machines;
 
-    /** For one machine it begins the call that every released agent knows. */
+    /**
+     * Creates the request. For a single machine, uses the {@code node} argument, which all released
+     * agents support.
+     */
     AgentRequest begin(String call) {
       return request(call).withIf(machines.isOne(), "node", machines.names());
     }
@@ -43,7 +46,8 @@ public final class AbsenceCommands {
     }
 
     /**
-     * Adds the parameter NODE, which may be null, and returns the machines as a command names them.
+     * Adds the parameter NODE, if not null, to the selection. Returns the name to use in suggested
+     * commands.
      */
     String named(String node) {
       if (node != null) {
@@ -67,7 +71,10 @@ public final class AbsenceCommands {
     String node;
   }
 
-  /** {@code text}: null for the usual time. {@code ending}: how to end it now. */
+  /**
+   * Parses {@code --until}; null selects the default. {@code ending} is the advice for a time in
+   * the past.
+   */
   private static Instant time(String text, String node, String ending) {
     ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     if (text == null) {

@@ -31,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that print the line with which a machine joins the swarm. */
+/** Commands that create and withdraw invitations to the swarm. */
 public final class InviteCommands {
   private InviteCommands() {}
 
@@ -210,7 +210,10 @@ public final class InviteCommands {
     }
   }
 
-  /** Prints the invitation that the request makes. {@code file}: for its code, or null. */
+  /**
+   * Requests an invitation and prints it. If {@code file} is not null, writes the code there
+   * instead.
+   */
   private static int printed(
       Globals globals, AgentRequest request, Path file, ConsentOptions consent) {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {

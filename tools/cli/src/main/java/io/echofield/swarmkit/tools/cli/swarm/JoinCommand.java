@@ -60,7 +60,9 @@ import picocli.CommandLine.Parameters;
       "  echofield join CODE --link mqtts://broker.example.org  over your own broker"
     })
 public final class JoinCommand extends Subcommand {
-  /** The agent gives up sooner, even on a slow line, and reports the reason. */
+  /**
+   * Timeout for joining. The agent times out sooner, even on a slow link, and reports the reason.
+   */
   private static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofMinutes(10), true);
 
   private static final String FOLDER = "file:";
@@ -97,7 +99,10 @@ public final class JoinCommand extends Subcommand {
 
   @Mixin private ConsentOptions consent = new ConsentOptions();
 
-  /** For {@code echofield-container}. Without a code, the command only applies its options. */
+  /**
+   * Folder in which {@code echofield-container} has the join options recorded. Without a code, the
+   * command only applies its options.
+   */
   @Option(names = "--record-options", hidden = true)
   private Path recordFolder;
 
@@ -189,7 +194,7 @@ public final class JoinCommand extends Subcommand {
     return FOLDER + path.toAbsolutePath().normalize();
   }
 
-  /** Says which links the machine tries while it waits, one after the other. */
+  /** Provides the progress text while joining, cycling through the links being tried. */
   private static final class Tried {
     /** How long each link is shown. */
     private static final long LINK_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -203,7 +208,7 @@ public final class JoinCommand extends Subcommand {
       this.agent = agent;
     }
 
-    /** Returns the text for now. One thread. */
+    /** Returns the current progress text. Not thread-safe. */
     String text() {
       long turn = (System.nanoTime() - begin) / LINK_NANOS;
       if (turn != shown) {

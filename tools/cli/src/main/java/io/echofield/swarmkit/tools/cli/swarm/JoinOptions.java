@@ -28,13 +28,15 @@ import java.util.stream.Stream;
 
 /**
  * Applies the changed options of a container's {@code join} line to a stopped member, without a
- * code or a network. It withdraws only what an earlier line gave.
+ * code or a network. Removes only what an earlier join command added.
  *
- * @param earlier the folder that records the options of that line
+ * @param earlier the folder that records the options of the previous join command
  */
 record JoinOptions(Globals globals, Path earlier) {
 
-  /** Applies consent first, so that a wrong link cannot prevent a withdrawal. */
+  /**
+   * Applies the options. Consent comes first, so that an invalid link cannot prevent revoking it.
+   */
   void apply(ConsentOptions consent, List<String> links) {
     try {
       applyConsent(consent);
@@ -62,7 +64,7 @@ record JoinOptions(Globals globals, Path earlier) {
     StoredConsent stored = new StoredConsent(globals);
     Consent consent = stored.before().consent();
     if (!old.consent().equals(wanted.consent())) {
-      consent = wanted.consent(); // as in a join, --accept names all that is accepted
+      consent = wanted.consent(); // As in a join, --accept replaces all earlier consent.
     }
     SortedMap<String, String> labels = new TreeMap<>(stored.before().labels());
     if (!old.labels().equals(wanted.labels())) {
@@ -79,7 +81,7 @@ record JoinOptions(Globals globals, Path earlier) {
     NodeFolders folders = new NodeFolders(configured.dataDir());
     StoredSettings stored = StoredSettings.read(folders);
     List<String> old = read("links");
-    // Only a join can learn a broker's key, so withdrawn links are remembered for theirs.
+    // Remember removed links too: they hold broker keys, which only a join can obtain.
     List<String> known =
         Stream.concat(stored.links().stream(), read("known").stream()).distinct().toList();
     List<String> links = new ArrayList<>(stored.links());
@@ -97,7 +99,7 @@ record JoinOptions(Globals globals, Path earlier) {
       return;
     }
     StoredSettings changed = stored.withOnly(links);
-    Settings unused = changed.over(configured); // fails now rather than at the start
+    Settings unused = changed.over(configured); // Validate now rather than at the next start.
     write("known", known);
     changed.write(folders);
     write("links", wanted);
@@ -105,8 +107,8 @@ record JoinOptions(Globals globals, Path earlier) {
   }
 
   /**
-   * Adds the key and name of the known link to the same place. A new address without an account is
-   * taken for another address of the swarm's own broker or hub.
+   * Completes a link with the key and name of the known link to the same address. A new address
+   * without an account is assumed to belong to the swarm's own broker or hub.
    */
   private static String completed(String text, List<String> known) {
     StoredLink link = new StoredLink(text);
@@ -123,7 +125,10 @@ record JoinOptions(Globals globals, Path earlier) {
     return moved.text();
   }
 
-  /** Ignores the link's options and user: the files of an earlier line may be gone. */
+  /**
+   * Returns a link's address without its options and user, because files that an earlier command
+   * named may be gone.
+   */
   private static String place(String link) {
     return new StoredLink(link.replaceFirst("://(?:[^/?]*@)?([^?]*).*", "://$1")).place();
   }

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Asks a person before a machine that is in contact is removed. Scripts are never asked. */
+/** Asks for confirmation before a reachable machine is removed. Never prompts in scripts. */
 final class RemovalPrompt {
   private static final int KEY_DIGITS_MIN = 8;
 
@@ -19,8 +19,8 @@ final class RemovalPrompt {
   /**
    * Ends the command if the user declines.
    *
-   * @param members the call that lists them
-   * @param node a name, or the beginning of a key
+   * @param members the request that lists the members
+   * @param node a node name or key prefix
    */
   static void confirm(Globals globals, AgentRequest members, String node) {
     if (!Prompt.isPossible(globals) || globals.isYes() || globals.isDryRun()) {

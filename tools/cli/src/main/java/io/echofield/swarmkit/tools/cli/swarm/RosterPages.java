@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Copies a long roster between an agent and a membership file, where it follows the membership: one
- * line for each page. Earlier releases take these lines for comments.
+ * line for each page. Earlier releases treat these lines as comments.
  *
  * <p>The membership is valid without them. So a failure only leaves {@code roster_complete} false
  * in the answer, with the reason in {@code roster_problem}.
@@ -41,7 +41,7 @@ final class RosterPages {
       file.keepAppended();
       return Answers.with(invited, COMPLETE, true);
     } catch (IOException e) {
-      // A part of the roster would name members that were removed later.
+      // Discard a partial roster: it could list members that were removed later.
       file.dropAppended();
       return Answers.with(invited, PROBLEM, e.getMessage());
     }
@@ -86,7 +86,9 @@ final class RosterPages {
     return answer;
   }
 
-  /** Returns the next line, empty at the end. Cuts one that is longer than any page. */
+  /**
+   * Reads the next line; empty at the end of input. Truncates a line that is longer than any page.
+   */
   private static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     int next = in.read();

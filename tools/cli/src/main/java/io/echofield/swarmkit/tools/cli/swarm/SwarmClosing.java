@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Closes a swarm, after showing which nodes that disconnects.
+ * Turns an open swarm into a closed one, after showing which nodes this disconnects.
  *
  * @param command what the user typed, without global options
  */
 record SwarmClosing(Globals globals, AgentCalls agent, String command) {
-  /** The agent waits up to 30 s for its broker. */
+  /** Timeout for creating or recovering a swarm. The agent waits up to 30 s for its broker. */
   static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofSeconds(45), true);
 
   private static final String CALL = "swarm.create";
@@ -39,7 +39,7 @@ record SwarmClosing(Globals globals, AgentCalls agent, String command) {
   /**
    * Closes the swarm; with {@code --dry-run} only shows the consequences.
    *
-   * @param schema of the answer
+   * @param schema the JSON schema name to put in the answer
    * @return the exit code
    */
   int make(Map<String, Object> arguments, String schema) {

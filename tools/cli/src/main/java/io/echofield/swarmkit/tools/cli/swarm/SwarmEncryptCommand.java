@@ -57,7 +57,7 @@ public final class SwarmEncryptCommand extends Subcommand {
     }
   }
 
-  /** Repeats the call while a member that may still answer is missing. */
+  /** Polls until all reachable members have answered or the wait times out. */
   private ApiAnswer poll(AgentCalls agent) throws InterruptedException {
     long start = System.nanoTime();
     try (ProgressLine line = ProgressDisplay.line(globals)) {

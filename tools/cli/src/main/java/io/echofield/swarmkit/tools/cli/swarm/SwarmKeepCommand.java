@@ -73,7 +73,7 @@ public final class SwarmKeepCommand extends Subcommand {
     }
   }
 
-  /** Returns 0 for {@code all}. */
+  /** Parses the number of tasks to keep. Returns 0 for {@code all}. */
   static long parse(String typed) {
     String digits = typed.replaceAll("[,_]", "");
     long number = digits.matches("[0-9]{1,9}") ? Long.parseLong(digits) : -1;

@@ -17,7 +17,7 @@ import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What the commands that add a task share: where and when it runs. */
+/** Base class of commands that add a task, with the options for where and when it runs. */
 abstract class AddingCommand extends Subcommand {
 
   @Mixin MachineOptions machines;
@@ -55,7 +55,10 @@ abstract class AddingCommand extends Subcommand {
       description = "add it even if its node cannot run it or will refuse it")
   private boolean unchecked;
 
-  /** Refuses options that contradict each other. {@code example}: a roll of this command. */
+  /**
+   * Rejects conflicting machine options. {@code example} shows a valid use of {@code --batch} in
+   * the error.
+   */
   final void checkMachines(String example) {
     if (batch != null && (!machines.isSeveral() || batch < 1)) {
       throw new Failure(
@@ -97,7 +100,7 @@ abstract class AddingCommand extends Subcommand {
     return new AgentRequirement(usual.timeout(), false, onlyRunning);
   }
 
-  /** Lets the agent check the task without adding it, with the same errors. */
+  /** Implements {@code --dry-run}: the agent validates the task without adding it. */
   final int check(AgentRequest check, String what) {
     AnswerFields checked = check.effort(effort(false)).ask();
     notice(checked);

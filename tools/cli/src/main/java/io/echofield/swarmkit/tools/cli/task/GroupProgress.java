@@ -27,8 +27,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Prints the progress of a group: a line for each machine as its task ends, and at last those that
- * have not ended. On a terminal, the machines that are at work show live below these lines.
+ * Prints the progress of a group: one line per machine as its task ends, and finally the unfinished
+ * ones. On a terminal, active machines are shown live below these lines.
  */
 final class GroupProgress {
   private static final List<ReportedStatus> OPEN =
@@ -56,7 +56,7 @@ final class GroupProgress {
   /**
    * Shows an answer of {@code task.show} while the group runs.
    *
-   * @param explains whether to say, without a terminal, what holds machines back
+   * @param explains whether to print why machines are waiting, if there is no live display
    */
   void show(TaskShow answer, boolean explains) {
     silence.update(answer.allMachines());
@@ -73,7 +73,7 @@ final class GroupProgress {
           open.stream()
               .filter(one -> one.id().or(one::transfer).isPresent() && !one.text().isEmpty())
               .map(one -> one.node() + ": " + one.text());
-      // Other next steps can wait for the summary.
+      // Suggest only an approval now. Other next steps appear in the summary.
       Stream<String> approval =
           answer.task().next().stream().filter(next -> next.startsWith("echofield task approve "));
       HintPrinter.print(
@@ -85,7 +85,8 @@ final class GroupProgress {
   }
 
   /**
-   * Prints the rest and the summary; returns 0 if all are done, 2 if some only wait, and else 1.
+   * Prints the remaining machines and the summary. Returns 0 if all are done, 2 if some are pending
+   * and none failed, and otherwise 1.
    */
   int end(ApiAnswer last) {
     TaskShow answer = AnswerFields.of(last).as(TaskShow.class);

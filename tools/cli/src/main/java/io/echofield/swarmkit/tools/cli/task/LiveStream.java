@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
  * Prints one stream of a command: first what arrives live, and then the rest of its final output.
  */
 final class LiveStream {
-  /** An overlap of live output and the end of a cut output is recognised by so many characters. */
+  /**
+   * Number of characters compared to find where live output overlaps the tail of truncated output.
+   */
   private static final int OVERLAP_CHARS = 1_024;
 
   private final RemoteStream target;
@@ -38,7 +40,10 @@ final class LiveStream {
     }
   }
 
-  /** Standard error and cut output are stored as text, without the bytes that are no UTF-8. */
+  /**
+   * Returns the part of the final output not yet printed. Compares text, because standard error and
+   * truncated output are stored without invalid UTF-8 bytes.
+   */
   private static String rest(String printed, String all) {
     int gap = all.indexOf(CommandOutput.GAP);
     if (all.startsWith(printed)) {

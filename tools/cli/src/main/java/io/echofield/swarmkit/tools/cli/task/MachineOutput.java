@@ -17,7 +17,7 @@ import java.util.UUID;
 public final class MachineOutput {
   private static final long PAUSE_MILLIS = 250;
 
-  /** {@link #printSoFar} waits for so many pauses. */
+  /** Number of times that {@link #printSoFar} polls for more output. */
   private static final int LOOKS_MAX = 8;
 
   private final Globals globals;
@@ -30,7 +30,7 @@ public final class MachineOutput {
   private long offset;
   private boolean isLimited;
 
-  /** {@code prefix}: of each line; empty for none. */
+  /** Creates a printer that starts each line with {@code prefix}, which may be empty. */
   MachineOutput(Globals globals, TaskWait calls, String prefix) {
     this.globals = globals;
     this.calls = calls;
@@ -71,7 +71,8 @@ public final class MachineOutput {
   }
 
   /**
-   * Prints the rest, and returns the outcome. It is a failure if other output was printed before.
+   * Prints the remaining output and returns the outcome. Reports an error if the live output came
+   * from another attempt.
    */
   RunOutcome finish(RunOutcome result) {
     CommandOutput all = result.output();

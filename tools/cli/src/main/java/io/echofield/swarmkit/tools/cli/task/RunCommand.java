@@ -61,7 +61,7 @@ public final class RunCommand extends AddingCommand {
   private static final Duration EXPIRES_USUAL = Duration.ofHours(1);
   private static final String EXAMPLE = "run --all --batch 10 -- uptime";
 
-  /** Java puts it in place of the bytes of an argument that are no UTF-8. */
+  /** The character that Java substitutes for invalid UTF-8 in an argument. */
   private static final char UNDECODED = 0xFFFD;
 
   @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "a program and its arguments")
@@ -79,7 +79,10 @@ public final class RunCommand extends AddingCommand {
   @Option(names = "--no-wait", description = "only add the task, and print its ID")
   private boolean detached;
 
-  /** Otherwise the {@code -h} of {@code df -h} would be an option of this program. */
+  /**
+   * Stops option parsing at the remote command, so that the {@code -h} of {@code df -h} is passed
+   * on.
+   */
   @Spec
   void leaveArgumentsToTheCommand(CommandSpec spec) {
     spec.parser().stopAtPositional(true);
@@ -125,7 +128,8 @@ public final class RunCommand extends AddingCommand {
               ? print(answer, (doc, colours, now) -> TaskFormatter.added(doc.as(TaskAdded.class)))
               : new RunReport(globals, agent, added.as(TaskAdded.class).id().orElse("")).untilEnd();
       if (!isInputSettled) {
-        boolean unused = RunInput.warnIfIgnored(globals); // a slow program has written since
+        // Check again: a slow program may have written input in the meantime.
+        boolean unused = RunInput.warnIfIgnored(globals);
       }
       return exit;
     }

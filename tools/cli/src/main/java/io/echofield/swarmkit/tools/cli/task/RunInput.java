@@ -59,7 +59,7 @@ final class RunInput {
       }
       return hasData;
     } catch (IOException e) {
-      return false; // it is closed
+      return false; // Standard input is closed.
     }
   }
 
@@ -67,12 +67,15 @@ final class RunInput {
     return bytes.isEmpty();
   }
 
-  /** Returns a parameter with which a task can be checked before the upload. */
+  /** Returns a placeholder input parameter, for validating the task before the upload. */
   String forCheck() {
     return new CommandInput(Bytes.ofHex("0".repeat(64)), bytes.size(), false).text();
   }
 
-  /** Gives the agent its copy, and returns the task's parameter. {@code metered}: such machines. */
+  /**
+   * Uploads the input to the agent and returns the task parameter that refers to it. {@code
+   * metered} lists the targets on metered links.
+   */
   String upload(AgentCalls agent, List<String> metered) {
     boolean paid =
         bytes.size() > Transfer.UNASKED_BYTES_MAX

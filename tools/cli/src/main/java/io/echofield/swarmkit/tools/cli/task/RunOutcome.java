@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * How a command of {@code echofield run} has ended on one machine.
  *
- * @param id of its task; empty if a roll has not come to the machine
- * @param exitCode empty unless the command ran and ended by itself
+ * @param id the task ID; empty if the rollout has not reached the machine
+ * @param exitCode the exit code; empty unless the command ran and exited on its own
  * @param error why it has no exit code, or why its output is incomplete
  */
 record RunOutcome(
@@ -21,7 +21,7 @@ record RunOutcome(
     CommandOutput output,
     Optional<String> error) {
 
-  /** Whether it may still run, because its machine is away. */
+  /** Whether the command is still waiting or running, as on an offline machine. */
   boolean isOpen() {
     return status == ReportedStatus.WAITING || status == ReportedStatus.RUNNING;
   }

@@ -31,10 +31,13 @@ import java.util.concurrent.TimeUnit;
 final class RunOutput {
   private static final long PAUSE_MILLIS = 100;
 
-  /** The end of a task may overtake its result. */
+  /** Maximum number of polls for a task's result, which may arrive after its final status. */
   private static final int RESULT_LOOKS_MAX = 50;
 
-  /** After a restart, a machine's result may arrive before the beacon that shows a way to it. */
+  /**
+   * Maximum wait for a machine that appears offline. After a restart, its result may arrive before
+   * its first beacon.
+   */
   private static final long RETURN_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
 
   private final long startNanos = System.nanoTime();
@@ -47,7 +50,7 @@ final class RunOutput {
   /** Whether the machine seemed away when its output was requested. */
   private boolean wasAway;
 
-  /** Why the transfer brings nothing. */
+  /** The reason why the output cannot be transferred, if any. */
   private Obstacle obstacle = Obstacle.UNKNOWN;
 
   /** Asks the machine for the output of a task that has ended, if that is needed. */
@@ -108,14 +111,15 @@ final class RunOutput {
     boolean isAway = waits.equals(Optional.of(Obstacle.AWAY));
     boolean mayReturn = isAway && System.nanoTime() - startNanos < RETURN_NANOS_MAX;
     boolean moves = fetched.isOpenTransfer() && (waits.isEmpty() || mayReturn);
-    // A machine that seemed away at first has just returned, and the user was told so.
+    // Report no change for a machine that seemed offline at first: its return was already
+    // announced.
     if (!wasAway && (moves || fetched.stored())) {
       silence.update(known.node().orElse(""), !isAway);
     }
     return moves;
   }
 
-  /** Waits for the transfer as long as it moves, and cancels it otherwise. */
+  /** Waits for the transfer while it can make progress, and cancels it otherwise. */
   private void await(String id) {
     TaskOutput fetched = output(id);
     while (moves(fetched)) {

@@ -36,13 +36,16 @@ import java.util.stream.Stream;
 
 /**
  * Waits for the tasks of {@code echofield run}, and prints the output of each as it arrives.
- * Standard output gets nothing but what the commands wrote to theirs.
+ * Standard output receives only the commands' own standard output.
  */
 public final class RunReport {
-  /** Shorter commands need no live output, and the lines of each machine stay together. */
+  /**
+   * Delay before live output starts. For shorter commands, this keeps each machine's lines
+   * together.
+   */
   private static final long LIVE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
-  /** How long the exit code is still awaited after the reader of a pipe has left. */
+  /** Maximum wait for the exit code after the output pipe was closed. */
   private static final long UNREAD_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
   private final Globals globals;
@@ -50,7 +53,7 @@ public final class RunReport {
   private final TaskWait wait;
   private final SortedMap<String, RunOutcome> results = new TreeMap<>(NaturalOrder.NAMES);
 
-  // by the prefix of their lines
+  // Both maps are keyed by a machine's line prefix.
   private final Map<String, MachineOutput> outputs = new HashMap<>();
   private final Map<String, Long> runningSinceNanos = new HashMap<>();
 
@@ -74,7 +77,7 @@ public final class RunReport {
         .map(task -> new RunReport(globals, agent, task.id()).untilEnd());
   }
 
-  /** Returns the exit code. */
+  /** Prints output until the command ends, and returns the exit code. */
   int untilEnd() {
     String stop =
         "This ends only the wait. To stop the command: echofield task cancel " + Lists.shortId(id);
@@ -101,7 +104,7 @@ public final class RunReport {
         globals, new ApiAnswer(exit, document), "machines", (doc, colours, now) -> List.of());
   }
 
-  /** Returns whether anybody still reads the output. */
+  /** Prints new output. Returns false once the output pipe has been closed for too long. */
   private boolean printNews(TaskShow task) {
     if (task.machines().isEmpty() && task.row().status() == ReportedStatus.RUNNING) {
       printLive("", id);
@@ -137,7 +140,10 @@ public final class RunReport {
     return printed;
   }
 
-  /** Incomplete output is no failure if the reader did not want all of it. */
+  /**
+   * Whether the command succeeded. Incomplete output is not a failure if the reader closed the
+   * pipe.
+   */
   private boolean isGood(RunOutcome result) {
     return result.isGood()
         || (result.exitCode().equals(Optional.of(0)) && globals.terminal().readerHasLeft());
@@ -204,7 +210,9 @@ public final class RunReport {
         : Exit.FAILED;
   }
 
-  /** Each line begins with its machine, so that grep and sort work on the whole fleet. */
+  /**
+   * Returns the machine name that prefixes each line, so that grep and sort work across the fleet.
+   */
   private static String prefix(TaskShow group, String node) {
     int width = group.allMachines().stream().mapToInt(one -> one.node().length()).max().orElse(0);
     return Table.printable(node) + ":" + " ".repeat(width - node.length() + 1);

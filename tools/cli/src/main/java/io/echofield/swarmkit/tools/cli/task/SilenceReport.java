@@ -8,22 +8,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Says on standard error when a machine that a command waits for falls silent, and when it is back.
- */
+/** Reports on standard error when an awaited machine becomes unreachable, and when it is back. */
 public final class SilenceReport {
   private final Globals globals;
   private final Runnable clearProgress;
   private final Set<String> seen = new HashSet<>();
   private final Set<String> silent = new HashSet<>();
 
-  /** {@code clearProgress}: runs before each line. */
+  /** Creates a report that runs {@code clearProgress} before printing each line. */
   public SilenceReport(Globals globals, Runnable clearProgress) {
     this.globals = globals;
     this.clearProgress = clearProgress;
   }
 
-  /** Prints a line if this is news. */
+  /** Prints a line if the node's reachability has changed. */
   public void update(String node, boolean reachable) {
     if (reachable ? silent.remove(node) : silent.add(node)) {
       clearProgress.run();
@@ -31,7 +29,10 @@ public final class SilenceReport {
     }
   }
 
-  /** The same for a group, which does not wait for machines that were away from the start. */
+  /**
+   * Updates all machines of a group. Skips those that were offline from the start, since a group
+   * does not wait for them.
+   */
   void update(List<Machine> machines) {
     for (Machine one : machines) {
       // The end of a task may arrive before its machine's beacon.

@@ -123,7 +123,7 @@ public final class TaskAddCommand extends AddingCommand {
   }
 
   private AgentRequest task(String call) {
-    // People type the name of the script's file.
+    // Users often type the script's file name, which may contain underscores.
     return task(call, action.replace('_', '-'), parameters, exclusive);
   }
 

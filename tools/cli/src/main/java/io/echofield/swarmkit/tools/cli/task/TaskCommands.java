@@ -112,7 +112,9 @@ public final class TaskCommands {
       return printPages(request.judgedBy(this::judge), "tasks", this::lines);
     }
 
-    /** JSON has all tasks. To name an action is to ask for its tasks. */
+    /**
+     * Whether to hide internal tasks. JSON output, {@code --all} and {@code --action} include them.
+     */
     private boolean hidesInternal() {
       return globals.format() == Format.TABLE && !all && action == null;
     }
@@ -142,7 +144,10 @@ public final class TaskCommands {
           .toList();
     }
 
-    /** Agents of earlier versions hide nothing. Most commands fetch their output, by a task. */
+    /**
+     * Whether to list a task. Also filters here, because older agents hide nothing and most remote
+     * commands add a task that fetches their output.
+     */
     private boolean isShown(TaskRow task) {
       boolean isFetched =
           task.action().equals(TransferKind.OUTPUT.action().text())
@@ -210,7 +215,7 @@ public final class TaskCommands {
     /**
      * Changes the task.
      *
-     * @param change word for {@code --dry-run}: {@code cancel}
+     * @param change the verb for {@code --dry-run}, such as {@code cancel}
      * @param done text for the result, which precedes the ID
      */
     final int change(AgentRequest request, String change, String done) {

@@ -33,14 +33,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Waits for the end of a task or a group. Its result goes to standard output, and what it waits for
- * to standard error. The task does not depend on this command.
+ * Waits for a task or group to end. Prints the result to standard output and the reasons for
+ * waiting to standard error. The task continues if this command exits.
  */
 public final class TaskWait {
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
-  /** The pause while output may appear. */
+  /** Polling interval while live output may arrive. */
   private static final long LIVE_PAUSE_MILLIS = 250;
 
   private final Globals globals;
@@ -54,7 +54,10 @@ public final class TaskWait {
     this(globals, agent, id, Duration.ofMinutes(2));
   }
 
-  /** {@code restart}: longest wait for an agent that has stopped; the task may be its upgrade. */
+  /**
+   * Creates a waiter that allows a stopped agent {@code restart} to come back, since the task may
+   * be its upgrade.
+   */
   public TaskWait(Globals globals, AgentCalls agent, String id, Duration restart) {
     this.restart = restart;
     this.agent = agent;
@@ -63,7 +66,10 @@ public final class TaskWait {
     this.silence = new SilenceReport(globals, () -> {});
   }
 
-  /** Returns the exit code: 0 only if the task, or every task of the group, is done. */
+  /**
+   * Waits for the task or group to end and prints its result. Returns the exit code: 0 only if the
+   * task, or every task of the group, is done.
+   */
   public int untilEnd() {
     ApiAnswer first = ask("task.show");
     return read(first).machines().isPresent()
@@ -88,7 +94,7 @@ public final class TaskWait {
   /**
    * Waits as long as {@link #untilEnd}, but leaves it to the caller to print each state.
    *
-   * @param shown returns false to end the wait early
+   * @param shown receives each state, and returns false to end the wait early
    */
   TaskShow follow(Predicate<TaskShow> shown) {
     Predicate<TaskShow> ends = task -> !shown.test(task) || hasEnded(task);
@@ -130,7 +136,8 @@ public final class TaskWait {
   }
 
   /**
-   * Like {@link #untilEnd} for a group. {@code shown} adds to each answer, by the current agent.
+   * Like {@link #untilEnd}, for a group. {@code shown} may extend each answer using the current
+   * agent connection.
    */
   public int untilGroupEnds(BiFunction<AgentCalls, ApiAnswer, ApiAnswer> shown) {
     return untilGroupEnds(ask("task.show"), shown);
@@ -144,7 +151,7 @@ public final class TaskWait {
         pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
       TaskShow group = read(shown.apply(agent, answer));
       progress.show(group, pause == PAUSE_MILLIS_MAX);
-      // Each answer costs the agent a read of every task.
+      // Poll large groups less often: the agent reads every task for each answer.
       sleep(pause + group.allMachines().size());
       answer = ask("task.show");
     }
@@ -170,7 +177,7 @@ public final class TaskWait {
       if (ends.test(task)) {
         return answer;
       }
-      // A task that ends within a second needs no word about its steps.
+      // Print reasons only after about a second, so that quick tasks stay quiet.
       if (pause == PAUSE_MILLIS_MAX
           && !task.row().code().equals(TaskCode.HOLDER_ABSENT.word())
           && !reasons.apply(task).equals(told)) {
@@ -196,7 +203,7 @@ public final class TaskWait {
       silence.update(node, !row.code().equals(TaskCode.HOLDER_ABSENT.word()));
     } else if (System.nanoTime() - presenceNanos
         >= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS_MAX)) {
-      // The code of a waiting task names only its first obstacle.
+      // Query reachability separately: a waiting task's code reports only the first reason.
       presenceNanos = System.nanoTime();
       silence.update(node, !isSilent(node));
     }
@@ -241,7 +248,7 @@ public final class TaskWait {
     return call(call, Map.of("id", id));
   }
 
-  /** Like {@link #ask(String)}, about something else. */
+  /** Like {@link #ask(String)}, with arbitrary arguments. */
   AnswerFields ask(String call, Map<String, Object> arguments) {
     return AnswerFields.of(call(call, arguments));
   }

@@ -42,8 +42,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Asks one machine for something and waits until it is here. The task does not depend on the
- * command: {@code task output} collects it later.
+ * Fetches a file, log or report from one machine and waits for it. The task continues if the
+ * command exits; {@code task output} collects the result later.
  */
 final class Fetch implements AutoCloseable {
 
@@ -51,22 +51,25 @@ final class Fetch implements AutoCloseable {
   private static final long PAUSE_MILLIS_MAX = 1_000;
   private static final int READ_ID_DIGITS = 8;
 
-  /** After so many looks, the user learns that the command need not stay. */
+  /** Number of polls after which a hint says that the wait can safely be interrupted. */
   private static final int HINT_LOOKS = 12;
 
   private final Globals globals;
   private final TransferOptions options;
   final AgentCalls agent;
 
-  /** Takes an answer of {@code task.output} for a transfer that is done; returns the exit code. */
+  /** Handles the {@code task.output} answer of a completed transfer, and returns the exit code. */
   interface Arrival {
     int take(TaskOutput output);
   }
 
-  /** Where the command was to save its file. */
+  /** The local path for the fetched file, as shown in hints. */
   Optional<String> destination = Optional.empty();
 
-  /** Whether a listing is only the first step, so that collecting it later brings no files. */
+  /**
+   * Whether listings are only a step towards fetching files, so that collecting one later would
+   * fetch no files.
+   */
   boolean listsForFiles;
 
   private boolean foundFolder;
@@ -77,7 +80,7 @@ final class Fetch implements AutoCloseable {
     this.agent = globals.agent(AgentRequirement.RUNNING);
   }
 
-  /** Returns a path on another machine without repeated slashes, dots and a last slash. */
+  /** Normalises a remote path by removing repeated slashes, "." segments and a trailing slash. */
   static String plainPath(String typed) {
     return typed.replaceAll("/(\\.?/)+", "/").replaceFirst("(?<=.)/\\.?$", "");
   }
@@ -86,7 +89,7 @@ final class Fetch implements AutoCloseable {
     return AnswerPrinter.check(agent.call(name, arguments));
   }
 
-  /** Adds the task, or continues with an equal one that is open, and waits for it. */
+  /** Adds the transfer task, or reuses an identical open one, and waits for it. */
   int run(TransferKind kind, String node, Map<String, String> given, Arrival arrival) {
     if (MachineChoice.isSeveral(node)) {
       throw new Failure(
@@ -131,14 +134,20 @@ final class Fetch implements AutoCloseable {
     return parameters;
   }
 
-  /** Deletes the node's copy of a saved file. While the task is open, it would be fetched again. */
+  /**
+   * Deletes the node's copy of a saved file, but only if the task is done: an open task would fetch
+   * it again.
+   */
   void forget(TaskOutput output) {
     if (output.status() == ReportedStatus.DONE) {
       AnswerFields unused = call("file.forget", Map.of("id", output.id()));
     }
   }
 
-  /** {@code own}: whether this command has asked for it, and so may cancel it. */
+  /**
+   * Waits for a transfer and returns the exit code. If {@code own} is set, this command requested
+   * it and may cancel it.
+   */
   int await(String id, boolean own, Arrival arrival) {
     TaskOutput output = follow(id);
     if (own) {
@@ -185,7 +194,10 @@ final class Fetch implements AutoCloseable {
     return output;
   }
 
-  /** Returns whether a fetch has found a folder, which should not stay in lists as a failure. */
+  /**
+   * Cancels the task if its path turned out to be a folder, so that it is not listed as failed.
+   * Returns whether it did.
+   */
   boolean cancelIfFolder(TaskOutput output) {
     boolean isFolder =
         output
@@ -203,7 +215,10 @@ final class Fetch implements AutoCloseable {
     return isFolder;
   }
 
-  /** Returns false with a hint if the transfer still waits, and throws if it has failed. */
+  /**
+   * Whether the transfer is complete. Prints a hint if it is still waiting, and throws if it
+   * failed.
+   */
   boolean hasArrived(TaskOutput output, boolean own) {
     if (isHere(output)) {
       return true;
@@ -221,7 +236,10 @@ final class Fetch implements AutoCloseable {
     return true;
   }
 
-  /** Whether all has arrived, although the machine left before it could end the task. */
+  /**
+   * Whether all data has arrived, although the machine disconnected before it could finish the
+   * task.
+   */
   private static boolean isHere(TaskOutput output) {
     return (output.hasFile() || output.stored())
         && output.transfer().map(Fetch::hasStalled).orElse(true);
@@ -239,7 +257,10 @@ final class Fetch implements AutoCloseable {
     hint("The task continues if you press Ctrl-C. Later: " + later(transfer));
   }
 
-  /** A line that breaks while the bytes flow is usually back soon, so the command stays. */
+  /**
+   * Whether to keep waiting. A link that drops mid-transfer is usually back soon, so that does not
+   * end the wait.
+   */
   private boolean isUnderWay(TransferRow transfer) {
     if (transfer.waits().isEmpty()) {
       return transfer.status().isUnfinished();
@@ -294,7 +315,7 @@ final class Fetch implements AutoCloseable {
     String node = transfer.node();
     String reason = transfer.reason().orElse(transfer.status().word());
     Cause cause = TransferTexts.cause(reason);
-    // Release 3775dedd misses the path of a file in the request for a listing.
+    // Earlier releases treat a listing request as a file request without a path.
     if (!transfer.fetchesFile() && cause == Cause.BAD_PATH) {
       return cannotList(node);
     } else if (cause == Cause.FOLDER || cause == Cause.CANCELLED_AS_FOLDER) {
@@ -321,7 +342,8 @@ final class Fetch implements AutoCloseable {
   }
 
   /**
-   * Prints the text of an answer of {@code task.output}. Only a terminal gets it without its codes.
+   * Prints the text of an answer of {@code task.output}. Strips escape codes if the output is a
+   * terminal.
    */
   int print(TaskOutput output) {
     if (output.transfer().isPresent() && !output.stored()) {

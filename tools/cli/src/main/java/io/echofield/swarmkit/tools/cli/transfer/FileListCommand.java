@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
 public final class FileListCommand extends Subcommand {
   private static final int FILES_MAX = 20;
 
-  /** Further machines in one state are only counted. */
+  /** Maximum number of machines named for a file. Above it, machines are counted by state. */
   private static final int NAMES_MAX = 8;
 
   private static final DateTimeFormatter MODIFIED =

@@ -151,7 +151,7 @@ public final class FilePutCommand extends Subcommand {
     }
   }
 
-  /** Returns the machines of a put, with the way to each. */
+  /** Checks a put, and returns its target machines with the route to each. */
   public static FileCheck check(Globals globals, AgentCalls agent, AgentRequest call, String path) {
     AgentRequest put = call.with("action", TransferKind.PUT.action().text());
     AnswerFields checked = put.with("params", Map.of(Transfer.PATH, path)).ask(agent);
@@ -191,7 +191,10 @@ public final class FilePutCommand extends Subcommand {
     }
   }
 
-  /** Returns the path on the other machines. Each may still find that --to {@link #mayNameFile}. */
+  /**
+   * Returns the destination path. A receiver may still treat --to as the file itself; see {@link
+   * #mayNameFile}.
+   */
   private String pathOf(Path file) {
     String own = String.valueOf(file.getFileName());
     int dot = own.lastIndexOf('.');
@@ -209,7 +212,7 @@ public final class FilePutCommand extends Subcommand {
         && !pathOf(files.get(0)).equals(Fetch.plainPath(folder));
   }
 
-  /** Says what happens to a --to that looks like a file. */
+  /** Prints how --to will be interpreted, if it looks like a file name. */
   private void explainTarget(FileCheck checked) {
     String last = AcceptedFolders.nameOf(folder);
     boolean hasOwnName = last.equals(String.valueOf(files.get(0).getFileName()));
@@ -247,7 +250,10 @@ public final class FilePutCommand extends Subcommand {
     }
   }
 
-  /** Only warns, because the owner may accept the folder before the file arrives. */
+  /**
+   * Warns if a machine does not accept the folder. Not an error: its owner may accept it before the
+   * file arrives.
+   */
   private void warnOfMissingConsent(FileCheck checked) {
     List<FileCheck.Machine> lacking =
         checked.machines().stream().filter(one -> one.acceptsOnly().isPresent()).toList();
@@ -272,7 +278,7 @@ public final class FilePutCommand extends Subcommand {
     try {
       return FileAccess.modeForCopy(file);
     } catch (IOException e) {
-      return FileAccess.PRIVATE; // reading it will fail with the reason
+      return FileAccess.PRIVATE; // Reading the file will fail later and report the reason.
     }
   }
 
@@ -312,7 +318,7 @@ public final class FilePutCommand extends Subcommand {
     return new Put(added.id().orElseThrow(), pathOf(file));
   }
 
-  /** Gives the node its copy, and returns the parameters of the task. */
+  /** Uploads a file to the local agent, and returns the task parameters. */
   public static Map<String, String> upload(
       Globals globals, AgentCalls agent, Path file, String path, boolean paid) {
     try (FileChannel channel = FileChannel.open(file);
@@ -336,7 +342,7 @@ public final class FilePutCommand extends Subcommand {
     return exits.contains(Exit.FAILED) ? Exit.FAILED : Collections.max(exits);
   }
 
-  /** Acknowledges the failures that it has printed, so that they raise no alert. */
+  /** Waits for one put. Acknowledges the failures that it prints, so that they raise no alert. */
   private int await(AgentCalls agent, String id) {
     TaskWait task = new TaskWait(globals, agent, id);
     int exit = task.untilEnd();
@@ -360,7 +366,7 @@ public final class FilePutCommand extends Subcommand {
             .with("about", Acknowledgement.task(new TaskId(Bytes.ofHex(task)).key()))
             .with("until", Documents.time(until))
             .with("reason", "shown by file put --wait");
-    ApiAnswer unused = agent.call("ack", ack); // if that fails, there is an alert
+    ApiAnswer unused = agent.call("ack", ack); // Ignore errors: at worst an alert is sent.
   }
 
   private int print(List<Put> added, List<String> names) {

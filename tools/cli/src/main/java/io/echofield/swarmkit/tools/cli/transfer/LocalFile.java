@@ -30,13 +30,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The place on this machine where a fetched file is saved. Its name means what it means to cp. */
+/** The local destination of a fetched file. Paths are interpreted as by cp. */
 public record LocalFile(Globals globals, Path file) {
   static final Path OUTPUT = Path.of("-");
 
   private static final int UNDECODED = 0xFFFD;
 
-  /** Returns a name as typed, even if it looks like a variable; only ~ is replaced. */
+  /** Parses a path literally, expanding only a leading ~ and no variables. */
   public static Path path(String typed) {
     boolean isHome = (typed + "/").startsWith("~/") && !new File(typed).exists();
     Path path = isHome ? Path.of(PathArgument.parse("~") + typed.substring(1)) : Path.of(typed);
@@ -44,7 +44,8 @@ public record LocalFile(Globals globals, Path file) {
   }
 
   /**
-   * Java replaces the bytes of an argument that are no UTF-8. The folder's entry still has them.
+   * Recovers a file name with invalid UTF-8 from its directory entry, since Java replaces such
+   * bytes in arguments.
    */
   private static Path withItsBytes(Path path) {
     String name = String.valueOf(path.getFileName());
@@ -52,14 +53,14 @@ public record LocalFile(Globals globals, Path file) {
       List<Path> alike = all.filter(one -> one.getFileName().toString().equals(name)).toList();
       return alike.size() == 1 ? alike.get(0) : path;
     } catch (IOException e) {
-      return path; // the caller reports that it is missing
+      return path; // The caller reports the missing file.
     }
   }
 
   /**
-   * Checks the place before anything is fetched.
+   * Resolves and validates the destination before anything is fetched.
    *
-   * @param name of the file, if {@code to} is a folder
+   * @param name the file name to use if {@code to} is a folder
    */
   static LocalFile of(Globals globals, String to, String name) {
     if (isOutput(to)) {
@@ -75,7 +76,7 @@ public record LocalFile(Globals globals, Path file) {
     return at(globals, to.endsWith("/") || Files.isDirectory(place) ? place.resolve(name) : place);
   }
 
-  /** Checks the place of the file itself. */
+  /** Validates a destination that names the file itself. */
   static LocalFile at(Globals globals, Path named) {
     Path file = named.equals(OUTPUT) ? Path.of("./-") : named;
     Path folder = file.toAbsolutePath().getParent();
@@ -101,7 +102,10 @@ public record LocalFile(Globals globals, Path file) {
     return to.equals("-") || to.equals("/dev/stdout");
   }
 
-  /** Whether it is a pipe or something like /dev/null, which is written and never replaced. */
+  /**
+   * Whether the path is a pipe or a character device such as /dev/null, which is written to and
+   * never replaced.
+   */
   private static boolean isDevice(Path file) {
     try {
       int type = (Integer) Files.getAttribute(file, "unix:mode") & 0170000;
@@ -130,7 +134,10 @@ public record LocalFile(Globals globals, Path file) {
     }
   }
 
-  /** Saves it without printing. {@code modified}: the time of its source; empty if unknown. */
+  /**
+   * Saves the file without printing a message. {@code modified} is the source's modification time,
+   * or empty if unknown.
+   */
   Saved store(Fetch fetch, TaskOutput output, String modified) {
     String id = output.id();
     long[] size = {0};
@@ -181,7 +188,7 @@ public record LocalFile(Globals globals, Path file) {
         : "; it is private, because its original mode is unknown";
   }
 
-  /** Creates a folder and those above it. */
+  /** Creates a folder and any missing parents. */
   static void createFolders(Path folder) {
     if (!Files.isDirectory(folder)) {
       createFolders(folder.toAbsolutePath().getParent());
@@ -193,7 +200,10 @@ public record LocalFile(Globals globals, Path file) {
     }
   }
 
-  /** The service needs sudo, but what is new in the user's own folder is meant for the user. */
+  /**
+   * Under sudo, gives a new file in the invoking user's folder to that user, who needs sudo only to
+   * reach the service.
+   */
   private static void giveToSudoUser(Path path) throws IOException {
     UserPrincipal owner = Files.getOwner(path.toAbsolutePath().getParent());
     if (ThisUser.isRoot() && owner.getName().equals(System.getenv("SUDO_USER"))) {

@@ -26,14 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Judges another machine by the answers of its agent, as {@code doctor} does for this one. */
+/** Diagnoses another machine from its agent's answers, as {@code doctor} does locally. */
 public final class RemoteDoctor {
   private RemoteDoctor() {}
 
-  /** Returns the exit code. */
+  /** Fetches and prints the diagnosis of a node, and returns the exit code. */
   public static int run(Globals globals, String node) {
     try (Fetch fetch = new Fetch(globals, new TransferOptions())) {
-      // A task without parameters is no transfer.
+      // The task needs at least one parameter to count as a transfer.
       return fetch.run(
           TransferKind.DOCTOR, node, Map.of("format", "json"), output -> print(globals, output));
     }
@@ -67,7 +67,10 @@ public final class RemoteDoctor {
     return AnswerPrinter.print(globals, answer, "exams", DoctorFormatter::lines);
   }
 
-  /** A machine with one peer cannot tell that its clock is off, but the time of its report can. */
+  /**
+   * Corrects the clock diagnosis using the report's timestamp. A machine with only one peer cannot
+   * detect that its clock is off.
+   */
   static Diagnosis compared(Diagnosis exam, long reportMillis, long askedMillis, long nowMillis) {
     long aheadMillis = reportMillis - Math.min(nowMillis, Math.max(askedMillis, reportMillis));
     return exam.what().equals("clock")

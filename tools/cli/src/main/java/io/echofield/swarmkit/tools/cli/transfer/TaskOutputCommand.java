@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints all that a task has left, from whichever machine has it. */
+/** Prints the full output of a task, fetching it from another machine if necessary. */
 @Command(
     customSynopsis = "echofield task output ID [--to FILE] [--wait] [-o json]",
     description = {

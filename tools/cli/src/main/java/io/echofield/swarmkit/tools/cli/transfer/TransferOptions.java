@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options that each transfer has, like any task. */
+/** The task options shared by all transfer commands. */
 public final class TransferOptions {
-  /** So long a machine may be away before the copies and partial files are deleted. */
+  /**
+   * Default expiry of file transfers: how long a machine may be offline before copies and partial
+   * files are deleted.
+   */
   private static final Duration FILES_EXPIRE = Duration.ofDays(30);
 
   @Option(
@@ -36,12 +39,12 @@ public final class TransferOptions {
     return waits;
   }
 
-  /** Whether an open transfer with the same parameters does what is wanted. */
+  /** Whether an open transfer with the same parameters can be reused. */
   boolean isPlain() {
     return expires == null && after == null;
   }
 
-  /** Returns the call that adds the task. */
+  /** Returns the arguments for {@code task.add}. */
   public Row task(TransferKind kind, String on, Map<String, String> parameters) {
     boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
     Optional<Duration> span = Optional.ofNullable(expires);

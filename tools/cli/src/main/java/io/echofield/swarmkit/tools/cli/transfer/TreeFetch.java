@@ -39,7 +39,7 @@ import java.util.regex.PatternSyntaxException;
  * release 0.2.0 can answer. One failure does not stop the other files.
  */
 final class TreeFetch {
-  /** Most tasks that are added ahead of the one that is awaited. */
+  /** Maximum number of transfer tasks in progress at once. */
   private static final int STARTED_MAX = 16;
 
   private static final List<String> EVERYTHING = List.of();
@@ -47,8 +47,8 @@ final class TreeFetch {
   /**
    * A file to fetch, or a folder to list.
    *
-   * @param local the place of its copy
-   * @param patterns for a folder, one for each level below it; empty for a file
+   * @param local the local destination
+   * @param patterns for a folder, one glob pattern for each level below it; empty for a file
    * @param modified the file's time in a listing; may be empty
    */
   private record Item(
@@ -80,7 +80,7 @@ final class TreeFetch {
   private final Deque<Item> wanted = new ArrayDeque<>();
   private final Deque<Started> started = new ArrayDeque<>();
 
-  /** The bytes wanted so far from each machine behind a metered link. */
+  /** The bytes requested so far from each machine behind a metered link. */
   private final Map<String, Long> meteredBytes = new HashMap<>();
 
   /** The machines on which the pattern has not matched yet. */
@@ -92,7 +92,7 @@ final class TreeFetch {
   private int unchanged;
   private long skipped;
 
-  /** Empty if the same command continues the fetch. */
+  /** The path to use when repeating the command to fetch the rest; empty if it is the same. */
   private Optional<String> pathToContinue = Optional.empty();
 
   TreeFetch(Globals globals, Fetch fetch, String to) {
@@ -105,7 +105,10 @@ final class TreeFetch {
     return path.contains("*") || path.contains("?");
   }
 
-  /** Returns the exit code. {@code isFolder}: whether the path is known to be a folder. */
+  /**
+   * Fetches the path from the nodes and returns the exit code. Set {@code isFolder} if the path is
+   * known to be a folder.
+   */
   int run(String nodes, String path, boolean isFolder) {
     if (LocalFile.isOutput(to)) {
       throw new Failure(
@@ -114,7 +117,8 @@ final class TreeFetch {
           "choose a folder with --to");
     }
     fetch.listsForFiles = true;
-    // This machine is left out unless it accepts the path, which may be an accepted folder itself.
+    // The check skips this machine unless it accepts the path. Check a child, since the path may be
+    // the accepted folder itself.
     FileCheck checked = fetch.check(TransferKind.GET, nodes, Map.of(Transfer.PATH, path + "/-"));
     List<String> names = checked.names();
     if (globals.isDryRun()) {
@@ -171,7 +175,8 @@ final class TreeFetch {
 
   private void start(Item item) {
     if (item.patterns().isEmpty() && Files.isRegularFile(item.local())) {
-      LocalFile unused = place(item); // refuses before anything is sent
+      // Reject an existing destination before anything is transferred.
+      LocalFile unused = place(item);
     }
     Map<String, String> given =
         Map.of(item.patterns().isPresent() ? Transfer.FOLDER : Transfer.PATH, item.path());
@@ -191,7 +196,8 @@ final class TreeFetch {
     if (fetch.cancelIfFolder(output)) {
       wanted.add(Item.folder(item.node(), item.path(), item.local(), EVERYTHING));
     } else if (!fetch.hasArrived(output, true)) {
-      LocalFile.createFolders(item.local().resolveSibling("")); // for the command in the hint
+      // The command suggested in the hint needs the folder to exist.
+      LocalFile.createFolders(item.local().resolveSibling(""));
       unmatched.remove(item.node());
       waiting.add(new Waiting(item.node(), item.path(), task));
     } else if (item.patterns().isPresent()) {
@@ -218,7 +224,7 @@ final class TreeFetch {
     long bytes = 0;
     for (FolderContents.Item entry : listing.entries()) {
       String name = entry.name();
-      // The other machine must not choose where this one writes.
+      // Prevent path traversal: the remote machine must not choose where files are written.
       if (name.contains("/") || name.startsWith(".") || !AcceptedFolders.isPlain("/" + name)) {
         throw new Failure(Exit.FAILED, folder.node() + ": the listing is damaged", "try again");
       } else if (!patterns.isEmpty() && !matches(patterns.get(0), name)) {
@@ -262,7 +268,7 @@ final class TreeFetch {
       return name.equals(pattern)
           || FileSystems.getDefault().getPathMatcher("glob:" + pattern).matches(Path.of(name));
     } catch (PatternSyntaxException e) {
-      return false; // as in a shell, it only stands for itself
+      return false; // As in a shell, an invalid pattern matches only itself.
     }
   }
 

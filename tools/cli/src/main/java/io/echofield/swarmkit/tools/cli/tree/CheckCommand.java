@@ -63,7 +63,7 @@ final class CheckCommand extends Subcommand {
     TASKS
   }
 
-  /** Nagios reads 8 kB of a plugin's output. */
+  /** Maximum number of detail lines. Nagios reads 8 kB of a plugin's output. */
   private static final int DETAILS_MAX = 50;
 
   private static final long LATELY_SECONDS = 20;
@@ -89,8 +89,8 @@ final class CheckCommand extends Subcommand {
   private PluginResult result;
 
   /**
-   * Replaces the short options that monitoring plugins share by ours: other commands use these
-   * letters for something else.
+   * Translates the standard plugin options -c and -t to long options, because other commands use
+   * those letters differently.
    */
   static List<String> replaceShortOptions(List<String> words) {
     if (CommandTree.words(words).stream().findFirst().filter(NAME::equals).isEmpty()) {
@@ -139,7 +139,7 @@ final class CheckCommand extends Subcommand {
       if (e.exit() == Exit.USAGE || e.exit() == Exit.CONFIG) {
         return unknown(globals, e.what());
       }
-      // Not UNKNOWN: a monitor must raise an alarm when the node does not answer.
+      // Report CRITICAL rather than UNKNOWN, so that monitors alert when the node does not respond.
       return say(State.CRITICAL, e.what());
     }
   }

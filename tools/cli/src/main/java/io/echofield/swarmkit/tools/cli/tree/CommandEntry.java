@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A word of the command line and its subcommands.
+ * A named command and its subcommands.
  *
  * @param command creates the annotated object that picocli fills and runs
  */
@@ -17,7 +17,7 @@ public record CommandEntry(
     below = List.copyOf(below);
   }
 
-  /** Returns a command that does something. */
+  /** Returns a command without subcommands. */
   public static CommandEntry of(String name, Function<Globals, Object> command) {
     return new CommandEntry(name, command, List.of());
   }

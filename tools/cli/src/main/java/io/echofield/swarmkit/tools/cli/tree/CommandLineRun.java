@@ -90,7 +90,10 @@ public final class CommandLineRun {
     return exit;
   }
 
-  /** Arguments are never corrected, because a file's name or a text may have any character. */
+  /**
+   * Prints a hint if an argument contains a suspicious character. Never corrects it: file names and
+   * text may contain any character.
+   */
   private static void nameOddCharacter(Terminal terminal, String[] arguments) {
     for (int i = 0; i < arguments.length; i++) {
       Optional<String> odd = PastedText.oddCharacter(arguments[i]);
@@ -104,13 +107,13 @@ public final class CommandLineRun {
 
   /** Returns a parser for the commands that these words may mean. */
   static CommandLine parser(List<String> words, Globals globals) {
-    // picocli would warn about a text with one quote in it, which it then reads correctly.
+    // Turn off picocli's warning about an unbalanced quote, which it parses correctly anyway.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     CommandLine root = new CommandLine(globals);
     CommandTree.register(root, globals, words);
-    // This setting reaches only commands that are registered already.
+    // These settings apply only to commands that are already registered.
     root.setCaseInsensitiveEnumValuesAllowed(true);
-    // A text that begins with @ is no file of further arguments.
+    // Do not treat an argument that starts with @ as a file of arguments.
     root.setExpandAtFiles(false);
     root.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
     root.registerConverter(Duration.class, DurationArgument::parse);

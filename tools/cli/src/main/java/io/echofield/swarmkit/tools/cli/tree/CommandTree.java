@@ -248,12 +248,12 @@ final class CommandTree {
     register(root, globals, own ? OWN : all(), words);
   }
 
-  /** Returns whether a word begins a command of this jar. */
+  /** Returns whether a word is the name of a built-in command. */
   static boolean isOwn(String word) {
     return OWN.stream().anyMatch(command -> command.name().equals(word));
   }
 
-  /** Includes the commands of other jars, which take time to find. */
+  /** Returns all commands, including those of other jars, which are slow to discover. */
   static List<CommandEntry> all() {
     List<CommandEntry> added =
         ServiceLoader.load(CommandProvider.class).stream()

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Answers {@code echofield help} about what is no command: all commands, and settings. */
+/**
+ * Provides the {@code echofield help} topics that are not commands: {@code all}, {@code settings}
+ * and configuration keys.
+ */
 final class HelpTopics {
   private HelpTopics() {}
 

@@ -9,8 +9,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Refuses the repetitions of which picocli would silently keep the last: a key with two values, and
- * an option that stands both before and after a word of the command.
+ * Rejects repeated options for which picocli would silently keep the last value: a key with two
+ * values, or an option both before and after a subcommand.
  */
 final class RepeatedOptions {
   private RepeatedOptions() {}
@@ -32,7 +32,7 @@ final class RepeatedOptions {
     }
   }
 
-  /** Leaves out the values, which may be secret. */
+  /** Returns the error message for a repeated option. Omits the values, which may be secret. */
   static String refusal(String name) {
     return name + " is given twice; specify it only once";
   }

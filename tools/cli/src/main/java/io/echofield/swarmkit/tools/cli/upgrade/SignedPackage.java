@@ -18,8 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of {@code tools/package --sign}: a line with the signature, and then a Debian package. Its
- * name says what it is. Only the machines check the signature and the content.
+ * A file written by {@code tools/package --sign}: a signature line followed by a Debian package.
+ * Package name and version come from the file name. Only the target machines verify signature and
+ * content.
  */
 record SignedPackage(Path file, long bytes, String name, String version) {
   private static final Pattern NAME = Pattern.compile("(echofield(?:-broker|-lab)?)_([^_]+)_.*");
@@ -56,13 +57,16 @@ record SignedPackage(Path file, long bytes, String name, String version) {
     }
   }
 
-  /** Returns the error that another package of this build was not named. */
+  /** Returns the error for a required package that is missing from the command line. */
   Failure lacks(String other, String why) {
     return new Failure(
         Exit.USAGE, why, "also specify " + other + "_" + version + "_all.deb.signed");
   }
 
-  /** Returns its place on the machines. It has no version, so a later put replaces an earlier. */
+  /**
+   * Returns the path on the target machines. It has no version, so a later upload replaces an
+   * earlier one.
+   */
   String path() {
     return UpgradeConsent.FOLDER + "/" + name + ".signed";
   }

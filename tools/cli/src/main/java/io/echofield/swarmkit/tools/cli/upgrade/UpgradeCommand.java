@@ -69,7 +69,9 @@ import picocli.CommandLine.Parameters;
       "  echofield upgrade *.signed --on 'trial,van-*' --batch 5 --no-wait"
     })
 public final class UpgradeCommand extends Subcommand {
-  /** This machine's own agent may be gone for as long as its trial and rollback take. */
+  /**
+   * Maximum wait for the local agent to return, which covers its own upgrade trial and a rollback.
+   */
   private static final Duration RESTART = Duration.ofMinutes(30);
 
   @Parameters(
@@ -91,7 +93,7 @@ public final class UpgradeCommand extends Subcommand {
 
   @Mixin private TransferOptions options;
 
-  // in the order in which they are found out
+  // The upgrade plan. The fields are filled in this order.
   private List<SignedPackage> packages;
   private final Map<String, TransferRoute> ways = new LinkedHashMap<>();
   private Map<String, String> before;
@@ -139,7 +141,8 @@ public final class UpgradeCommand extends Subcommand {
             globals, agent, machines.addTo(request("file.check")), packages.get(0).path());
     found.machines().forEach(one -> ways.put(one.node(), one.way()));
     if (found.leavesOutSelf().isPresent()) {
-      ways.put(found.leavesOutSelf().get(), TransferRoute.FREE); // the check of the order says why
+      // Include this machine, so that the order check reports why it is skipped.
+      ways.put(found.leavesOutSelf().get(), TransferRoute.FREE);
     }
     before = builds(agent);
     Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
@@ -150,7 +153,8 @@ public final class UpgradeCommand extends Subcommand {
             name ->
                 !unchecked && !current.contains(name) && ways.get(name) == TransferRoute.NARROW);
     if (!current.isEmpty()) {
-      // This refuses during an earlier roll, in which a machine may still go back.
+      // This check fails while an earlier rollout is active, in which a machine may still roll
+      // back.
       AnswerFields unused =
           AnswerPrinter.check(agent.call("task.check", order(current).with("unchecked", true)));
     }
@@ -226,7 +230,10 @@ public final class UpgradeCommand extends Subcommand {
     return List.of();
   }
 
-  /** Adds the puts and the roll, after all that takes time or can be refused. Returns its ID. */
+  /**
+   * Adds the transfers and the rollout, and returns the rollout's ID. All slow or refusable steps
+   * come first.
+   */
   private String add(AgentCalls agent, List<String> names) {
     List<String> metered = reached(names, TransferRoute.METERED);
     Stream<SignedPackage> costly =
@@ -239,7 +246,8 @@ public final class UpgradeCommand extends Subcommand {
           task(needing(one), FilePutCommand.upload(globals, agent, one.file(), one.path(), paid)));
     }
     List<String> ids = puts.stream().map(put -> store(agent, put)).toList();
-    // The leader awaits all puts. If the main one fails, this keeps an older file from being used.
+    // The leader waits for all transfers. Depend on the main one, so that an older file is not
+    // installed if it fails.
     return store(agent, order(names).with("after", ids.get(0)));
   }
 
@@ -258,7 +266,7 @@ public final class UpgradeCommand extends Subcommand {
     return options.task(TransferKind.PUT, on, parameters).with("labels", machines.labels());
   }
 
-  /** The order has the machines and the expiry of the puts. */
+  /** Returns the upgrade order, with the same machine selection and expiry as the transfers. */
   private Row order(List<String> names) {
     Row order = task(names, Map.of()).with("action", UpgradeConsent.ACTION.text());
     return order.with("batch", batch).with("unchecked", unchecked);
