@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Appends all entries on one side.
+ * Measures how fast one {@link DurableLog} appends a list of entries.
  *
  * <p>The writers form a closed loop: each submits its next entry when the previous one is
  * acknowledged. Entries that queue while one group is made durable form the next group; since all
@@ -25,28 +25,28 @@ import java.util.stream.Stream;
  * everything, as in a node: threads that wake each other would measure the scheduler.
  */
 final class AppendRun {
-  /** All entries, including the side's background work meanwhile. */
+  /** Rate over all entries, including the log's background work during that time. */
   static final Metric ACKNOWLEDGED = new Metric("acknowledged", "entries/s", HIGHER);
 
-  /** The first {@value #BURST_ENTRIES} entries. */
+  /** Rate over the first {@value #BURST_ENTRIES} entries. */
   static final Metric BURST = new Metric("burst", "entries/s", HIGHER);
 
   /** Bytes handed to the file system until the log was closed. */
   static final Metric WRITTEN = new Metric("written", "bytes/entry", LOWER);
 
   /**
-   * Bytes that the device received meanwhile, including writes of the file system and other
+   * Bytes that the device received during the run, including writes of the file system and other
    * processes.
    */
   static final Metric DEVICE = new Metric("device", "bytes/entry", LOWER);
 
-  /** Lengths of all files after closing. */
+  /** Total size of the log's files after it is closed. */
   static final Metric ON_DISK = new Metric("on disk", "bytes/entry", LOWER);
 
-  /** A burst ends before our store has filled its first journal segment. */
+  /** Number of entries in a burst; too few to fill our store's first journal segment. */
   static final int BURST_ENTRIES = 5_000;
 
-  /** Opens a side in an empty folder. */
+  /** Opens the log under test in an empty folder. */
   interface Opener {
     DurableLog open(Path folder) throws Exception;
   }
@@ -101,7 +101,7 @@ final class AppendRun {
     return entries * 1e9 / nanos;
   }
 
-  /** Bytes of all files in a folder. */
+  /** Returns the total size of the files in a folder. */
   private static long bytes(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();

@@ -12,12 +12,12 @@ import java.util.List;
 
 /**
  * Runs a baseline's program through all rounds: it prepares what is not measured, then does its
- * task once per input line. It never outlives this process. One thread.
+ * task once per input line. It never outlives this process. Not thread-safe.
  */
 final class BaselineProcess implements AutoCloseable {
   /**
-   * As much room for new objects as our heap has, so that garbage is collected after the
-   * measurement.
+   * Gives Node.js a young generation as large as our heap, so that it collects garbage only after
+   * the measurement.
    */
   private static final String YOUNG_SPACE = "--max-semi-space-size=256";
 
@@ -40,7 +40,7 @@ final class BaselineProcess implements AutoCloseable {
    *
    * @param folder from {@link BaselinePrograms#ready}
    * @param files workloads; see {@code workload.mjs}
-   * @throws IOException if it ends too early
+   * @throws IOException if the program exits before it is ready
    */
   static BaselineProcess start(Path folder, String side, String task, Path... files)
       throws IOException {
@@ -74,7 +74,7 @@ final class BaselineProcess implements AutoCloseable {
     return ready.text("version") + " (Node.js " + ready.text("node") + ")";
   }
 
-  /** Does the task once. */
+  /** Runs the baseline's task once and returns its result. */
   AnswerFields run() throws IOException {
     asks.write("run\n");
     asks.flush();

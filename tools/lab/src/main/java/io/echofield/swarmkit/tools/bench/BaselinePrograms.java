@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * user's cache, with one folder for each version of programs and lock file. Blocking.
  */
 final class BaselinePrograms {
-  /** The folder of the running distribution; set by the launcher. */
+  /** System property with the folder of the running distribution; set by the launcher. */
   static final String HOME_PROPERTY = "echofield.home";
 
   static final String PROGRAM = "peer.mjs";
@@ -73,7 +73,7 @@ final class BaselinePrograms {
         Path.of(home, "lib", "lab", "peers"), Path.of(base, "echofield", "bench-peers"), "npm");
   }
 
-  /** Returns a folder in which the programs can run. */
+  /** Returns a folder with the programs and their libraries, which are fetched on first use. */
   Path ready() throws MissingException, IOException, InterruptedException {
     if (!Files.exists(source.resolve(PROGRAM))) {
       throw new MissingException(
@@ -100,7 +100,7 @@ final class BaselinePrograms {
       }
       process.destroyForcibly();
     } catch (IOException e) {
-      // Not installed: reported below.
+      // The command is not installed; the exception below reports that.
     }
     throw new MissingException(
         command + " does not run here: install Node.js 18 or newer with npm, then try again");
@@ -133,7 +133,7 @@ final class BaselinePrograms {
       }
       Files.move(making, folder, StandardCopyOption.ATOMIC_MOVE);
     } catch (FileAlreadyExistsException | DirectoryNotEmptyException e) {
-      // Another run was faster, with the same result.
+      // A concurrent run created the same folder first.
     } finally {
       FolderRemoval.remove(making);
     }

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The baselines that are ready for one task, and those that cannot run here. One thread. */
+/** The baselines that are ready for one task, and those that cannot run here. Not thread-safe. */
 final class Baselines {
   static final String YJS = "yjs";
   static final String AUTOMERGE = "automerge";
@@ -55,7 +55,7 @@ final class Baselines {
     return ready;
   }
 
-  /** Why the other baselines cannot run. */
+  /** Returns the reason why each unavailable baseline cannot run. */
   Map<String, String> missing() {
     return missing;
   }
@@ -70,7 +70,7 @@ final class Baselines {
     return new ArrayList<>(ready.values());
   }
 
-  /** Whether all of these can run. */
+  /** Whether all the named baselines can run. */
   boolean has(String... sides) {
     return List.of(sides).stream().allMatch(ready::containsKey);
   }

@@ -28,12 +28,15 @@ final class BridgeHeal {
   private static final long MEET_MILLIS_MAX = 60_000;
   private static final long EQUAL_MILLIS_MAX = 180_000;
 
-  /** A bridge retries every second, and carries these few messages at once. */
+  /**
+   * Time to wait for a healed bridge, which retries every second and then forwards the few messages
+   * immediately.
+   */
   private static final long BRIDGE_MILLIS = 6_000;
 
   private static final long QUIET_MILLIS = 1_000;
 
-  /** Two brokers, the second one with the bridge, and the cable of the bridge. */
+  /** Two brokers and the proxy through which the right one bridges to the left one. */
   private record Brokers(FieldBroker left, TcpProxy cable, FieldBroker right)
       implements AutoCloseable {
     static Brokers start(Path folder) throws IOException, InterruptedException {
@@ -76,7 +79,7 @@ final class BridgeHeal {
 
   private BridgeHeal() {}
 
-  /** Uses one retained message per task, with QoS 1 on the bridge. */
+  /** Counts the stale tasks when each task is one retained message, with QoS 1 on the bridge. */
   static long staleInMap(Path folder, int tasks) throws IOException, InterruptedException {
     try (Brokers brokers = Brokers.start(folder)) {
       publish(brokers.left().port(), tasks, 0, OPEN);
@@ -127,7 +130,7 @@ final class BridgeHeal {
     return kept.values().stream().filter(bytes -> bytes != CANCELLED.length()).count();
   }
 
-  /** Uses an agent on each broker. */
+  /** Counts the stale tasks when an agent runs on each broker. */
   static long staleInLedgers(Path folder, int tasks) throws IOException, InterruptedException {
     FieldSwarm swarm =
         FieldSwarm.make(Files.createDirectories(folder.resolve("swarm")), List.of("a", "b"));

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Measures what many tasks cost a node. Each task needs a label that no node has, so every node
- * must keep in mind that it waits.
+ * Measures the cost of many waiting tasks. Each task requires a label that no node has, so every
+ * node must keep tracking it.
  */
 final class BusyNode implements Benchmark {
   private static final String HOLDER = "holder";

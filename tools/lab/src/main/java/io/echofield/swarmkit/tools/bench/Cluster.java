@@ -47,16 +47,24 @@ final class Cluster implements Benchmark {
       new BenchParameter(
           "agents", "agents of each kind; 0: first 10, then 100, then 300", 10, 0, 1_000);
 
-  /** By default as long as the longest period of a node: that of its health document. */
+  /**
+   * Duration of the idle phase. The default is a node's longest period, that of its health
+   * document.
+   */
   private static final BenchParameter SECONDS =
       new BenchParameter("seconds", "how long they are idle", 600, 1, 86_400);
 
   private static final List<Integer> SIZES = List.of(10, 100, 300);
 
-  /** Serf repeats itself every 30 s, and nodes announce themselves for 40 s after a new peer. */
+  /**
+   * Maximum duration of the short waits. Serf's traffic repeats every 30 s, and nodes announce
+   * themselves for 40 s after they meet a new peer.
+   */
   private static final int SHORT_SECONDS_MAX = 60;
 
-  /** The last HEAD for an order comes after ten random waits, and the last tail this much later. */
+  /**
+   * Time from an order's last HEAD message, which follows ten random backoffs, to its last tail.
+   */
   private static final long TAIL_MILLIS = 12_000;
 
   private static final Path INTERFACES = Path.of("/proc/net/dev");
@@ -103,7 +111,7 @@ final class Cluster implements Benchmark {
     try (NatsCluster cluster = NatsCluster.prepare(Files.createDirectory(folder.resolve("nats")));
         ClusterAgents agents = new ClusterAgents(folder)) {
       agents.start(build, names, cluster);
-      double unused = agents.orderAll(() -> {}); // loads and compiles the code
+      double unused = agents.orderAll(() -> {}); // A first order loads and compiles the code.
       Thread.sleep(Math.max(afterMillis, 1_000L * Math.min(seconds, SHORT_SECONDS_MAX)));
       boolean unusedEqual = agents.awaitEqual();
       long bytes = cluster.clientBytes();
@@ -120,12 +128,16 @@ final class Cluster implements Benchmark {
       all.add(new Measurement(ORDER_BYTES, order.bytes() / 1e3 / size));
       Use failover = order(agents, () -> cluster.kill(1), FAILOVER, all, afterMillis).beyond(idle);
       all.add(new Measurement(FAILOVER_CPU, failover.cpuNanos() / 1e6 / size));
-      cluster.killAll(); // or each agent would read the last will of each that stops
+      // Kill the servers first, or each agent would read the last will of every agent that stops.
+      cluster.killAll();
       return all;
     }
   }
 
-  /** Adds the time of an order to a list, and returns what it used, also for its late messages. */
+  /**
+   * Runs an order, adds its duration to the measurements, and returns its resource usage, including
+   * that of late messages.
+   */
   private static Use order(
       ClusterAgents agents,
       Runnable meanwhile,
@@ -142,7 +154,7 @@ final class Cluster implements Benchmark {
               all.add(new Measurement(time, agents.orderAll(meanwhile)));
               Thread.sleep(afterMillis);
             });
-    // Comparing the ledgers costs CPU time, which counts only if they still differed.
+    // Comparing the ledgers costs CPU time, which is included only if they still differed.
     return agents.awaitEqual()
         ? use
         : new Use(System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, use.bytes());
@@ -152,7 +164,7 @@ final class Cluster implements Benchmark {
     void pass() throws IOException, InterruptedException;
   }
 
-  /** The CPU time and the received bytes of all agents within a time. */
+  /** The CPU time and received bytes of all agents during one period. */
   private record Use(long nanos, long cpuNanos, long bytes) {
     static Use of(ClusterAgents agents, Period period) throws IOException, InterruptedException {
       long bytes = agents.receivedBytes();
@@ -163,7 +175,7 @@ final class Cluster implements Benchmark {
           System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, agents.receivedBytes() - bytes);
     }
 
-    /** Leaves out what idle agents use in the same time. */
+    /** Subtracts the usage of idle agents over the same duration. */
     Use beyond(Use idle) {
       double times = (double) nanos / idle.nanos;
       return new Use(

@@ -26,24 +26,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whole agents, spread over the servers of a cluster. The first is the operator; each has the
- * script {@value #SCRIPT}. One thread.
+ * Complete agents, spread over the servers of a cluster. The first is the operator; each has the
+ * script {@value #SCRIPT}. Not thread-safe.
  */
 final class ClusterAgents implements AutoCloseable {
   private static final String SCRIPT = "update-maps";
   private static final long WAIT_MILLIS_MAX = 1_800_000;
   private static final int RETRIES_MAX = 10;
 
-  /** The operator is asked again after this part of the time so far; each answer costs CPU time. */
+  /**
+   * The pause between polls of the operator is the elapsed time divided by this, because each poll
+   * costs CPU time.
+   */
   private static final int LOOKS_A_TIME = 10;
 
   /**
-   * A JVM starts one thread at a time, and waits until it has had a CPU. With many more agents in a
-   * process, their health checks and connections time out in that queue.
+   * Maximum number of agents per process. A JVM starts one thread at a time, and waits until it has
+   * had a CPU. With many more agents in a process, their health checks and connections time out in
+   * that queue.
    */
   private static final int AGENTS_IN_A_PROCESS = 50;
 
-  /** All agents share one machine, whose load is not that of any of them. */
+  /**
+   * JVM flags of the agents. The load is fixed, because the shared machine's load says nothing
+   * about any one agent.
+   */
   private static final List<String> JVM_FLAGS =
       List.of(
           "-XX:+UseTransparentHugePages",
@@ -54,12 +61,12 @@ final class ClusterAgents implements AutoCloseable {
           "-Dechofield.fixed-load=0");
 
   /**
-   * More agents would take their own wait for a CPU for a dead server or a dead disk, and those of
-   * Serf for a dead peer.
+   * Maximum number of agents that run with default timeouts. More agents would mistake waiting for
+   * a CPU for a dead server or disk, and Serf's for a dead peer.
    */
   static final int USUAL_TIMES_AGENTS_MAX = 100;
 
-  /** Without it, 150 agents fill two cores. */
+  /** JVM flag that enables the optimising compiler. Without it, 150 agents saturate two cores. */
   private static final String OPTIMISING_COMPILER = "-XX:TieredStopAtLevel=4";
 
   private static final String FEW_CHECKS = "health: {interval: 10m}\n";
@@ -76,8 +83,8 @@ final class ClusterAgents implements AutoCloseable {
   }
 
   /**
-   * Starts the servers and then one process after the other. Returns when the first agent has heard
-   * of all scripts.
+   * Starts the servers and then one process after the other. Returns when the first agent knows the
+   * scripts of all agents.
    *
    * @param names in alphabetical order
    */
@@ -158,7 +165,7 @@ final class ClusterAgents implements AutoCloseable {
       throw new IOException("the order was refused: " + added.document());
     }
     Map<String, Object> group = Map.of("id", new AnswerFields(added.document()).text("id"));
-    // The file first: asking the operator all the time would slow it down.
+    // Poll the file first, because constantly polling the operator would slow it down.
     Wait.until("all agents have run the order", WAIT_MILLIS_MAX, () -> runs() >= agents.size());
     while (done(group) < agents.size()) {
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
@@ -170,7 +177,10 @@ final class ClusterAgents implements AutoCloseable {
     return (System.nanoTime() - start) / 1e9;
   }
 
-  /** Repeats the same request after a timeout: the operator waits for a CPU like all others. */
+  /**
+   * Submits the order. Retries the same request after a timeout, because the operator competes for
+   * a CPU with all other agents.
+   */
   private ApiAnswer addOrder() {
     Row order =
         new Row()
@@ -198,7 +208,7 @@ final class ClusterAgents implements AutoCloseable {
   /**
    * Waits until all agents have the operator's entries.
    *
-   * @return whether they had them already
+   * @return whether all agents already had the entries
    * @throws IOException unless each agent ran the last order once
    */
   boolean awaitEqual() throws IOException, InterruptedException {

@@ -15,14 +15,15 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** A process with several whole agents, for {@link MeasuredJvm}. */
+/** A process with several complete agents, for {@link MeasuredJvm}. */
 final class ClusterChild {
   private ClusterChild() {}
 
   /** Runs an agent for each pair of arguments: its configuration file and its link. */
   public static void main(String[] arguments) {
     LogLines.install();
-    Logging.setUp("error", false); // or each agent reports the killed server
+    // Log only errors, or every agent would report the killed server.
+    Logging.setUp("error", false);
     try {
       for (int i = 0; i < arguments.length; i += 2) {
         start(Path.of(arguments[i]), arguments[i + 1]);
@@ -33,7 +34,7 @@ final class ClusterChild {
       System.err.println("cannot run the agents: " + e);
       Runtime.getRuntime().halt(1);
     }
-    // Without shutdown notices, which every remaining agent would have to read.
+    // Halt without sending shutdown notices, which every remaining agent would have to read.
     Runtime.getRuntime().halt(0);
   }
 

@@ -102,7 +102,10 @@ final class Correctness implements Benchmark {
     return new Plan(0, trials, targets, Map.of(), missing, List.of());
   }
 
-  /** Both sides count through the same seeds, round by round. */
+  /**
+   * Returns a trial that counts the schedules that lose data. Every side uses the same seeds in
+   * each round.
+   */
   private static Trial lost(String workload, String side, int runs, LongPredicate loses) {
     AtomicLong seed = new AtomicLong();
     return new Trial(

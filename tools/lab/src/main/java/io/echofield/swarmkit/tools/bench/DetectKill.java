@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Measures how soon all others show that an agent is gone, compared with Serf. */
+/** Measures how soon all other agents detect a failed agent, compared with Serf. */
 final class DetectKill implements Benchmark {
   static final Metric SHOWN = new Metric("shown by all others", "s", LOWER);
 
@@ -73,7 +73,9 @@ final class DetectKill implements Benchmark {
     return fleets.plan(trials, targets);
   }
 
-  /** Ends the last agent, and starts it again when all others have noticed. */
+  /**
+   * Kills or silences the last agent, and restarts it when all others have detected the failure.
+   */
   private static List<Measurement> lose(Fleet fleet, List<String> names, boolean silently)
       throws IOException, InterruptedException {
     List<String> others = names.subList(0, names.size() - 1);

@@ -16,7 +16,7 @@ final class DoneSchedule {
   private static final int STEPS = 60;
   private static final double ACTS = 0.5;
 
-  /** What a node tries; without effect if it is not allowed. */
+  /** A state change that a node attempts; it has no effect if it is not allowed. */
   enum Act {
     CLAIM,
     TAKE_OVER,
@@ -25,16 +25,16 @@ final class DoneSchedule {
     END
   }
 
-  /** A method to keep one task on several nodes. One thread. */
+  /** A strategy for replicating one task across several nodes. Not thread-safe. */
   interface Keeper {
     /**
-     * A node tries something; all clocks agree on the time.
+     * Makes a node attempt a state change. All clocks agree on the time.
      *
-     * @return updates for the other nodes; empty if it was not allowed
+     * @return updates for the other nodes; empty if the change was not allowed
      */
     List<Object> act(int node, Act act, int time);
 
-    /** A node receives an update. */
+    /** Delivers an update to a node. */
     void receive(int node, Object said);
 
     /** Whether a node ever finished the task. */
@@ -52,7 +52,7 @@ final class DoneSchedule {
     SplittableRandom random = new SplittableRandom(seed);
     List<OnTheWay> onTheWay = new ArrayList<>();
     for (int time = 0; time < STEPS; time++) {
-      // Every keeper gets the same random numbers, whatever it does.
+      // Every strategy gets the same random numbers, regardless of its behaviour.
       boolean acts = random.nextDouble() < ACTS;
       int node = random.nextInt(NODES);
       Act act = Act.values()[random.nextInt(Act.values().length)];

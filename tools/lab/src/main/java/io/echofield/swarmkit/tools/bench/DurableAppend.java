@@ -27,12 +27,15 @@ final class DurableAppend implements Benchmark {
   private static final BenchParameter SINGLE =
       new BenchParameter("single", "entries that one writer appends", 20_000, 1, 400_000);
 
-  /** The most that fits into one batch of a node's loop: 1,000 writes, six per entry. */
+  /**
+   * Number of concurrent writers. The maximum fills one batch of a node's loop: 1,000 writes, six
+   * per entry.
+   */
   private static final BenchParameter WRITERS =
       new BenchParameter(
           "writers", "writers that append at once, where there are many", 64, 2, 166);
 
-  /** Rounds until the compiler has finished with all sides. */
+  /** Number of warm-up rounds, after which the JIT compiler has compiled the code of all sides. */
   private static final int WARM_UPS = 1;
 
   @Override

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 
-/** One side of the comparison: stores entries durably. One thread. */
+/** A durable store of entries, as compared by {@link DurableAppend}. Not thread-safe. */
 interface DurableLog extends AutoCloseable {
-  /** Returns when all of them would survive a power cut. */
+  /** Appends a group of entries, and returns once they would survive a power cut. */
   void append(List<Turn> group) throws Exception;
 
   @Override

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Our agents on one broker, each behind its own cable. */
+/** EchoField agents on one broker, each connected through its own TCP proxy. */
 final class EchoFleet implements Fleet {
   /** The states that a running node reports; any other means that it is gone, or never existed. */
   private static final Set<String> ALIVE = Set.of("ok", "degraded", "critical");

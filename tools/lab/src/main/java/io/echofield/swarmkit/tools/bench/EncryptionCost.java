@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/** Measures what encryption costs, beside the same nodes without it. */
+/** Measures the cost of encryption by running the same nodes with and without it. */
 final class EncryptionCost implements Benchmark {
   private static final Metric SIZE = new Metric("size", "bytes", LOWER);
   private static final Metric CPU = new Metric("CPU time to write and read", "µs", LOWER);

@@ -42,7 +42,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** Puts a file from one agent on another, whose cable to the broker is fast, often cut, or slow. */
+/**
+ * Measures file transfers between two agents over a fast, a frequently interrupted and a slow
+ * connection.
+ */
 final class FileTransfer implements Benchmark {
   private static final Metric DESCRIPTORS = new Metric("further descriptors", "open", LOWER);
   private static final Metric SPEED = new Metric("speed", "MB/s", Metric.Better.HIGHER);
@@ -163,12 +166,16 @@ final class FileTransfer implements Benchmark {
     return file;
   }
 
-  /** Each round starts the agents again, so the CPU time includes compiling the transfer's code. */
+  /**
+   * Measures a transfer over a fast connection. Each round starts the agents again, so the CPU time
+   * includes compiling the transfer's code.
+   */
   private static List<Measurement> good(TutorialSwarm swarm, Path file, long rate)
       throws IOException, InterruptedException {
     Files.deleteIfExists(swarm.files(VAN).resolve(file.getFileName()));
     try (Pair pair = new Pair(swarm, rate)) {
-      double unused = pair.taskSeconds(); // both have finished their start
+      // Once a task is done, both agents have finished starting.
+      double unused = pair.taskSeconds();
       Map<Metric, Long> before = pair.cpuNanos();
       long start = System.nanoTime();
       swarm.type(pair.base, "file", "put", "" + file, "--on", VAN, "--to", "" + pair.maps);
@@ -176,7 +183,7 @@ final class FileTransfer implements Benchmark {
       Map<Metric, Long> after = pair.cpuNanos();
       List<Measurement> all = new ArrayList<>(speed(List.of(file), pair.maps, start, pair.cable));
       for (Metric cpu : List.of(SENDER, RECEIVER, BROKER)) {
-        // Nanoseconds for a byte are milliseconds for a megabyte.
+        // Nanoseconds per byte equal milliseconds per megabyte.
         all.add(
             new Measurement(cpu, (double) (after.get(cpu) - before.get(cpu)) / Files.size(file)));
       }
@@ -206,7 +213,7 @@ final class FileTransfer implements Benchmark {
     return new Measurement(BYTES, (double) (cable.bytesBack() + cable.bytesThere()) / size(files));
   }
 
-  /** Its daemon neither encrypts nor signs. */
+  /** Measures the same transfer with rsync, whose daemon neither encrypts nor signs. */
   private static List<Measurement> rsync(Path folder, List<Path> files, long rate)
       throws IOException, InterruptedException {
     Path file = files.get(0);
@@ -236,7 +243,7 @@ final class FileTransfer implements Benchmark {
         if (tries > TASKS) {
           throw new IOException("rsync failed to copy the file");
         }
-        TimeUnit.SECONDS.sleep(1); // the daemon starts
+        TimeUnit.SECONDS.sleep(1); // The daemon may still be starting.
         start = System.nanoTime();
       }
       return speed(files, to, start, cable);
@@ -253,7 +260,10 @@ final class FileTransfer implements Benchmark {
         .start();
   }
 
-  /** Between two cuts one end is killed: first the reader, then the source. */
+  /**
+   * Measures a transfer that is repeatedly disconnected. Between disconnects, the receiver and the
+   * sender are killed in turn.
+   */
   private static List<Measurement> cut(Path folder, Path file)
       throws IOException, InterruptedException {
     try (Pair pair = new Pair(swarm(folder, Build.own()), CUT_LINE_BYTES)) {
@@ -299,7 +309,10 @@ final class FileTransfer implements Benchmark {
     }
   }
 
-  /** The files are put while the van is off, so the line also carries their tasks. */
+  /**
+   * Measures a transfer of many files. They are queued while the receiver is stopped, so the
+   * connection also carries their tasks.
+   */
   private static List<Measurement> many(Path folder, List<Path> files)
       throws IOException, InterruptedException {
     try (Pair pair = new Pair(swarm(folder, Build.own()), MANY_LINE_BYTES)) {
@@ -334,7 +347,7 @@ final class FileTransfer implements Benchmark {
     }
   }
 
-  /** The base with its broker, and a van at the end of a cable. */
+  /** The base with its broker, and a second node that connects through a rate-limited proxy. */
   private static final class Pair implements AutoCloseable {
     private final TutorialSwarm swarm;
     private final Path maps;
@@ -402,7 +415,8 @@ final class FileTransfer implements Benchmark {
     }
 
     /**
-     * Waits for the newest put. It asks the base rarely, because each answer adds to the CPU time.
+     * Waits for the newest transfer to finish. Polls the base rarely, because each answer adds to
+     * its CPU time.
      */
     void awaitPut(Path file) throws IOException, InterruptedException {
       String task = base.ask("file.list", Map.of()).docs("transfers").get(0).text("id");

@@ -44,10 +44,13 @@ import java.util.TreeMap;
  * random bytes, stored as verified, unless another node is to check them.
  *
  * <p>A task has four entries: create, running, its end and a result. One in a hundred has failed,
- * and one in a thousand is the record of an incident that is over. One thread.
+ * and one in a thousand is the record of an incident that is over. Not thread-safe.
  */
 final class FinishedTaskLoad {
-  /** As in a swarm of a hundred machines that each add a task every ten minutes. */
+  /**
+   * Interval between tasks, as in a swarm of a hundred machines that each add a task every ten
+   * minutes.
+   */
   private static final long TASK_MILLIS = 6_000;
 
   private static final int TASKS_A_COMMIT = 250;
@@ -71,7 +74,7 @@ final class FinishedTaskLoad {
   private int genuineFrom = Integer.MAX_VALUE;
 
   /**
-   * Creates a load whose last task will be of now.
+   * Creates a load whose last task will have the current time.
    *
    * @param member creates and runs all tasks
    */
@@ -103,12 +106,14 @@ final class FinishedTaskLoad {
     genuineFrom = task;
   }
 
-  /** Lets the next {@link #growTo} begin with a note of the member. */
+  /** Queues a note by the member, which the next {@link #growTo} writes first. */
   void note(TaskKey task, String text) {
     notes.put(task, text);
   }
 
-  /** Adds tasks until the store has so many; all count as confirmed on the link. */
+  /**
+   * Adds tasks until the store holds {@code total}, and marks them all as confirmed on the link.
+   */
   void growTo(int total, Path folder, LinkName link) throws StoreException {
     try (MapDbStore store = new MapDbStore(folder, codec, StoreSettings.of("benchmark"))) {
       Restored restored = store.open();
@@ -181,7 +186,10 @@ final class FinishedTaskLoad {
         Bytes.EMPTY);
   }
 
-  /** The record of an incident may stay longer than the tasks around it. */
+  /**
+   * Whether the current task needs a valid signature. Incident records do, because they may be
+   * retained longer than the tasks around them.
+   */
   private boolean isChecked() {
     return tasks >= genuineFrom
         || (genuineFrom < Integer.MAX_VALUE && tasks % TASKS_AN_INCIDENT == 0);

@@ -20,10 +20,10 @@ import java.util.Map;
 
 /** Measures how soon after its start an agent with many tasks answers. */
 final class FirstAnswer implements Benchmark {
-  /** From the moment when the agent accepts calls. */
+  /** Time to the first answer, from the moment when the agent accepts calls. */
   static final Metric ANSWER = new Metric("first answer", "s", LOWER);
 
-  /** From the start of the process. */
+  /** Time to the first answer, from the start of the process. */
   static final Metric START = new Metric("start to answer", "s", LOWER);
 
   private static final double NANOS = 1e9;

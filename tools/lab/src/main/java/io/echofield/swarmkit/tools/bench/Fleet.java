@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 
-/** Agents on this machine that inform each other about their members. One thread. */
+/** Agents on this machine that inform each other about their members. Not thread-safe. */
 interface Fleet extends AutoCloseable {
-  /** An agent that takes longer to answer is considered broken. */
+  /** Timeout for an agent to discover all members. */
   long KNOWN_MILLIS_MAX = 120_000;
 
   /** Starts a stopped agent. */
@@ -33,7 +33,7 @@ interface Fleet extends AutoCloseable {
     awaitAll(names);
   }
 
-  /** Returns when each of these agents shows all of them. */
+  /** Waits until each of these agents shows all of them as alive. */
   default void awaitAll(List<String> names) throws IOException, InterruptedException {
     for (String name : names) {
       Wait.until(name + " knows all members", KNOWN_MILLIS_MAX, () -> shows(name, names));

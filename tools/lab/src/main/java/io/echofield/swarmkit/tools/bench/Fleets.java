@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Our agents, and as many of Serf if it is installed. They run through all rounds: starting them
- * costs more than what is measured.
+ * A fleet of EchoField agents, and an equally large Serf fleet if Serf is installed. Both run
+ * through all rounds, because starting them takes longer than the measurement.
  *
- * @param bySide ours first
+ * @param bySide the fleets by name, EchoField first
  */
 record Fleets(Map<String, Fleet> bySide) {
   /**
@@ -43,7 +43,9 @@ record Fleets(Map<String, Fleet> bySide) {
     }
   }
 
-  /** Returns a plan that stops them after the last round, and notes whether Serf is missing. */
+  /**
+   * Returns a plan that stops the fleets after the last round, and notes whether Serf is missing.
+   */
   Plan plan(List<Trial> trials, List<BenchTarget> targets) {
     Map<String, String> missing = bySide.containsKey(SerfFleet.SIDE) ? Map.of() : SerfFleet.MISSING;
     return new Plan(0, trials, targets, Map.of(), missing, List.copyOf(bySide.values()));

@@ -53,22 +53,22 @@ final class Footprint implements Benchmark {
   private static final double WITH_BROKER_GOAL_MEGABYTES = 215;
   private static final int HEALTH_SECONDS = 30;
 
-  /** A node relaxes when it has had contact for two minutes. */
+  /** Warm-up time. A node reduces its activity after two minutes of contact with its peers. */
   private static final BenchParameter WARM_UP =
       new BenchParameter("warm-up", "seconds before the first round", 130, 0, 86_400);
 
-  /** Three rounds cover what a node does every 10 minutes exactly once. */
+  /** Duration of a round. Three rounds include a node's 10-minute periodic work exactly once. */
   private static final BenchParameter SECONDS =
       new BenchParameter("seconds", "seconds of a round", 200, 1, 3_600);
 
-  /** Reads a number of a process or a device. */
+  /** Reads a counter of a process or a device. */
   private interface Counter {
     long read() throws IOException;
   }
 
-  /** Measures something in each round. */
+  /** Takes one measurement per round. */
   private interface Meter {
-    /** Begins a round; the result ends it. */
+    /** Starts a round, and returns the reading that ends it. */
     Reading begin() throws IOException;
   }
 
@@ -106,13 +106,16 @@ final class Footprint implements Benchmark {
     }
   }
 
-  /** Everything that runs. Closing ends it, unless a plan has taken it over. */
+  /** All running processes and devices. Closing stops them, unless a plan has taken them over. */
   private static final class Scene implements AutoCloseable {
     private final Path folder;
     private final List<Side> sides = new ArrayList<>();
     private final Map<String, String> missing = new TreeMap<>();
 
-    /** Newest first, so that vans end before their base, and agents before their disks. */
+    /**
+     * Cleanup actions, newest first, so that nodes stop before their base, and agents before their
+     * disks.
+     */
     private final Deque<Runnable> endings = new ArrayDeque<>();
 
     Scene(Path folder) {
@@ -122,10 +125,11 @@ final class Footprint implements Benchmark {
     void addSwarm(Build build) throws IOException, InterruptedException {
       Path own = Files.createTempDirectory(folder, "swarm");
       build.awaitClassArchive(own);
-      // Before the first start: a node would take moved files for a restored backup.
+      // Move the folders before the first start, or a node would mistake the moved files for a
+      // restored backup.
       List<Meter> vanDisk = disk(own.resolve(VANS.get(0)));
       List<Meter> baseDisk = disk(own.resolve(TutorialSwarm.BASE));
-      // An earlier build may not know this consent.
+      // An earlier build may not support the "nearby" consent.
       List<String> consent = build.side().equals(Trial.OURS) ? List.of("nearby") : List.of();
       TutorialSwarm swarm = TutorialSwarm.make(own, build, VANS, consent);
       List<Meter> brokerDisk = disk(swarm.dataDir(TutorialSwarm.BASE).resolve("broker"));
@@ -185,7 +189,7 @@ final class Footprint implements Benchmark {
         missing.putAll(SerfFleet.MISSING);
       }
       if (FieldBroker.hasMosquitto()) {
-        // It has no clients, so its CPU time would say nothing.
+        // This broker has no clients, so its CPU time would be meaningless.
         FieldBroker broker = running(FieldBroker.mosquitto(folder));
         sides.add(new Side(WITH_BROKER, "mosquitto", List.of(ram(broker::residentBytes))));
       } else {
@@ -247,7 +251,10 @@ final class Footprint implements Benchmark {
     }
   }
 
-  /** Counts over all rounds: their median would miss what a node writes only in one of them. */
+  /**
+   * A daily rate over all rounds together. The median of the rounds would miss writes that occur in
+   * only one of them.
+   */
   private static final class Daily implements Meter {
     private final Metric metric;
     private final Counter counter;
@@ -268,7 +275,7 @@ final class Footprint implements Benchmark {
     }
   }
 
-  /** The first trial of each round measures all sides. */
+  /** Returns one trial per side. The first trial of each round measures all sides. */
   private static List<Trial> trials(List<Side> sides, int seconds) {
     List<List<Measurement>> round = new ArrayList<>();
     List<Trial> trials = new ArrayList<>();

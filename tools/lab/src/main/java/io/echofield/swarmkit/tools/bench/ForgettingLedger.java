@@ -34,7 +34,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/** Measures an agent that has seen the tasks of years and keeps the newest, and a new member. */
+/**
+ * Measures an agent that has processed years of tasks and retains only the newest, and a new member
+ * that joins it.
+ */
 final class ForgettingLedger implements Benchmark {
   private static final Metric START = new Metric("start", "CPU s", LOWER);
   private static final Metric HEAP = new Metric("heap", "MB", LOWER);
@@ -51,7 +54,7 @@ final class ForgettingLedger implements Benchmark {
           4_000,
           50_000_000);
 
-  /** It is measured after these fractions of the tasks. */
+  /** Measurements are taken when the task count reaches the total divided by each of these. */
   private static final List<Integer> DIVISORS = List.of(8, 4, 2, 1);
 
   private static final int KEEP_DIVISOR = 20;
@@ -114,7 +117,10 @@ final class ForgettingLedger implements Benchmark {
     return tasks + " tasks";
   }
 
-  /** A swarm whose base gets tasks while it is stopped, and forgets them as usual while it runs. */
+  /**
+   * A swarm whose base is given tasks while it is stopped, and removes old ones by normal retention
+   * while it runs.
+   */
   private static final class Years {
     private final FieldSwarm swarm;
     private final FinishedTaskLoad load;
@@ -141,7 +147,7 @@ final class ForgettingLedger implements Benchmark {
     }
 
     void growTo(int total) throws Exception {
-      // The new member checks the signatures of those that remain.
+      // The new member verifies the signatures of the retained tasks.
       load.signFrom(total - keep - keep / 4);
       while (tasks < total) {
         tasks = Math.min(total, tasks + 5 * keep / 2);
@@ -156,14 +162,17 @@ final class ForgettingLedger implements Benchmark {
       }
     }
 
-    /** Whether it has computed, removed and merged all: it then takes hardly any CPU time. */
+    /**
+     * Whether the node uses almost no CPU time, which shows that it has finished indexing, removing
+     * and merging.
+     */
     private static boolean isSettled(FieldNode node) throws IOException, InterruptedException {
       long before = node.cpuNanos();
       TimeUnit.MILLISECONDS.sleep(2 * LOOK_MILLIS);
       return node.cpuNanos() - before < IDLE_NANOS_MAX;
     }
 
-    /** Looks seldom, because each look costs the agents CPU time. */
+    /** Waits for a condition. Polls rarely, because each poll costs the agents CPU time. */
     private static void await(String what, Callable<Boolean> holds) throws Exception {
       for (long waited = 0; !holds.call(); waited += LOOK_MILLIS) {
         if (waited > WAIT_MILLIS_MAX) {

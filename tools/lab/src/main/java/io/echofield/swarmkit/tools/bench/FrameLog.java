@@ -18,10 +18,10 @@ import java.util.function.Predicate;
  * Records every frame that the nodes of a virtual swarm send, including lost ones, until it is
  * cleared.
  *
- * <p>A frame counts with all its bytes, including MAC and signature.
+ * <p>The size of a frame includes its MAC and signature.
  */
 final class FrameLog implements SwarmWatcher {
-  /** A system property. */
+  /** System property that enables printing of the recorded frames. */
   private static final String SHOWN = "echofield.bench.frames";
 
   private final List<Said> said = new ArrayList<>();
@@ -50,7 +50,7 @@ final class FrameLog implements SwarmWatcher {
   /** Frames with entries and their signatures. */
   static final Set<Kind> PAYLOAD = EnumSet.of(Kind.ENTRIES, Kind.FRAG, Kind.HEADSIG, Kind.TAIL);
 
-  /** One frame. */
+  /** A recorded frame. */
   record Said(long atMillis, VirtualNode sender, Kind kind, Message message, int bytes) {
     @Override
     public String toString() {
@@ -77,7 +77,10 @@ final class FrameLog implements SwarmWatcher {
     said.clear();
   }
 
-  /** Prints every frame on stderr if {@value #SHOWN} is set, for debugging. */
+  /**
+   * Prints every frame on stderr if the system property {@code echofield.bench.frames} is set, for
+   * debugging.
+   */
   void show() {
     if (Boolean.getBoolean(SHOWN)) {
       said.forEach(System.err::println);

@@ -17,9 +17,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Our side in "lost after restore": the real ledger on every node. A restored node reuses its
- * sequence numbers, as if nothing had warned it; logs with different heads are exchanged. One
- * thread.
+ * The EchoField side of the "lost after restore" workload: the real ledger on every node. A
+ * restored node reuses its sequence numbers, as if nothing had warned it; logs with different heads
+ * are exchanged. Not thread-safe.
  */
 final class HashLedgerReplica implements RestoreSchedule.Keeper {
   private static final int EPOCH = 1;

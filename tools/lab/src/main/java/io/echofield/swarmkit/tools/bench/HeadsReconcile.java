@@ -23,10 +23,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * HEADS, RANGES and WANT in a simulation of real nodes, without the entries.
  */
 final class HeadsReconcile implements Benchmark {
-  /** After a partition: each node knows what changed since they were equal. */
+  /** Workload after a partition: each node knows what has changed since they last converged. */
   static final String CUT = "cut apart";
 
-  /** After one node was restored from an older store: only fingerprints show what it lacks. */
+  /**
+   * Workload after one node was restored from an older store: only fingerprints reveal its missing
+   * entries.
+   */
   static final String SET_BACK = "set back";
 
   static final Metric BYTES = new Metric("digest", "bytes", LOWER);

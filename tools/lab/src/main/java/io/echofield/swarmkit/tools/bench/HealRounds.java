@@ -56,7 +56,7 @@ final class HealRounds implements Benchmark {
   private static final long DAY_MILLIS = 86_400_000;
   private static final double MILLIS = 1_000;
 
-  /** A frame crosses two virtual links, so 20 % of all are lost on the way. */
+  /** Link quality with 20 % end-to-end loss; a frame crosses two virtual links. */
   private static final LinkQuality LOSES = new LinkQuality(1 - Math.sqrt(0.8), 0, 1, 5);
 
   private static final BenchParameter NODES =
@@ -117,8 +117,8 @@ final class HealRounds implements Benchmark {
   }
 
   /**
-   * If cells have half the nodes or more, there are two bridged ones; otherwise there are trees of
-   * cells.
+   * Partitions and heals one swarm. It consists of two bridged cells if a cell holds at least half
+   * the nodes, otherwise of two trees of cells.
    */
   static List<Measurement> run(long seed, int nodes, int cellNodes, int written, boolean lossy) {
     VirtualSwarm swarm =

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Measures what health checks cost, compared with Monit and the same three checks. */
 final class HealthCycle implements Benchmark {
-  /** Of the whole process, including everything else it does. */
+  /** CPU time of the entire process per health cycle, including its other work. */
   static final Metric CPU = new Metric("processor time of a cycle", "ms", LOWER);
 
   private static final String WORKLOAD = "disk, load and memory, once a second";
@@ -34,7 +34,7 @@ final class HealthCycle implements Benchmark {
   private static final BenchParameter CYCLES =
       new BenchParameter("cycles", "health cycles that are measured", 30, 5, 3_600);
 
-  /** After this many cycles the code is compiled. */
+  /** Number of warm-up cycles, after which the code is compiled. */
   private static final int WARM_CYCLES = 60;
 
   @Override

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A ledger in heap that quickly answers the queries of a merge, and scans everything for others.
- * Changes are visible immediately. One thread.
+ * An in-memory ledger with indexes for the queries of a merge; other queries scan all entries.
+ * Changes are visible immediately. Not thread-safe.
  */
 final class HeapLedger implements LedgerReader {
   private static final Comparator<StoredEntry> BY_ID =
@@ -34,7 +34,7 @@ final class HeapLedger implements LedgerReader {
     byArrival.add(stored);
   }
 
-  /** The entries must be stored already. */
+  /** Sets the live entries of a task, which must already be stored. */
   void live(TaskKey key, List<EntryId> ids) {
     List<StoredEntry> entries = new ArrayList<>(ids.size());
     for (EntryId id : ids) {

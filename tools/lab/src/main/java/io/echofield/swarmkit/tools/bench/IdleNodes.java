@@ -32,9 +32,12 @@ record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int secon
   static final String WORKLOAD = "idle";
 
   private static final Metric USED_MEMORY = new Metric("resident after use", "MB", LOWER);
-  static final double MEGABYTE = 1_024_000; // 1,000 of the kB that ps shows
+  static final double MEGABYTE = 1_024_000; // A megabyte is 1,000 of the kB that ps shows.
 
-  /** As many calls of each kind as one a second makes in four minutes. */
+  /**
+   * Calls of each kind per measured second. By default this equals one call a second for four
+   * minutes.
+   */
   private static final int CALLS_A_SECOND = 4;
 
   private static final int SEARCHES = 5;
@@ -77,7 +80,7 @@ record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int secon
 
   private List<Measurement> measure(SortedMap<Integer, FieldNode> nodes)
       throws IOException, InterruptedException {
-    // Time to compute the tasks, to save them, and to compile.
+    // Give the nodes time to compute and save their task states, and to compile their code.
     TimeUnit.SECONDS.sleep(seconds);
     Map<Integer, Long> before = new TreeMap<>();
     for (int tasks : nodes.keySet()) {
@@ -98,7 +101,10 @@ record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int secon
     return found;
   }
 
-  /** Adds tasks that end at once, so that as few wait in the next round. */
+  /**
+   * Exercises a node with tasks that finish immediately, so that no additional tasks wait in the
+   * next round.
+   */
   private void use(FieldNode node) throws IOException, InterruptedException {
     for (int i = 0; i < CALLS_A_SECOND * seconds; i++) {
       node.ask("task.add", Map.of("action", "notify", "params", Map.of("text", "in use")));

@@ -26,7 +26,7 @@ final class InSync implements Benchmark {
   static final String RADIO = "radio";
   static final String LAN = "LAN";
 
-  /** The largest digest. */
+  /** Size of the largest digest. */
   static final Metric BYTES = new Metric("digest", "bytes", LOWER);
 
   /** All frames per digest, including the digest itself; status messages by radio do not count. */
@@ -99,8 +99,8 @@ final class InSync implements Benchmark {
     SyncPair pair = new SyncPair(seed, limits);
     LogLoad load = new LogLoad(pair.codec(), AUTHORS, seed);
     pair.startWith(load.anywhere(entries));
-    // By radio, digests come at short intervals after a change; later status messages have them
-    // too.
+    // Make one change: on a radio link, digests are frequent only after a change; later, status
+    // messages carry them too.
     pair.whole.importEntries(load.anywhere(1));
     pair.until(() -> pair.swarm.converged());
     pair.swarm.run(CALM_MILLIS);

@@ -21,10 +21,10 @@ import java.util.stream.IntStream;
 
 /** Measures how soon a new agent knows all members, compared with Serf. */
 final class JoinTime implements Benchmark {
-  /** From the start of its process. */
+  /** Time from the start of the agent's process until it knows all members. */
   static final Metric KNOWN = new Metric("all members known", "s", LOWER);
 
-  /** The part of this time until the agent answers calls. */
+  /** Time from the start of the agent's process until it answers calls. */
   static final Metric STARTED = new Metric("agent answers", "s", LOWER);
 
   private static final String JOINED = "join";
@@ -34,7 +34,8 @@ final class JoinTime implements Benchmark {
       new BenchParameter("agents", "agents of each kind that run before", 16, 2, 100);
 
   /**
-   * Several keys take turns, so that the others have not seen the current one recently, or ever.
+   * Number of identities that join in turn, so that the members have not seen the joining one
+   * recently.
    */
   private static final int NEWCOMERS = 10;
 

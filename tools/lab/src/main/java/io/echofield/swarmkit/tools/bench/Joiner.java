@@ -35,13 +35,16 @@ final class Joiner implements Benchmark {
   static final String MAP = "retained map";
   static final String SIGNED_MAP = "retained map, signed";
 
-  /** From the start of the joiner's process, or of the subscriber's connection. */
+  /**
+   * Time until the joiner has all tasks, from the start of its process or of the subscriber's
+   * connection.
+   */
   static final Metric TIME = new Metric("until equal", "s", LOWER);
 
-  /** Everything that the joiner received. */
+  /** Total bytes that the joiner received. */
   static final Metric RECEIVED = new Metric("received", "MB", LOWER);
 
-  /** Everything that the joiner sent. */
+  /** Total bytes that the joiner sent. */
   static final Metric SENT = new Metric("sent", "MB", LOWER);
 
   /** Payloads retained by the broker before the join. */
@@ -50,7 +53,7 @@ final class Joiner implements Benchmark {
   /** Memory of the broker's process after the join, beyond that of an empty broker. */
   static final Metric GROWTH = new Metric("broker growth", "MB", LOWER);
 
-  /** The same at its peak. */
+  /** Peak memory of the broker's process, beyond that of an empty broker. */
   static final Metric PEAK = new Metric("broker growth at most", "MB", LOWER);
 
   static final Metric TASKS = new Metric("tasks", "held", HIGHER);
@@ -65,10 +68,13 @@ final class Joiner implements Benchmark {
   private static final long MEET_MILLIS_MAX = 300_000;
   private static final long EQUAL_MILLIS_MAX = 1_800_000;
 
-  /** By then the holder's hints are on the broker: they follow within 2 s after a link comes up. */
+  /**
+   * Time to wait for the holder's retained hints, which it publishes within 2 s after a link comes
+   * up.
+   */
   private static final long SETTLE_MILLIS = 5_000;
 
-  /** If no message arrives for this long, there are no more. */
+  /** Silence after which all retained messages are assumed to have arrived. */
   private static final long QUIET_MILLIS = 500;
 
   @Override
@@ -128,7 +134,8 @@ final class Joiner implements Benchmark {
       long empty = broker.residentBytes();
       try (FieldNode holder = swarm.start(HOLDER, broker, far)) {
         Wait.until("the holder's link is up", MEET_MILLIS_MAX, holder::linksUp);
-        FieldNode.Tasks unused = holder.tasks(); // it has computed them by now
+        // This call waits until the task states are computed.
+        FieldNode.Tasks unused = holder.tasks();
         Thread.sleep(SETTLE_MILLIS);
         long retained = retainedBytes(broker);
         long start = System.nanoTime();
@@ -178,7 +185,7 @@ final class Joiner implements Benchmark {
     return readings;
   }
 
-  /** Returns the payloads that the broker retains, except its own status. */
+  /** Returns the size of the payloads that the broker retains, except its own status. */
   private static long retainedBytes(FieldBroker broker) throws IOException, InterruptedException {
     long bytes = 0;
     try (PlainMqtt client = PlainMqtt.connect(broker.port(), "count")) {

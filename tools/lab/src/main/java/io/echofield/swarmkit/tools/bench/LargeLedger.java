@@ -31,7 +31,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Measures an agent whose ledger has the finished tasks of years, beside one with few. */
+/**
+ * Measures an agent whose ledger holds years of finished tasks, compared with one that holds few.
+ */
 final class LargeLedger implements Benchmark {
   private static final Metric START = new Metric("start", "CPU s", LOWER);
   private static final Metric AFTER_KILL = new Metric("start after kill -9", "CPU s", LOWER);
@@ -50,7 +52,7 @@ final class LargeLedger implements Benchmark {
   private static final BenchParameter SECONDS =
       new BenchParameter("seconds", "time in which an idle agent is measured", 30, 1, 3_600);
 
-  /** The ledgers have these fractions of the tasks. */
+  /** The ledger sizes are the total number of tasks divided by each of these. */
   private static final List<Integer> DIVISORS = List.of(200, 20, 4, 2, 1);
 
   private static final double FACTOR_MAX = 3;
@@ -145,9 +147,9 @@ final class LargeLedger implements Benchmark {
     }
   }
 
-  /** The processes of one node. */
+  /** Starts the agent of one node. */
   private record Agents(FieldSwarm swarm, String name, List<String> flags) {
-    /** Starts one, and notes its CPU time at the first answer to {@code status}. */
+    /** Starts the agent, and records its CPU time at the first answer to {@code status}. */
     FieldNode start(Metric metric, List<Measurement> results)
         throws IOException, InterruptedException {
       FieldNode node = swarm.start(name, flags);
@@ -189,7 +191,10 @@ final class LargeLedger implements Benchmark {
     return results;
   }
 
-  /** Waits until all tasks and the ledger hash are computed; asks rarely, since that costs too. */
+  /**
+   * Waits until all tasks and the ledger hash are computed; polls rarely, because polling costs CPU
+   * time.
+   */
   private static void awaitIndex(FieldNode node) throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
     while (!node.ask("overview", Map.of()).has("tasks") && System.nanoTime() < end) {
@@ -202,7 +207,7 @@ final class LargeLedger implements Benchmark {
     void make() throws IOException, InterruptedException;
   }
 
-  /** Returns the mean CPU time of a call, after as many that warm the agent up. */
+  /** Returns the mean CPU time of a call, measured after an equal number of warm-up calls. */
   private static double millisEach(FieldNode node, Call call)
       throws IOException, InterruptedException {
     long before = 0;

@@ -29,7 +29,7 @@ final class LedgerOpen implements Benchmark {
   static final String COMPACTED = "compact";
   static final String OPENED_COMPACT = "open when compact";
 
-  /** The duration of the step that names the workload. */
+  /** Duration of the measured step: filling, opening or compacting. */
   static final Metric TIME = new Metric("time", "s", LOWER);
 
   /** Live objects of the whole process with the store open. */
@@ -59,7 +59,10 @@ final class LedgerOpen implements Benchmark {
     return List.of(ENTRIES);
   }
 
-  /** No warm-up: an agent that starts is cold. The trials of a round share one store. */
+  /**
+   * Returns a plan without warm-up, because a starting agent is cold. The trials of a round share
+   * one store.
+   */
   @Override
   public Plan prepare(Values values, Path folder) {
     long entries = values.get(ENTRIES);
@@ -79,7 +82,7 @@ final class LedgerOpen implements Benchmark {
     return new Plan(0, trials, targets, Map.of());
   }
 
-  /** The process is killed at the end. */
+  /** Fills a new store in a child process, and then kills that process. */
   private static List<Measurement> fill(Path store, long entries)
       throws IOException, InterruptedException {
     FolderRemoval.remove(store);

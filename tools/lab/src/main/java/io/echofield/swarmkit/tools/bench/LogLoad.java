@@ -25,11 +25,11 @@ final class LogLoad {
   private static final long EARLIEST_MILLIS = 1_700_000_000_000L;
   private static final long STEP_MILLIS = 1_000;
 
-  // fixed
+  // Set at construction.
   private final EntryCodec codec;
   private final SplittableRandom random;
   private final List<ToyKeys> authors = new ArrayList<>();
-  // progress
+  // Mutable state.
   private final long[] seqs;
   private long written;
 

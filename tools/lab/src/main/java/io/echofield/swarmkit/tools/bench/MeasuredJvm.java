@@ -17,11 +17,11 @@ import java.util.Map;
  * Runs a class of this program in a separate process with an agent's JVM flags.
  *
  * <p>The process reports numbers as lines of {@code name value} on its standard output, then prints
- * {@code done}. It ends when its standard input closes, so it never outlives this process. One
- * thread.
+ * {@code done}. It ends when its standard input closes, so it never outlives this process. Not
+ * thread-safe.
  */
 final class MeasuredJvm implements AutoCloseable {
-  /** The flags of an agent, one per line; set by the launcher, which knows them. */
+  /** System property with an agent's JVM flags, one per line; set by the launcher. */
   static final String FLAGS_PROPERTY = "echofield.agent-flags";
 
   static final String DONE = "done";
@@ -37,25 +37,22 @@ final class MeasuredJvm implements AutoCloseable {
   /**
    * Starts the process and waits until it has finished its work. Its stderr goes to ours.
    *
-   * @throws IOException if it ends too early
+   * @throws IOException if the process exits before it has finished
    */
   static MeasuredJvm run(Class<?> main, String... arguments)
       throws IOException, InterruptedException {
     return runBy(List.of(), main, arguments);
   }
 
-  /**
-   * Does the same with another command in front, which runs the rest of its command line in
-   * surroundings of its own.
-   */
+  /** Like {@link #run}, but through a wrapper command that runs the JVM in its own environment. */
   static MeasuredJvm runBy(List<String> starter, Class<?> main, String... arguments)
       throws IOException, InterruptedException {
     return start(starter, List.of(), ownClassPath(), main, List.of(arguments));
   }
 
   /**
-   * As {@link #run}, with JVM flags that override those of an agent, and with the classes of a
-   * build. Those that it lacks come from this one.
+   * Like {@link #run}, but with JVM flags that override an agent's, and with the classes of the
+   * given build. Classes missing there come from the current build.
    */
   static MeasuredJvm runWith(Build build, List<String> flags, Class<?> main, List<String> arguments)
       throws IOException, InterruptedException {
@@ -138,9 +135,9 @@ final class MeasuredJvm implements AutoCloseable {
   }
 
   /**
-   * Returns its CPU time so far.
+   * Returns the CPU time that the process has used so far.
    *
-   * @throws IOException if it has ended
+   * @throws IOException if the process has exited
    */
   long cpuNanos() throws IOException {
     return process

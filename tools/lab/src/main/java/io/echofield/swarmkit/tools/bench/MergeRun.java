@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Merges entries one by one, as from a link, into a ledger whose store is in heap. One thread.
+ * Merges entries one by one, as from a link, into a ledger whose store is in memory. Not
+ * thread-safe.
  *
  * <p>Writes that a node's driver would commit to disk go to the heap, in groups as large as a
  * commit may be.
  */
 final class MergeRun {
-  /** As in the driver: 1,000 writes, about four per entry. */
+  /** Entries per commit, as in the driver: 1,000 writes, about four per entry. */
   static final int COMMIT_ENTRIES = 250;
 
   /** Accepts every signature, for the comparison with baselines that do not sign. */
@@ -87,7 +88,7 @@ final class MergeRun {
   /**
    * Checks that all entries of a load with finished tasks are there, and all its tasks are done.
    *
-   * @throws IllegalStateException if not
+   * @throws IllegalStateException if an entry is missing or a task is still open
    */
   void requireSettled(int entries) {
     if (store.size() != entries || ledger.index().openTasks() != 0) {

@@ -12,7 +12,7 @@ import java.util.Set;
  * cost: 16-byte fingerprints, 32-byte IDs, 16 parts, lists of fewer than 32 items, timestamps as
  * differences.
  *
- * <p>Frames have no size limit. One thread.
+ * <p>Frames have no size limit. Not thread-safe.
  */
 final class Negentropy {
   private static final int PARTS = 16;

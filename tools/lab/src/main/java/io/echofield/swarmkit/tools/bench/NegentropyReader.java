@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads messages of {@link NegentropyWriter} range by range; does not validate them. One thread.
+ * Reads messages of {@link NegentropyWriter} range by range; does not validate them. Not
+ * thread-safe.
  */
 final class NegentropyReader {
   private final byte[] message;

@@ -5,8 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /**
- * Writes a message of {@link Negentropy}: the version, then ranges by their upper bounds. One
- * thread.
+ * Writes a message of {@link Negentropy}: the version, then ranges by their upper bounds. Not
+ * thread-safe.
  */
 final class NegentropyWriter {
   /** Protocol version 1. */

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The baseline in "lost DONE": a task is one value with a hybrid logical time, and the newest write
- * wins. Clocks are perfect, and every write is newer than all that its node has seen. One thread.
+ * The baseline of the "lost DONE" workload: a task is one value with a hybrid logical time, and the
+ * newest write wins. Clocks are perfect, and every write is newer than all that its node has seen.
+ * Not thread-safe.
  */
 final class NewestWriteWins implements DoneSchedule.Keeper {
   private final List<Node> nodes = new ArrayList<>();
   private boolean ended;
 
-  /** Sorted by time, then counter, then node. */
+  /** A timestamp, ordered by time, then counter, then node. */
   private record Stamp(int time, int counter, int node) implements Comparable<Stamp> {
     @Override
     public int compareTo(Stamp other) {

@@ -101,7 +101,8 @@ final class NodeTraffic implements Benchmark {
     Site(Values values, int agents, Build build) {
       this.build = build;
       this.own = build.side().equals(Trial.OURS);
-      this.withMetered = own && values.get(METERED) > 0; // an earlier build may have no such links
+      // An earlier build may not support metered links.
+      this.withMetered = own && values.get(METERED) > 0;
       this.values = values;
       this.agents = agents;
     }
@@ -149,7 +150,8 @@ final class NodeTraffic implements Benchmark {
     }
 
     private List<Measurement> quiet() throws IOException {
-      // It sends something once a minute, so a shorter time shows nothing.
+      // The plain client sends only once a minute, so a shorter run cannot measure its idle
+      // traffic.
       return values.get(SECONDS) < QUIET_SECONDS_MIN
           ? List.of(kilobytes(RECONNECT, TrafficChild.QUIET + TrafficChild.RECONNECT_BYTES))
           : common(TrafficChild.QUIET);

@@ -36,13 +36,14 @@ import java.util.stream.IntStream;
  */
 final class OutboxReplay implements Benchmark {
   /**
-   * From the first byte of the new connection: the pauses between connection attempts are random.
+   * Time to converge, measured from the first byte of the new connection because the reconnect
+   * backoff is random.
    */
   static final Metric REPLAYED = new Metric("connected to equal", "s", LOWER);
 
   static final Metric HEALED = new Metric("heal to equal", "s", LOWER);
 
-  /** The size that the outbox counts. */
+  /** Size of one entry, as reported by the outbox. */
   static final Metric ENTRY = new Metric("one entry", "bytes", LOWER);
 
   private static final String REPLAY = "replay";
@@ -154,7 +155,7 @@ final class OutboxReplay implements Benchmark {
     }
   }
 
-  /** Heals the cable; returns the seconds until there is traffic again. */
+  /** Lets the proxy forward again, and returns the seconds until traffic resumes. */
   private static double heal(TcpProxy cable) throws IOException, InterruptedException {
     long before = cable.bytesThere();
     long start = System.nanoTime();
@@ -163,7 +164,7 @@ final class OutboxReplay implements Benchmark {
       if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(MEET_MILLIS_MAX)) {
         throw new IOException("timed out waiting for a client to reconnect");
       }
-      // A queue may be empty again before the next poll of Wait.
+      // Poll faster than Wait does, because the queue may drain within one of its intervals.
       Thread.sleep(1);
     }
     return (System.nanoTime() - start) / 1e9;

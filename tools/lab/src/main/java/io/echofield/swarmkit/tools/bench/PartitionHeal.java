@@ -32,16 +32,16 @@ import java.util.stream.IntStream;
 final class PartitionHeal implements Benchmark {
   static final String HEALED = "heal";
 
-  /** From the moment when the cables work again, including the links' pauses between attempts. */
+  /** Time to converge from the end of the partition, including the links' reconnect backoff. */
   static final Metric EQUAL = new Metric("heal to equal", "s", LOWER);
 
-  /** From the moment when both links were up again. */
+  /** Time to converge from the moment when both links are up again. */
   static final Metric SYNCED = new Metric("links up to equal", "s", LOWER);
 
-  /** Received by both nodes meanwhile, per task created during the partition. */
+  /** Bytes that both nodes received while converging, per task created during the partition. */
   static final Metric RECEIVED = new Metric("received", "bytes/task", LOWER);
 
-  /** Sent by both nodes meanwhile. */
+  /** Bytes that both nodes sent while converging, per task. */
   static final Metric SENT = new Metric("sent", "bytes/task", LOWER);
 
   static final Metric TASKS = new Metric("tasks", "in each ledger", HIGHER);
@@ -69,7 +69,10 @@ final class PartitionHeal implements Benchmark {
     return List.of(SIZE);
   }
 
-  /** No baseline and no warm-up: each round has new agents, which are cold as in real use. */
+  /**
+   * Returns a plan without baseline or warm-up: each round has new agents, which are cold as in
+   * real use.
+   */
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     int tasks = values.getInt(SIZE);

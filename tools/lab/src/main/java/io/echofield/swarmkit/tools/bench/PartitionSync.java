@@ -35,10 +35,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * protocol.
  */
 final class PartitionSync implements Benchmark {
-  /** All frames. */
+  /** Total size of all frames. */
   static final Metric BYTES = new Metric("all", "bytes", LOWER);
 
-  /** The same without beacons, whose timing does not depend on changes. */
+  /** Total size of all frames except beacons, whose timing does not depend on changes. */
   static final Metric WITHOUT_BEACONS = new Metric("without beacons", "bytes", LOWER);
 
   static final Metric ENTRIES_BYTES = new Metric("entries", "bytes", LOWER);
@@ -47,7 +47,7 @@ final class PartitionSync implements Benchmark {
   private static final List<String> PEERS =
       List.of(Baselines.YJS, Baselines.LORO, Baselines.AUTOMERGE);
 
-  /** The task of a baseline's program. */
+  /** Name of the task that the baseline programs run. */
   private static final String TASK = "sync";
 
   /** The number of changed fields, and the goal as a multiple of the best of Yjs and Loro. */
@@ -125,7 +125,7 @@ final class PartitionSync implements Benchmark {
         BaselinePrograms.ofDistribution(System.getenv()), PEERS, TASK, files.toArray(Path[]::new));
   }
 
-  /** A baseline's program always does all sizes; this returns one of them. */
+  /** Returns a baseline's result for one size. Its program always runs all sizes. */
   private static List<Measurement> theirs(BaselineProcess peer, Size size) throws IOException {
     AnswerFields answer =
         peer.run().docs("rounds").stream()

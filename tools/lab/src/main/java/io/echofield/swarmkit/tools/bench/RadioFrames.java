@@ -37,10 +37,13 @@ final class RadioFrames implements Benchmark {
 
   private static final int FRAME_BYTES = 200;
 
-  /** 15 % of 1 kbit/s would be 19; a higher rate only shortens the time. */
+  /**
+   * Rate limit of the radio link. A 15 % share of 1 kbit/s would be 19; a higher rate only shortens
+   * the run.
+   */
   private static final int BYTES_PER_SECOND = 60;
 
-  /** A frame crosses two virtual links, so 10 % of all are lost on the way. */
+  /** Link quality with 10 % end-to-end loss; a frame crosses two virtual links. */
   private static final LinkQuality LOSSY = new LinkQuality(1 - Math.sqrt(0.9), 0, 100, 500);
 
   private static final int WRITERS = 8;

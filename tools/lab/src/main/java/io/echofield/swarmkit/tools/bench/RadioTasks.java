@@ -31,7 +31,7 @@ final class RadioTasks implements Benchmark {
   static final Metric EQUAL = new Metric("equal", "s", LOWER);
   static final Metric CHANNEL = new Metric("channel used", "%", LOWER);
 
-  /** 1,200 bit/s. */
+  /** Capacity of the radio channel: 1,200 bit/s. */
   static final int CHANNEL_BYTES_PER_SECOND = 150;
 
   private static final int PARTS_OF_CHANNEL = 3;
@@ -42,7 +42,7 @@ final class RadioTasks implements Benchmark {
   private static final double MILLIS = 1_000;
   private static final double PER_CENT = 100;
 
-  /** A frame crosses two virtual links, so 20 % of all are lost on the way. */
+  /** Link quality with 20 % end-to-end loss; a frame crosses two virtual links. */
   private static final LinkQuality LOSSY =
       new LinkQuality(1 - Math.sqrt(0.8), 0, DELAY_MILLIS / 2, DELAY_MILLIS / 2);
 

@@ -38,7 +38,7 @@ final class ReconcileRanges implements Benchmark {
   static final Metric BYTES = new Metric("digest", "bytes", LOWER);
   static final Metric MESSAGES = new Metric("messages", "frames", LOWER);
 
-  /** With fingerprints of 16 bytes and IDs of 32, as in Negentropy. */
+  /** Bytes exchanged if fingerprints had 16 bytes and IDs 32, as in Negentropy. */
   static final Metric EQUAL_SIZES = new Metric("digest at its sizes", "bytes", LOWER);
 
   private static final String NEGENTROPY = "negentropy";
@@ -105,7 +105,7 @@ final class ReconcileRanges implements Benchmark {
     return new Series(workload, NEGENTROPY, metric);
   }
 
-  /** Uses its own seeds, another one in each round. */
+  /** Returns the Negentropy trial, which uses a new seed of its own in each round. */
   private static Trial theirs(String workload, int entries, int different, boolean scattered) {
     AtomicLong seed = new AtomicLong();
     return new Trial(
@@ -123,7 +123,7 @@ final class ReconcileRanges implements Benchmark {
         });
   }
 
-  /** The entries that both have, and those that one lacks. */
+  /** The entries that both nodes have, and those that one of them lacks. */
   record Difference(List<Entry> common, List<Entry> news) {
     static Difference of(
         EntryCodec codec, long seed, int entries, int different, boolean scattered) {
@@ -138,7 +138,7 @@ final class ReconcileRanges implements Benchmark {
       return new Difference(common, news);
     }
 
-    /** The side that lacks entries begins. */
+    /** Reconciles with Negentropy, initiated by the side that lacks entries. */
     Negentropy.Cost byNegentropy() {
       List<NegentropySet.Item> items = new ArrayList<>(items(common));
       NegentropySet fewer = new NegentropySet(items);

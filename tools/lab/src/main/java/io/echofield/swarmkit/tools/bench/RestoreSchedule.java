@@ -14,19 +14,22 @@ final class RestoreSchedule {
 
   private static final int STEPS = 40;
 
-  /** Of this many steps, so many are writes, exchanges and backups; the rest are restores. */
+  /**
+   * Total weight of all kinds of step. Writes, exchanges and backups have the weights below; the
+   * rest are restores.
+   */
   private static final int OF = 20;
 
   private static final int WRITES = 10;
   private static final int EXCHANGES = 8;
   private static final int BACKUPS = 1;
 
-  /** A method to store the writes of several nodes. One thread. */
+  /** A strategy for replicating the writes of several nodes. Not thread-safe. */
   interface Keeper {
-    /** A node writes something unique. */
+    /** Makes a node write a unique value. */
     void write(int node, int text);
 
-    /** One node sends another one what that lacks, as far as the two can tell. */
+    /** Sends the writes that the receiver lacks, as far as the strategy can detect them. */
     void tell(int from, int to);
 
     void backup(int node);
@@ -34,13 +37,13 @@ final class RestoreSchedule {
     /** Restores the node's last backup; its empty state if there is none. */
     void restore(int node);
 
-    /** Returns a node's texts. */
+    /** Returns the values that a node holds. */
     SortedSet<Integer> texts(int node);
   }
 
   private RestoreSchedule() {}
 
-  /** Whether something that was there is not everywhere in the end. */
+  /** Whether a write that some node held is missing on any node after the final exchange. */
   static boolean loses(Keeper keeper, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (int step = 0; step < STEPS; step++) {
@@ -70,7 +73,7 @@ final class RestoreSchedule {
     return !everywhere;
   }
 
-  /** Exchanges often enough for news to pass from one end to the other. */
+  /** Synchronises all pairs of nodes often enough for every write to reach every node. */
   private static void exchangeAll(Keeper keeper) {
     for (int round = 0; round < NODES; round++) {
       for (int from = 0; from < NODES; from++) {

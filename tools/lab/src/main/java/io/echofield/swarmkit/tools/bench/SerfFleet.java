@@ -20,14 +20,18 @@ final class SerfFleet implements Fleet {
       Map.of(SIDE, "cannot be started; install it: apt-get install serf");
 
   /**
-   * Hundreds that join together fill the CPUs with gossip. Probes then time out, and the false
-   * failures cause more gossip, without end. So a few join whenever there is CPU time to spare.
+   * Maximum number of agents that join before waiting for spare CPU time. Hundreds joining together
+   * saturate the CPUs with gossip; probes then time out, and the false failures cause ever more
+   * gossip.
    */
   private static final int JOINS_TOGETHER_MAX = 4;
 
   private static final double CALM_CPU_SHARE_MAX = 0.5;
 
-  /** Gossip is sent every 200 or 500 ms, and takes a few rounds to reach most agents. */
+  /**
+   * Period over which CPU use is sampled. Gossip is sent every 200 or 500 ms, and takes a few
+   * rounds to reach most agents.
+   */
   private static final long CALM_MILLIS = 1_000;
 
   private final Path folder;
@@ -36,12 +40,12 @@ final class SerfFleet implements Fleet {
   private final Map<String, Integer> ports = new LinkedHashMap<>();
   private final Map<String, SerfAgent> agents = new TreeMap<>();
 
-  /** With Serf's default timing. */
+  /** Creates a fleet with Serf's default timing. */
   SerfFleet(Path folder) {
     this(folder, "lan");
   }
 
-  /** With the timing of one of Serf's profiles. */
+  /** Creates a fleet with one of Serf's timing profiles. */
   SerfFleet(Path folder, String profile) {
     this.folder = folder;
     this.profile = profile;

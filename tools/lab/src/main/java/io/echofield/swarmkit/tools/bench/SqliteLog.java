@@ -26,7 +26,7 @@ import java.util.List;
  * to store the rest: states of logs, digest, counters, checksums.
  */
 final class SqliteLog implements DurableLog {
-  /** Where the driver unpacks its native library. */
+  /** System property with the folder in which the driver unpacks its native library. */
   private static final String UNPACK_PROPERTY = "org.sqlite.tmpdir";
 
   private static final List<String> TABLES =
@@ -57,7 +57,7 @@ final class SqliteLog implements DurableLog {
     }
   }
 
-  /** {@code 3.50.1 (driver 3.50.1.0)}. */
+  /** Returns the SQLite version, such as {@code 3.50.1 (driver 3.50.1.0)}. */
   static String version() throws SQLException {
     try (Connection connection = connect(":memory:")) {
       return "%s (driver %s)"
@@ -91,7 +91,9 @@ final class SqliteLog implements DurableLog {
     }
   }
 
-  /** Checks the result: without this mode the comparison would be wrong. */
+  /**
+   * Runs a PRAGMA and checks its result, because a different mode would invalidate the comparison.
+   */
   private static void set(Statement statement, String pragma, String expected) throws SQLException {
     try (ResultSet answer = statement.executeQuery("PRAGMA " + pragma)) {
       String value = answer.next() ? answer.getString(1) : "";

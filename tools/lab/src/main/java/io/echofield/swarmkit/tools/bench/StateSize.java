@@ -35,7 +35,7 @@ final class StateSize implements Benchmark {
   static final String STATE = "state";
   static final String UNSIGNED = "state without signatures";
 
-  /** The task of a baseline's program. */
+  /** Name of the task that the baseline programs run. */
   private static final String TASK = "size";
 
   private static final BenchParameter TASKS =
@@ -118,7 +118,7 @@ final class StateSize implements Benchmark {
   /**
    * Checks that the bundle has exactly these entries.
    *
-   * @throws IllegalStateException if not
+   * @throws IllegalStateException if the bundle is incomplete or has other entries
    */
   static void requireWhole(byte[] bundle, List<Entry> entries) throws IOException {
     List<Entry> read = new ArrayList<>();
@@ -133,7 +133,7 @@ final class StateSize implements Benchmark {
   private record Taking(List<Entry> into) implements BundleReader.Visitor {
     @Override
     public void manifest(BundleManifest manifest) {
-      // It was written by this process.
+      // The manifest needs no check, because this process wrote it.
     }
 
     @Override

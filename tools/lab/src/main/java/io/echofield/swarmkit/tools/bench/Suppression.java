@@ -52,13 +52,13 @@ final class Suppression implements Benchmark {
   private static final Set<Kind> WANTS = EnumSet.of(Kind.WANT);
   private static final Set<Kind> ENTRIES = EnumSet.of(Kind.ENTRIES);
 
-  /** All nodes receive a frame after this part of the longest wait. */
+  /** The delivery latency is the longest backoff divided by this. */
   private static final long HEARD_PARTS = 30;
 
-  /** A transport that does not retain. */
+  /** Limits of a transport without retained messages. */
   private static final LinkLimits LIMITS = SyncPair.LAN;
 
-  /** Regular beacons are not part of this measurement. */
+  /** Beacon interval, long enough to keep regular beacons out of the measurement. */
   private static final long BEACON_MILLIS = 3_600_000;
 
   private static final long DAY_MILLIS = 86_400_000;

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Two real nodes on one virtual link that does not retain, with a record of every frame.
+ * Two real nodes on one virtual link without retained messages, with a record of every frame.
  *
  * <p>They compress as agents do, so the byte counts are those of this machine's zlib.
  *
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * delivered, so only reconciliation can supply them, not the outbox.
  */
 final class SyncPair {
-  /** A LAN whose transport does not retain. */
+  /** Limits of a LAN transport without retained messages. */
   static final LinkLimits LAN = new LinkLimits(LinkLimits.LAN_FRAME_BYTES, false, 262_144);
 
   private static final int IMPORTED_AT_ONCE = 4_096;
@@ -42,10 +42,10 @@ final class SyncPair {
   final VirtualSwarm swarm;
   final VirtualCell cell;
 
-  /** Stores everything. */
+  /** The node that has all entries. */
   final VirtualNode whole;
 
-  /** Lacks entries after a restore. */
+  /** The node that lacks entries after a restore. */
   final VirtualNode lacking;
 
   final FrameLog log = new FrameLog();
@@ -61,7 +61,7 @@ final class SyncPair {
     swarm.watch(log);
   }
 
-  /** Nodes compress entries as agents do. */
+  /** Makes simulated nodes compress entries, as real agents do. */
   static final class Compressing implements Tamper {
     @Override
     public NodeParts parts(VirtualNode node, NodeParts parts) {
@@ -101,8 +101,8 @@ final class SyncPair {
   }
 
   /**
-   * Gives these entries to the complete node, which considers them delivered; the other one has
-   * lost them.
+   * Delivers these entries to both nodes, and then restores the lagging node to a backup without
+   * them.
    */
   void setBackBehind(List<Entry> news) {
     backup = lacking.backup();
@@ -110,7 +110,7 @@ final class SyncPair {
     setBackAgain();
   }
 
-  /** Makes the other node lose the same entries again. */
+  /** Restores the lagging node to the same backup again. */
   void setBackAgain() {
     settle();
     // Continue the session number, or the other node would ignore its messages as old.
@@ -131,7 +131,10 @@ final class SyncPair {
     swarm.run(MINUTE_MILLIS);
   }
 
-  /** The same for entries of one log, with their author's signature. */
+  /**
+   * Like {@link #cutAndWrite(List)}, for entries of one log, and adds their author's head
+   * signature.
+   */
   void cutAndWrite(List<Entry> news, Signer author) {
     cutAndWrite(news);
     LogState state = whole.core().ledger().log(news.get(0).log());
@@ -152,7 +155,7 @@ final class SyncPair {
   /** Runs until both nodes are equal and have no pending entries. */
   private void settle() {
     until(() -> swarm.converged() && owesNothing(whole) && owesNothing(lacking));
-    // Long enough for each to confirm the other's entries.
+    // Run long enough for each node to confirm the other's entries.
     swarm.run(cell.limits().radio() ? 2 * HOUR_MILLIS : MINUTE_MILLIS);
   }
 
@@ -160,7 +163,7 @@ final class SyncPair {
     return node.link(cell).pending() == 0;
   }
 
-  /** As {@link FrameLog#show}. */
+  /** Prints the recorded frames if debugging is enabled; see {@link FrameLog#show}. */
   void show() {
     log.show();
   }
@@ -172,8 +175,8 @@ final class SyncPair {
   /**
    * Lets time pass until a condition holds.
    *
-   * @return the milliseconds it took
-   * @throws IllegalStateException if it does not hold within a day
+   * @return the elapsed virtual time in milliseconds
+   * @throws IllegalStateException if the condition does not hold within a day
    */
   long until(BooleanSupplier holds) {
     long took = swarm.runUntil(holds, DAY_MILLIS);

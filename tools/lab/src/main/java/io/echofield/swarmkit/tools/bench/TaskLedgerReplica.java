@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Our side in "lost DONE": the real ledger with its permitted steps on every node. One thread. */
+/**
+ * The EchoField side of the "lost DONE" workload: the real ledger with its permitted steps on every
+ * node. Not thread-safe.
+ */
 final class TaskLedgerReplica implements DoneSchedule.Keeper {
   private static final int EPOCH = 1;
   private static final List<Signer> SIGNERS = TaskLoad.unsigned(DoneSchedule.NODES);
@@ -36,7 +39,7 @@ final class TaskLedgerReplica implements DoneSchedule.Keeper {
         new MergeRun(SampleEntries.HASH, SampleEntries.CODEC, MergeRun.TRUSTING, SIGNERS);
     private long seq;
 
-    /** The attempt that it runs, according to its own durable record. */
+    /** The attempt that the node is running, according to its own durable record. */
     private Optional<Body.Life> running = Optional.empty();
 
     Node(Author author) {

@@ -28,10 +28,10 @@ import java.util.concurrent.Future;
 
 /** Measures what reading a long task list costs a node, and how long it delays a new task. */
 final class TaskListCost implements Benchmark {
-  /** From the call to its answer. */
+  /** Latency of the call for the first page. */
   static final Metric TIME = new Metric("first page", "ms", LOWER);
 
-  /** Processor time of the node's thread, which also does everything else for the node. */
+  /** CPU time of the driver thread, which also does everything else for the node. */
   static final Metric NODE = new Metric("node thread", "ms", LOWER);
 
   /** The longest {@code task add} call while the whole list is read. */
@@ -66,7 +66,10 @@ final class TaskListCost implements Benchmark {
     return List.of(ManyTasks.SIZE);
   }
 
-  /** All lists come from one agent, which has folded its tasks by then. */
+  /**
+   * Returns a plan in which all lists come from one agent, whose task states are computed before
+   * the measurement.
+   */
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     FieldNode node = ManyTasks.make(folder, values.getInt(ManyTasks.SIZE)).start();

@@ -154,7 +154,7 @@ final class TaskLoad {
   /**
    * Returns what one writer does during a partition: it starts this many of its open tasks.
    *
-   * @throws IllegalArgumentException if it has fewer
+   * @throws IllegalArgumentException if the writer has fewer open tasks
    */
   List<Step> started(int writer, int count) {
     List<Step> started = new ArrayList<>();

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Measures a node on a quarter of one core while a new node takes all its tasks. */
+/** Measures a node on a quarter of one core while a new node downloads all its tasks. */
 record ThrottledJoin(String holderName, String joinerName, FieldSwarm members) {
   static final String WORKLOAD = "a quarter of a core";
 
@@ -30,10 +30,12 @@ record ThrottledJoin(String holderName, String joinerName, FieldSwarm members) {
       new Metric("slowest status of the new node", "s", LOWER);
   private static final Metric TAKEN = new Metric("taken", "entries/s", HIGHER);
 
-  /** Processor time of the node's thread; it logs steps from 20 ms on. */
+  /** CPU time of the longest step on the driver thread. Only steps of at least 20 ms are logged. */
   private static final Metric STEP = new Metric("longest step", "ms", LOWER);
 
-  /** Its start included, in which Java loads and links classes. */
+  /**
+   * CPU time of the new node's longest step, including start-up, when Java loads and links classes.
+   */
   private static final Metric JOINER_STEP = new Metric("longest step of the new node", "ms", LOWER);
 
   private static final Pattern LONG_STEP = Pattern.compile("step=long .*cpu_ms=(\\d+)");
@@ -42,10 +44,10 @@ record ThrottledJoin(String holderName, String joinerName, FieldSwarm members) {
   private static final long PAUSE_MILLIS = 500;
   private static final long SETTLE_MILLIS_MAX = 600_000;
 
-  /** A slower join is cut off; its rate so far counts. */
+  /** Timeout of the join. A slower join is reported with the rate that it has reached. */
   private static final long JOIN_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
 
-  /** A node that takes less of a core than this has examined all its tasks. */
+  /** Share of a core below which a node is assumed to have examined all its tasks. */
   private static final double SETTLED_SHARE = 0.5;
 
   static List<BenchTarget> targets() {

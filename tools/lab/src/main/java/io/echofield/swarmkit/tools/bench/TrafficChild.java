@@ -23,18 +23,18 @@ import java.util.stream.IntStream;
 
 /**
  * The process for {@link NodeTraffic}, in a network of its own: starts a broker and its clients,
- * and reports how many bytes cross their lines.
+ * and reports how many bytes each client sends and receives.
  *
- * <p>Of the nodes with default settings, the median counts, because one of them also sends what the
- * metered node receives.
+ * <p>For the nodes with default settings the median is reported, because one of them also sends the
+ * metered node's traffic.
  */
 final class TrafficChild {
-  // names of clients, and first parts of the names of reported numbers
+  // Client names, which are also the prefixes of the reported values.
   static final String NODE = "node";
   static final String METERED = "van";
   static final String QUIET = "quiet";
 
-  // second parts
+  // Suffixes of the reported values.
   static final String IDLE_BYTES = ".idle-bytes";
   static final String IDLE_PACKETS = ".idle-packets";
   static final String BUSIEST_BYTES = ".busiest-bytes";
@@ -48,16 +48,19 @@ final class TrafficChild {
 
   private static final long MEET_MILLIS_MAX = 300_000;
 
-  /** By then, nodes that found each other have also exchanged their state. */
+  /** Time for newly connected nodes to exchange their state. */
   private static final int SETTLE_SECONDS_MAX = 60;
 
-  /** By then, a change has been confirmed, and a returned client has received everything. */
+  /** Time for a change to be confirmed, and for a reconnected client to catch up. */
   private static final int AFTER_SECONDS_MAX = 20;
 
-  /** By then, the health documents show a change too. */
+  /** Time for a change to appear in the health documents. */
   private static final int DOCUMENTS_SECONDS_MAX = 60;
 
-  /** Tasks that come one by one, and the pause after each: longer than a node gathers changes. */
+  /**
+   * Number of tasks that are added one by one. The pause after each is longer than a node batches
+   * changes.
+   */
   private static final int SINGLE_TASKS = 30;
 
   private static final int SINGLE_SECONDS_MAX = 5;
@@ -67,7 +70,7 @@ final class TrafficChild {
   private static final double NANOS = 1e9;
   private static final double NANOS_A_MINUTE = 60 * NANOS;
 
-  // fixed
+  // Set at construction.
   private final Path folder;
   private final int seconds;
   private final boolean metered;
@@ -75,7 +78,7 @@ final class TrafficChild {
   /** The nodes with default settings. */
   private final List<String> ordinary;
 
-  // changes while it runs
+  // Mutable state.
   private final Map<String, FieldNode> nodes = new LinkedHashMap<>();
   private final Map<String, Double> idle = new HashMap<>();
   private WiredBroker broker;
@@ -118,7 +121,9 @@ final class TrafficChild {
     }
   }
 
-  /** Ends everything when the benchmark itself has ended. */
+  /**
+   * Halts this process when its standard input closes, which means that the benchmark has ended.
+   */
   private static void endWithInput() {
     Thread watch =
         new Thread(
@@ -198,7 +203,7 @@ final class TrafficChild {
     return all;
   }
 
-  /** The counters of all lines at one moment. */
+  /** A snapshot of the traffic counters of all clients. */
   private record Reading(long nanos, Map<String, ClientLine.Traffic> lines) {
     double minutesTo(Reading later) {
       return (later.nanos - nanos) / NANOS_A_MINUTE;
@@ -249,7 +254,8 @@ final class TrafficChild {
     }
     String last = ordinary.get(ordinary.size() - 1);
     tell(NODE + RECONNECT_BYTES, reconnect(List.of(last)).get(last));
-    // Together: the quiet client sends nothing that the other one receives.
+    // Both clients can be measured together, because the metered node receives nothing from the
+    // quiet client.
     Map<String, Double> secure = reconnect(metered ? List.of(METERED, QUIET) : List.of(QUIET));
     for (Map.Entry<String, Double> client : secure.entrySet()) {
       tell(client.getKey() + RECONNECT_BYTES, client.getValue());
@@ -278,7 +284,7 @@ final class TrafficChild {
     pause(DOCUMENTS_SECONDS_MAX);
   }
 
-  /** Returns what a task costs each client if the next one comes so many seconds later. */
+  /** Returns each client's bytes per task when tasks are added {@code gapSeconds} apart. */
   private ToDoubleFunction<String> oneByOne(int count, int gapSeconds)
       throws IOException, InterruptedException {
     Reading start = read();

@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The baseline in "lost after restore": a write is identified by its origin and a counter, and a
- * node's state by the highest counter of each origin, as in version vectors. One thread.
+ * The baseline of the "lost after restore" workload: a write is identified by its origin and a
+ * counter, and a node's state by the highest counter of each origin, as in version vectors. Not
+ * thread-safe.
  */
 final class VersionVectorReplica implements RestoreSchedule.Keeper {
   private final List<List<SortedMap<Integer, Integer>>> stores = new ArrayList<>();

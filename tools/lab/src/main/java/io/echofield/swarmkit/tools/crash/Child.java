@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a {@link CrashWriter} in a separate process, to kill it. One thread. */
+/** Runs a {@link CrashWriter} in a separate process, to kill it. Not thread-safe. */
 final class Child implements AutoCloseable {
-  /** Only a process that hangs takes this long, however slow the machine is. */
+  /** Timeout for the child to exit. Only a hung process reaches it, even on a slow machine. */
   private static final long END_SECONDS_MAX = 600;
 
   private final Process process;
@@ -47,21 +47,23 @@ final class Child implements AutoCloseable {
     return new Child(process, errors);
   }
 
-  /** Waits until it is about to open the folder; false if it was killed before. */
+  /** Waits until the child is about to open the store. Returns false if it exited first. */
   boolean awaitOpen() throws IOException {
     Optional<String> pid = await("open ");
     writer = pid.flatMap(text -> ProcessHandle.of(Long.parseLong(text)));
     return pid.isPresent();
   }
 
-  /** Waits until it has opened the folder; returns how many batches it found there. */
+  /**
+   * Waits until the child has opened the store, and returns the number of batches that it found.
+   */
   Optional<Long> awaitBegin() throws IOException {
     Optional<Long> found = await("begin ").map(Long::parseLong);
     found.ifPresent(batches -> acknowledged = batches);
     return found;
   }
 
-  /** Waits until the first batch is durable; false if it was killed before. */
+  /** Waits until the first batch is durable. Returns false if the child exited first. */
   boolean awaitAcknowledgement() throws IOException {
     Optional<Long> first = await("ack ").map(Long::parseLong);
     first.ifPresent(batch -> acknowledged = batch);
@@ -83,9 +85,9 @@ final class Child implements AutoCloseable {
     return Optional.of(line.substring(word.length()));
   }
 
-  /** Kills it with SIGKILL. */
+  /** Kills the child with SIGKILL. */
   void kill() {
-    // Use its handle: the process object would close the stream that is being read.
+    // Kill through the ProcessHandle, because Process would close the stream that is being read.
     boolean unused = writer.orElse(process.toHandle()).destroyForcibly();
   }
 
@@ -109,13 +111,16 @@ final class Child implements AutoCloseable {
     kill();
   }
 
-  /** Whether it had to be killed here, because nothing else did in time. */
+  /**
+   * Whether {@link #awaitEndWithin} killed the child because it reached the batch or time limit.
+   */
   boolean killedHere() {
     return killedHere;
   }
 
   /**
-   * Reads its output to the end; returns the last batch that it acknowledged, -1 if there was none.
+   * Reads the child's output to the end. Returns the last acknowledged batch, or -1 if there was
+   * none.
    */
   long awaitEnd() throws IOException, InterruptedException {
     return readToEnd(Long.MAX_VALUE);
@@ -145,12 +150,12 @@ final class Child implements AutoCloseable {
     return refusals;
   }
 
-  /** Its exit code; only after its end. */
+  /** Returns the exit code. The child must have exited. */
   int exit() {
     return process.exitValue();
   }
 
-  /** Returns its output on stderr as one line. */
+  /** Returns the child's stderr as one line. */
   String lastWords() throws IOException {
     return Files.readString(errors).strip().replaceAll("\\s*\\R\\s*", " | ");
   }

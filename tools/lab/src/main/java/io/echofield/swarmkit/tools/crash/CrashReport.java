@@ -22,8 +22,8 @@ public record CrashReport(long seed, List<Result> results) {
   /**
    * The result of one experiment.
    *
-   * @param notRun why it did not run; empty if it did
-   * @param count how much of it ran, in its own unit
+   * @param notRun why the experiment was skipped; empty if it ran
+   * @param count the size of the run, in the experiment's unit
    */
   record Result(
       String name, Optional<String> notRun, int count, long millis, TrialResults findings) {
@@ -48,7 +48,7 @@ public record CrashReport(long seed, List<Result> results) {
     return results.stream().allMatch(result -> result.findings().failures().isEmpty());
   }
 
-  /** {@code echofield.crash-test/1}. */
+  /** Returns the JSON document, with schema {@code echofield.crash-test/1}. */
   public Map<String, Object> document() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("schema", SCHEMA);

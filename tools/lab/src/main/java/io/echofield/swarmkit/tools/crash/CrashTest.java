@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 public final class CrashTest implements AutoCloseable {
   private static final Path MEMORY_DISK = Path.of("/dev/shm");
 
-  /** A disk in memory is used only if it has this much free space. */
+  /** Minimum free space for the RAM disk to be used. */
   private static final long MEMORY_DISK_FREE_BYTES_MIN = 512L << 20;
 
   private final Options options;
@@ -26,10 +26,10 @@ public final class CrashTest implements AutoCloseable {
   private final Path scratch;
 
   /**
-   * What to run.
+   * The options of a crash test.
    *
-   * @param experiments their names, in this order; empty for all
-   * @param count how much of each; empty for the small default
+   * @param experiments the names of the experiments; empty for all
+   * @param count the size of each experiment; empty for its default
    * @param keep where to keep folders of failed trials
    */
   public record Options(
@@ -129,7 +129,8 @@ public final class CrashTest implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    // Rename it first: trials that still run lose their folder, and their failures no longer count.
+    // Rename the scratch folder first, so that running trials lose their folder and their failures
+    // are ignored.
     Path ending = scratch.resolveSibling(scratch.getFileName() + ".ending");
     if (Files.isDirectory(scratch)) {
       Files.move(scratch, ending);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * A process that writes batches until it is killed, and reports each durable one.
  *
  * <p>It prints and flushes single lines: {@code open PID} before it opens the folder, {@code begin
- * N} if N batches are there, {@code ack N} after each batch. It ends when its stdin closes, so it
+ * N} if N batches are stored, {@code ack N} after each batch. It ends when its stdin closes, so it
  * never outlives the crash test.
  */
 public final class CrashWriter {
@@ -42,7 +42,9 @@ public final class CrashWriter {
     out.flush();
   }
 
-  /** Ends the process when its stdin closes: nobody could kill it then. */
+  /**
+   * Halts this process when its stdin closes, because the parent that would kill it is then gone.
+   */
   static void endWithStdin() {
     Thread thread =
         new Thread(
@@ -50,7 +52,7 @@ public final class CrashWriter {
               try {
                 System.in.transferTo(OutputStream.nullOutputStream());
               } catch (IOException e) {
-                // An unreadable stdin is closed too.
+                // Treat an unreadable stdin as closed.
               }
               Runtime.getRuntime().halt(1);
             },

@@ -67,10 +67,10 @@ public enum Damage {
   };
 
   /**
-   * Damage that was done.
+   * A record of the damage applied to one file.
    *
    * @param file the file, relative to the folder
-   * @param what a description
+   * @param what a description of the damage
    */
   public record Done(Path file, String what) {
     @Override

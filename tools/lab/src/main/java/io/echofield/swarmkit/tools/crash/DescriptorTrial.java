@@ -10,10 +10,13 @@ import java.util.SplittableRandom;
 final class DescriptorTrial {
   private static final int DESCRIPTORS_MAX = 256;
 
-  /** The most descriptors that are left to the store. */
+  /** Upper bound on the number of descriptors that are left free for the store. */
   private static final int LEFT_MAX = 8;
 
-  /** One descriptor is enough to start a run, but not to finish it. */
+  /**
+   * Free descriptors for the first child. One is enough to start writing a sorted run, but not to
+   * finish it.
+   */
   private static final int LEFT_FOR_THE_FIRST = 1;
 
   private static final int CHILDREN = 2;

@@ -2,15 +2,15 @@ package io.echofield.swarmkit.tools.crash;
 
 import java.util.Optional;
 
-/** One way to disturb a store. */
+/** One kind of fault injection against a store. */
 interface Experiment {
-  /** Its name on the command line. */
+  /** Returns the experiment's name on the command line. */
   String name();
 
-  /** A count that gives a first result in a few seconds. */
+  /** Returns the default count, which gives a first result in a few seconds. */
   int smallCount();
 
-  /** Returns why it cannot run on this machine, as a phrase; empty if it can. */
+  /** Returns why the experiment cannot run on this machine, as a phrase; empty if it can. */
   default Optional<String> obstacle() {
     return Optional.empty();
   }

@@ -10,7 +10,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 
-/** Uses the real file system, counts the operations and makes chosen ones fail. One thread. */
+/** Uses the real file system, counts the operations and makes chosen ones fail. Not thread-safe. */
 final class FaultyDisk extends ForwardingDisk {
   /** How a disk fails. */
   enum Fault {
@@ -20,7 +20,7 @@ final class FaultyDisk extends ForwardingDisk {
     EIO_FOR_GOOD("Input/output error", true, false),
     /** There is no space from the n-th operation on, until some is freed. */
     NO_SPACE("No space left on device", true, true),
-    /** The n-th operation finds no space; the next one does. */
+    /** Only the n-th operation fails for lack of space. */
     NO_SPACE_ONCE("No space left on device", false, true),
     /** The n-th operation writes a part, then fails with an I/O error. */
     SHORT_WRITE("Input/output error", false, false);
@@ -53,7 +53,10 @@ final class FaultyDisk extends ForwardingDisk {
 
   private String failed = "";
 
-  /** {@code failAt}: the number of the failing operation, from 1; 0 for none. */
+  /**
+   * Creates a disk on which operation number {@code failAt} fails, counting from 1; 0 means no
+   * failure.
+   */
   FaultyDisk(Fault fault, long failAt) {
     super(Disk.real());
     this.fault = fault;

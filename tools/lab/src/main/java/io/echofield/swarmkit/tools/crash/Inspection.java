@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
  *
  * @param batches the number of stored batches
  * @param openMicros how long the open took
- * @param notices what the operator is told
+ * @param notices the store's notices for the operator
  */
 record Inspection(long batches, long openMicros, List<String> notices) {
   /**
-   * The folders here are small: if an open needs more CPU time than this, something is wrong. The
-   * time by the clock also depends on the load of the machine.
+   * Maximum CPU time for opening one of these small stores. Wall time is not used, because it
+   * depends on the machine's load.
    */
   private static final long OPEN_CPU_MILLIS_MAX = 5_000;
 

@@ -9,17 +9,23 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Interrupts the writing thread continuously. The store may then postpone its upkeep and finally
- * refuse batches, but it must not lose data, fail or need a repair.
+ * Interrupts the writing thread continuously. The store may then postpone its maintenance and
+ * finally refuse batches, but it must not lose data, fail or need a repair.
  */
 final class InterruptTrial {
   private static final int BATCHES = 120;
   private static final int PAUSE_MICROS_MAX = 400;
 
-  /** Batches after an open without interrupts, in which the store catches up with its upkeep. */
+  /**
+   * Number of batches written without interrupts after each open, so that the store can catch up on
+   * maintenance.
+   */
   private static final int BATCHES_IN_PEACE = 2;
 
-  /** No run can be written during interrupts, so the store refuses some batches, but not all. */
+  /**
+   * Maximum number of refused batches. The store refuses some, because it cannot write sorted runs
+   * while it is being interrupted.
+   */
   private static final int REFUSALS_MAX = 40;
 
   private final SeededBatches load;
@@ -107,7 +113,7 @@ final class InterruptTrial {
     }
   }
 
-  /** The last interrupt may arrive while this thread waits for the end of the interrupts. */
+  /** Joins the interrupting thread, whose last interrupt may arrive during the join. */
   private static void join(Thread storm) throws InterruptedException {
     try {
       storm.join();

@@ -8,7 +8,7 @@ final class InvariantViolation extends Exception {
 
   private final transient Path folder;
 
-  /** Names the folder as evidence. */
+  /** Creates a violation; {@code folder} holds the store that shows it. */
   InvariantViolation(String what, Path folder) {
     super(what);
     this.folder = folder;

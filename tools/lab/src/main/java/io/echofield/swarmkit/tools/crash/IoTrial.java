@@ -13,7 +13,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Runs a workload of two opens and some batches on a disk with one fault. One thread. */
+/** Runs a workload of two opens and some batches on a disk with one fault. Not thread-safe. */
 final class IoTrial {
   /** Enough batches for several runs and a merge of all of them. */
   private static final int BATCHES = 24;
@@ -24,7 +24,10 @@ final class IoTrial {
   /** After this many batches refused for lack of space, the writer closes the store. */
   private static final int REFUSALS_MAX = 2;
 
-  /** The allowed reasons: a failing disk proves nothing about the content. */
+  /**
+   * The failure reasons that a disk fault may cause. The store must not report it as damaged
+   * content.
+   */
   private static final Set<StoreException.Reason> FITTING =
       EnumSet.of(
           StoreException.Reason.IO,
@@ -101,7 +104,10 @@ final class IoTrial {
     }
   }
 
-  /** A driver retries after NO_SPACE: nothing of the batch was stored, and everything else was. */
+  /**
+   * Checks a refused batch and returns the remaining retries. A driver retries after NO_SPACE, so
+   * the store must hold all earlier batches and nothing of this one.
+   */
   private int refused(MapDbStore store, StoreException refusal, int refusalsLeft)
       throws StoreException, InvariantViolation {
     if (refusal.reason() != StoreException.Reason.NO_SPACE) {

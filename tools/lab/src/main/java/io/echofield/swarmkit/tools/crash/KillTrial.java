@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Kills one process after the other that writes to a folder. The seed determines the batches and
- * delays; what a kill interrupts depends on the machine. One thread.
+ * Repeatedly starts a process that writes to one store, and kills it. The seed determines the
+ * batches and delays; what a kill interrupts depends on the machine. Not thread-safe.
  */
 final class KillTrial {
-  /** The state from which the delay before a kill counts, and the longest delay. */
+  /** The phase at whose start the random delay before a kill begins, with the maximum delay. */
   private enum Moment {
     OPENING(30_000),
     FIRST_BATCH(30_000),

@@ -18,13 +18,13 @@ import java.util.SplittableRandom;
  * order data before lengths, as noise.
  */
 final class LostFile {
-  /** A disk writes a sector completely or not at all. */
+  /** Size of a sector, which a disk writes atomically. */
   static final int SECTOR_BYTES = 512;
 
   /** Represents any content that is all zeros. */
   private static final byte[] ZEROS = new byte[0];
 
-  /** Where the content is now; changes with renames. */
+  /** Current path of the file; changes when it is renamed. */
   private Path place;
 
   /** The durable content; empty while it equals the file's. */
@@ -73,7 +73,7 @@ final class LostFile {
     place = to;
   }
 
-  /** Must be called before the bytes are written. */
+  /** Records a write. Must be called before the bytes are written. */
   void writing(long at, byte[] from, int offset, int bytes) throws IOException {
     remember();
     boolean zero = true;
@@ -84,7 +84,7 @@ final class LostFile {
     pending.add(new Change(at, at + bytes, content));
   }
 
-  /** Must be called before the length changes. */
+  /** Records a change of length. Must be called before the length changes. */
   void resizing(long bytes) throws IOException {
     remember();
     pending.add(new Change(bytes, bytes, null));

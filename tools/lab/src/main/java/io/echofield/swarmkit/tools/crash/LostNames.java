@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * subject to its own losses.
  */
 final class LostNames {
-  /** The file or folder of a name. */
+  /** The file or folder that a name refers to. */
   record Target(LostFile file, LostNames folder) {
     static Target of(LostFile file) {
       return new Target(file, null);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  *
  * <p>It is stricter than any file system that we know: see {@link LostFile} for contents and {@link
  * LostNames} for names. Forcing a file makes its content durable, but not its name; forcing a
- * folder makes its names durable, but not the contents. Reads are not tracked. Any thread.
+ * folder makes its names durable, but not the contents. Reads are not tracked. Thread-safe.
  */
 final class PowerDisk extends ForwardingDisk {
   private final Path top;

@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** Cuts the power of one folder again and again. The same seed does the same. One thread. */
+/**
+ * Simulates repeated power losses on one store. Deterministic for a given seed. Not thread-safe.
+ */
 final class PowerTrial implements PowerDisk.Moment {
   /** Number of different folders tested per power loss. */
   private static final int STATES_PER_LOSS = 3;
@@ -22,7 +24,9 @@ final class PowerTrial implements PowerDisk.Moment {
   /** The power fails before one operation in this many. */
   private static final int LOSS_ONE_IN = 30;
 
-  /** The same for rare operations. */
+  /**
+   * The power fails before one in this many rare operations, that is, all except write and force.
+   */
   private static final int LOSS_ONE_IN_RARE = 10;
 
   /**
@@ -36,24 +40,24 @@ final class PowerTrial implements PowerDisk.Moment {
   private static final int BATCHES_PER_LIFE_MAX = 30;
   private static final String NODE = "node";
 
-  // fixed
+  // Set at construction.
   private final Path folder;
   private final UnaryOperator<Disk> flaw;
   private final Trials trials;
   private final SeededBatches load;
   private final SplittableRandom random;
 
-  // progress
+  // Mutable state.
   private int operationsToFirstLoss;
   private int lossesLeft;
   private int states;
   private long acknowledged;
   private long begun;
 
-  /** A violation that was found while the store was at work. */
+  /** A violation that was found while the store was running. */
   private Optional<InvariantViolation> broken = Optional.empty();
 
-  // the folder for the next session, and its expected content
+  // The folder for the next session, and its expected content.
   private Optional<Path> next = Optional.empty();
   private long nextAcknowledged;
   private long nextBegun;

@@ -67,7 +67,7 @@ record QuickJvm(List<String> flags) {
         process.destroyForcibly();
       }
     } catch (IOException e) {
-      // Without the archive it is only slower.
+      // The archive is optional; without it the JVM only starts more slowly.
       return plain;
     }
     if (!Files.isReadable(archive)) {

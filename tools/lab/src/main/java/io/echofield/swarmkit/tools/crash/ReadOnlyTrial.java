@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Uses a disk that its kernel makes read-only while the store writes, as after an error. One
- * thread.
+ * Uses a disk that its kernel makes read-only while the store writes, as after an error. Not
+ * thread-safe.
  */
 final class ReadOnlyTrial {
   static final long DISK_BYTES = 64L << 20;

@@ -71,7 +71,7 @@ final class RotTrial {
     }
   }
 
-  /** Opens a damaged folder; returns what happened to the damage, in one word. */
+  /** Opens a damaged store and returns the label of the outcome. */
   private String open(Path rotten, Path evidence, Damage.Done done)
       throws InvariantViolation, IOException {
     try (MapDbStore store = TestStore.on(Disk.real(), rotten)) {
@@ -96,7 +96,10 @@ final class RotTrial {
     }
   }
 
-  /** Returns the result under which this counts; these texts are keys in released answers. */
+  /**
+   * Returns the outcome for a store that lost nothing. These strings are keys in released JSON
+   * output.
+   */
   private static String whole(List<String> notices) {
     if (notices.isEmpty()) {
       return "no effect";
@@ -107,8 +110,9 @@ final class RotTrial {
   }
 
   /**
-   * A truncated journal looks like one after a crash. Only a peer can detect that its end is
-   * missing; a single flipped bit never looks like this.
+   * Checks that only the end of the journal was lost, and returns the outcome. A truncated journal
+   * looks like one after a crash. Only a peer can detect that its end is missing; a single flipped
+   * bit never looks like this.
    */
   private String endOfJournal(
       MapDbStore store, Restored restored, Damage.Done done, String difference)
@@ -130,7 +134,10 @@ final class RotTrial {
         : "end of the journal cut and told";
   }
 
-  /** Checks that a refused open changed nothing: with the original file everything is there. */
+  /**
+   * Checks that a refused open changed nothing: once the original file is restored, the store is
+   * complete.
+   */
   private String refused(Path rotten, Damage.Done done, StoreException refusal)
       throws InvariantViolation, IOException {
     if (refusal.reason() != StoreException.Reason.DAMAGED) {

@@ -12,11 +12,11 @@ import java.util.SplittableRandom;
  * Generates numbered batches from a seed, and the model after each of them.
  *
  * <p>The n-th batch writes n as its session number, so a later open shows how many batches are
- * stored, and the seed determines their content. The sizes vary like commits of a driver. One
- * thread.
+ * stored, and the seed determines their content. The sizes vary like commits of a driver. Not
+ * thread-safe.
  */
 final class SeededBatches {
-  /** Upper bounds of a core's turns in one commit: alone, a few, a group. */
+  /** Upper bounds on the number of core steps per commit; each batch picks one at random. */
   private static final int[] TURNS_MAX = {1, 4, 4, 12, 40};
 
   private final RandomWrites source;

@@ -54,7 +54,7 @@ final class SmallDisk implements AutoCloseable {
     command(List.of("mount", "-o", "remount,abort", folder.toString()));
   }
 
-  /** Unmounts it once no file on it is open, so that the next mount starts afresh. */
+  /** Unmounts the disk once no file on it is open, so that the next mount starts afresh. */
   void unmount() throws IOException, InterruptedException {
     for (int i = 1; mounted; i++) {
       // A mapped file stays in use until its mapping is garbage-collected.
@@ -107,7 +107,7 @@ final class SmallDisk implements AutoCloseable {
   public void close() throws IOException {
     if (mounted) {
       try {
-        // Even if files are open.
+        // A lazy unmount succeeds even if files are open.
         command(List.of("umount", "-l", folder.toString()));
         mounted = false;
       } catch (InterruptedException e) {

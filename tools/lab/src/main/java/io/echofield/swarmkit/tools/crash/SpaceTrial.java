@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Fills a disk, frees space, and fills it again before the next start. One thread. */
+/** Fills a disk, frees space, and fills it again before the next start. Not thread-safe. */
 final class SpaceTrial {
   static final long DISK_BYTES = 40L << 20;
 
-  /** Space that another file takes at first. */
+  /** Size of the filler file that is later deleted to free space. */
   private static final int FILLER_BYTES = 20 << 20;
 
   /** The disk is full long before this many batches. */

@@ -18,7 +18,7 @@ public final class StarvedWriter {
   private static final int BATCHES_STARVED = 60;
   private static final int BATCHES_AFTER = 30;
 
-  /** Ends after this many refusals. */
+  /** Number of refused batches after which writing stops. */
   private static final int REFUSALS_MAX = 5;
 
   private StarvedWriter() {}

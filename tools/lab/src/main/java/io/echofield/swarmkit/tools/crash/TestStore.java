@@ -11,7 +11,8 @@ import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Path;
 
 /**
- * Creates the store under test: the real one, with such small limits that its upkeep never rests.
+ * Creates the store under test: the real one, with limits so small that it flushes and merges
+ * constantly.
  */
 final class TestStore {
   static final EntryCodec CODEC =

@@ -18,7 +18,7 @@ public final class TrialProgress {
   private int done;
   private long lastShownNanos;
 
-  /** Shows nothing if {@code silent}. */
+  /** Creates a progress display, which shows nothing if {@code silent} is true. */
   public TrialProgress(PrintStream out, boolean terminal, boolean silent) {
     this.out = out;
     this.terminal = terminal;

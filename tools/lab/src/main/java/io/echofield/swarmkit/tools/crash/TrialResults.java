@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The results of an experiment. Any thread. */
+/** The results of an experiment. Thread-safe. */
 final class TrialResults {
-  /** An experiment ends after this many failures: more would not tell more. */
+  /** Number of failures after which an experiment stops; more would add no information. */
   static final int FAILURES_MAX = 3;
 
   private final Map<String, Long> counts = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class TrialResults {
    *
    * @param seed of the trial
    * @param replay the command line that repeats it
-   * @param kept where the folder is
+   * @param kept the saved copy of the trial's folder, if any
    */
   record Failure(long seed, String what, String replay, Optional<Path> kept) {}
 
@@ -35,7 +35,7 @@ final class TrialResults {
     counts.merge(what, more, Long::sum);
   }
 
-  /** Counts an open and its observations. */
+  /** Records the duration and the findings of one store open. */
   synchronized void opened(Inspection inspection) {
     opens++;
     openMicrosSum += inspection.openMicros();
@@ -57,7 +57,7 @@ final class TrialResults {
     return List.copyOf(failures);
   }
 
-  /** In the order in which they were first counted. */
+  /** Returns the counters, in the order in which they were first incremented. */
   synchronized Map<String, Long> counts() {
     return new LinkedHashMap<>(counts);
   }

@@ -31,7 +31,7 @@ final class Trials {
    * Prepares trials.
    *
    * @param count how much to run, in the experiment's unit
-   * @param scratch a folder for everything
+   * @param scratch the parent of all trial folders
    * @param keep where to keep folders of failed trials
    */
   Trials(
@@ -69,7 +69,7 @@ final class Trials {
     return scratch;
   }
 
-  /** Reports one finished unit of the experiment. Any thread. */
+  /** Reports one finished unit of the experiment. Thread-safe. */
   void tick() {
     progress.tick();
   }
@@ -133,7 +133,7 @@ final class Trials {
 
   private void fail(Planned planned, String what, Path folder) {
     if (!Files.isDirectory(scratch())) {
-      return; // told to end
+      return; // The test was stopped, which removes the scratch folder.
     }
     Optional<Path> kept = Optional.empty();
     if (keep.isPresent()) {

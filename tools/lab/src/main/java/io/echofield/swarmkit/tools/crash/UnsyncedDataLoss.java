@@ -27,7 +27,7 @@ final class UnsyncedDataLoss {
     return random.nextDouble() < survives;
   }
 
-  /** How many of some changes survive, if those that do are the first ones. */
+  /** Returns the length of the surviving prefix of a sequence of changes. */
   int prefix(int changes) {
     if (survives()) {
       return changes;
@@ -35,7 +35,10 @@ final class UnsyncedDataLoss {
     return survives == 0 || changes == 0 ? 0 : random.nextInt(changes + 1);
   }
 
-  /** What stands where nothing was written; null: zeros. */
+  /**
+   * Returns the source of random content for sectors that were never written, or null if they read
+   * as zeros.
+   */
   SplittableRandom noise() {
     return noisy ? random.split() : null;
   }

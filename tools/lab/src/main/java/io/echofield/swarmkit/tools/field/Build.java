@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
  * @param side its name in results
  */
 public record Build(String side, Path launcher) {
-  /** Names the folder of another distribution, which is then measured in turn with this one. */
+  /**
+   * Environment variable with the folder of another distribution, which is then measured
+   * alternately with this one.
+   */
   public static final String EARLIER_VARIABLE = "ECHOFIELD_EARLIER";
 
   public static final String EARLIER = "earlier build";
@@ -43,8 +46,8 @@ public record Build(String side, Path launcher) {
   }
 
   /**
-   * Waits until its agents start with their class archive, as those of an installed package do. The
-   * first start makes the archive in the background.
+   * Waits until this build's agents start with their class archive, as those of an installed
+   * package do. The first start makes the archive in the background.
    *
    * @param home of the agents; gets the archive if the distribution is read-only
    */

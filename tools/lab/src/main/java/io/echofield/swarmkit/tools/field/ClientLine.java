@@ -13,7 +13,7 @@ import java.util.List;
  * @param broker the broker's address on this connection; no other client uses it
  */
 public record ClientLine(String name, String broker) {
-  /** The kernel also counts this part of each packet, which exists on Ethernet only. */
+  /** Size of the Ethernet header, which the kernel counts but other kinds of link do not have. */
   private static final int ETHERNET_HEADER_BYTES = 14;
 
   private static final Path COUNTERS = Path.of("/proc/net/dev");
@@ -44,9 +44,9 @@ public record ClientLine(String name, String broker) {
   }
 
   /**
-   * Breaks the client's connection. Both ends notice it immediately, and the client may return.
+   * Breaks the client's connection. Both ends notice it immediately, and the client may reconnect.
    *
-   * @throws IOException if there is none, or the kernel cannot do it
+   * @throws IOException if there is no connection, or the kernel cannot close it
    */
   public void disconnect() throws IOException, InterruptedException {
     List<String> command = List.of("ss", "--kill", "--tcp", "--no-header", "dst", broker);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Holds processes to a share of one core, by a control group of version 1. Needs root. */
+/** Limits processes to a share of one CPU core, using cgroup v1. Requires root. */
 public final class CoreShare implements AutoCloseable {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/cpu");
   private static final long PERIOD_MICROS = 100_000;
@@ -15,12 +15,12 @@ public final class CoreShare implements AutoCloseable {
     this.group = group;
   }
 
-  /** Whether this user can make such a group here. */
+  /** Whether the current user can create a CPU cgroup on this machine. */
   public static boolean isPossible() {
     return Files.exists(GROUPS.resolve("cpu.cfs_quota_us")) && Files.isWritable(GROUPS);
   }
 
-  /** Holds an agent to this share until {@link #close}. */
+  /** Limits an agent to a percentage of one core until {@link #close}. */
   public static CoreShare of(FieldNode node, int percent) throws IOException {
     Path group = Files.createDirectory(GROUPS.resolve("echofield-bench-" + node.pid()));
     CoreShare share = new CoreShare(group);
@@ -39,7 +39,7 @@ public final class CoreShare implements AutoCloseable {
     Files.writeString(group.resolve(file), Long.toString(number));
   }
 
-  /** Lets the processes go, and deletes the group. */
+  /** Moves the processes back to the root cgroup, and deletes this one. */
   @Override
   public void close() throws IOException {
     for (String pid : Files.readAllLines(group.resolve("cgroup.procs"))) {

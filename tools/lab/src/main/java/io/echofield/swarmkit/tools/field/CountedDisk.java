@@ -12,10 +12,12 @@ import java.util.List;
  * of the file system: an ext4 with {@code noatime}, as on Raspberry Pi OS. Needs root.
  */
 public final class CountedDisk implements AutoCloseable {
-  /** The image is sparse, so only what is written takes room. */
+  /** Size of the disk image. It is sparse, so only written blocks use space. */
   private static final long BYTES = 2L << 30;
 
-  /** Otherwise the kernel would fill the file system's tables while writes are counted. */
+  /**
+   * Options that disable lazy initialisation, whose background writes would otherwise be counted.
+   */
   private static final String AT_ONCE = "lazy_itable_init=0,lazy_journal_init=0";
 
   // Source: the kernel's Documentation/block/stat.rst; flushes are counted since Linux 5.5.
@@ -26,7 +28,7 @@ public final class CountedDisk implements AutoCloseable {
   private final Path folder;
   private boolean mounted = true;
 
-  /** What a device has been asked to do so far. */
+  /** The bytes written to a device and its flushes so far. */
   public record Writes(long bytes, long flushes) {}
 
   private CountedDisk(Path folder) {
@@ -37,7 +39,7 @@ public final class CountedDisk implements AutoCloseable {
    * Moves a folder to a new device; creates it if it does not exist.
    *
    * @param scratch for the device's image; on another file system than the folder will be
-   * @throws IOException if this user or machine cannot mount one
+   * @throws IOException if this user or machine cannot mount a loop device
    */
   public static CountedDisk of(Path folder, Path scratch) throws IOException, InterruptedException {
     Path own = Files.createTempDirectory(scratch, "disk");
@@ -72,7 +74,7 @@ public final class CountedDisk implements AutoCloseable {
     String unused = NetworkNamespace.run(List.of(words), "");
   }
 
-  /** Unmounts it, even if files are open. */
+  /** Unmounts the disk, even if files are open. */
   @Override
   public synchronized void close() {
     try {

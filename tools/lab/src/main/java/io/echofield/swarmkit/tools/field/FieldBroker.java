@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * An empty broker: Debian's mosquitto if it is installed, otherwise the embedded broker in a
- * separate process. One thread.
+ * separate process. Not thread-safe.
  */
 public final class FieldBroker implements MeasuredProgram {
   private static final long LISTEN_MILLIS_MAX = 300_000;
@@ -64,7 +64,7 @@ public final class FieldBroker implements MeasuredProgram {
   /**
    * Starts mosquitto with a bridge to another broker, for all topics in both directions at QoS 1.
    *
-   * @param otherPort of the other broker, or of a cable to it
+   * @param otherPort of the other broker, or of a proxy in front of it
    */
   public static FieldBroker bridged(Path folder, int otherPort)
       throws IOException, InterruptedException {
@@ -90,7 +90,7 @@ public final class FieldBroker implements MeasuredProgram {
                         "mosquitto is not installed; on Debian: apt-get install mosquitto"));
     int port = FreePort.find();
     Path config = folder.resolve("mosquitto-" + port + ".conf");
-    // Everything else as it comes, but for what a client may leave unread: the peer needs that.
+    // Keep mosquitto's defaults, except for an unlimited message queue, which the baseline needs.
     Files.writeString(
         config,
         Texts.format(
@@ -141,7 +141,7 @@ public final class FieldBroker implements MeasuredProgram {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       return socket.isConnected();
     } catch (IOException e) {
-      // Not listening yet.
+      // The broker is not listening yet.
       return false;
     }
   }
@@ -150,12 +150,15 @@ public final class FieldBroker implements MeasuredProgram {
     return port;
   }
 
-  /** {@code mosquitto} or {@code embedded}. */
+  /** Returns the kind of broker: {@code mosquitto} or {@code embedded}. */
   public String kind() {
     return kind;
   }
 
-  /** The query of a link's URL: the embedded broker accepts only members. */
+  /**
+   * Returns the query part of a link's URL. The embedded broker needs one, because it accepts only
+   * members.
+   */
   String linkQuery() {
     return kind.equals(MOSQUITTO) ? "" : "?swarm=true";
   }

@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A running agent. Any thread but for {@link #close}. */
+/** A running agent. Thread-safe, except for {@link #close}. */
 public final class FieldNode implements MeasuredProgram {
   /** An agent's port serves this many connections at once. */
   private static final int CONNECTIONS = 4;
@@ -45,7 +45,7 @@ public final class FieldNode implements MeasuredProgram {
   /**
    * Calls the agent.
    *
-   * @throws IOException if it has ended, does not answer or refuses
+   * @throws IOException if the agent has exited, does not answer or returns an error
    */
   public AnswerFields ask(String command, Map<String, Object> arguments) throws IOException {
     ApiAnswer answer = calls.call(command, arguments);
@@ -68,7 +68,7 @@ public final class FieldNode implements MeasuredProgram {
   }
 
   /**
-   * As {@link #addNotifies(String, List)}.
+   * Like {@link #addNotifies(String, List)}, but with any selection of target nodes.
    *
    * @param where the arguments of {@code task.add} that say which node runs a task
    */
@@ -114,7 +114,7 @@ public final class FieldNode implements MeasuredProgram {
   /**
    * Whether two agents store the same entries; also false if one is too busy to answer.
    *
-   * @throws IOException if one of them has ended
+   * @throws IOException if either agent has exited
    */
   public static boolean same(FieldNode a, FieldNode b) throws IOException {
     ApiAnswer ofA = a.calls.call("ledger.heads", Map.of());
@@ -143,7 +143,7 @@ public final class FieldNode implements MeasuredProgram {
   /**
    * Returns the tasks on which both agents agree.
    *
-   * @throws IOException if they do not
+   * @throws IOException if their tasks differ
    */
   public static Tasks equalTasks(FieldNode a, FieldNode b) throws IOException {
     Tasks ofA = a.tasks();
@@ -167,7 +167,7 @@ public final class FieldNode implements MeasuredProgram {
     return (System.nanoTime() - start) / 1e9;
   }
 
-  /** Whether all its links are up. */
+  /** Whether all of the agent's links are up. */
   public boolean linksUp() throws IOException {
     return ask("link.list", Map.of()).docs("links").stream()
         .allMatch(link -> link.text("state").equals("up"));
@@ -179,7 +179,7 @@ public final class FieldNode implements MeasuredProgram {
         .anyMatch(link -> link.texts("listeners").contains(other));
   }
 
-  /** Processor time so far of the node's thread, which handles ledger and messages. */
+  /** CPU time so far of the driver thread, which handles ledger and messages. */
   public long nodeNanos() throws IOException {
     return process.threadNanos("node-");
   }
@@ -189,7 +189,9 @@ public final class FieldNode implements MeasuredProgram {
     return process.cpuNanos();
   }
 
-  /** Returns the CPU time so far of its embedded broker, which {@link #cpuNanos} leaves out. */
+  /**
+   * Returns the CPU time so far of the agent's embedded broker, which {@link #cpuNanos} leaves out.
+   */
   public long brokerCpuNanos() {
     return process.cpuNanosOfChildren();
   }
@@ -199,25 +201,27 @@ public final class FieldNode implements MeasuredProgram {
     return process.threadNanos("C1 Compiler");
   }
 
-  /** Current resident memory in bytes of its embedded broker's process. */
+  /** Current resident memory in bytes of the agent's embedded broker's process. */
   public long brokerResidentBytes() throws IOException {
     return process.residentBytesOfChildren();
   }
 
-  /** Returns how many file descriptors it has open. */
+  /** Returns how many file descriptors the agent has open. */
   public int descriptors() throws IOException {
     try (Stream<Path> all = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {
       return (int) all.count();
     }
   }
 
-  /** Includes the process of its embedded broker. */
+  /** Returns the resident memory of the agent and its embedded broker, in bytes. */
   @Override
   public long residentBytes() throws IOException {
     return process.residentBytes() + process.residentBytesOfChildren();
   }
 
-  /** Returns the bytes in its heap after a full collection; empty without the JDK's jcmd. */
+  /**
+   * Returns the bytes in the agent's heap after a full collection; empty without the JDK's jcmd.
+   */
   public OptionalLong heapBytes() throws IOException {
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     if (!Files.isExecutable(jcmd)) {
@@ -233,7 +237,7 @@ public final class FieldNode implements MeasuredProgram {
     return total.find() ? OptionalLong.of(Long.parseLong(total.group(1))) : OptionalLong.empty();
   }
 
-  /** Returns the lines that it has logged so far. */
+  /** Returns the lines that the agent has logged so far. */
   public List<String> log() throws IOException {
     return process.log();
   }
@@ -242,7 +246,7 @@ public final class FieldNode implements MeasuredProgram {
     return process.pid();
   }
 
-  /** Kills it like a power cut: it writes nothing more. */
+  /** Kills the agent with SIGKILL, so that it writes nothing more. */
   public void kill() {
     calls.close();
     process.kill();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * Runs a program that never outlives this process: a shell waits until its own standard input
- * closes, then stops the program. One thread.
+ * closes, then stops the program. Not thread-safe.
  */
 final class FieldProcess implements AutoCloseable {
   private static final long STOP_MILLIS_MAX = 20_000;
@@ -23,7 +23,10 @@ final class FieldProcess implements AutoCloseable {
   private static final long LOOK_MILLIS = 10;
   private static final int LOG_LINES_SHOWN = 5;
 
-  /** Writes the program's process ID as the first line of the log, before the program starts. */
+  /**
+   * Shell script that logs the program's process ID, starts the program, and stops it when stdin
+   * closes.
+   */
   private static final String WATCH =
       "sh -c 'echo $$; exec \"$@\"' sh \"$@\" & cat >/dev/null; kill $!; wait $!";
 
@@ -90,9 +93,9 @@ final class FieldProcess implements AutoCloseable {
   }
 
   /**
-   * Checks that it is running.
+   * Checks that the program is still running.
    *
-   * @throws IOException if it has ended; with the last lines of its output
+   * @throws IOException if the program has exited; the message has its last lines of output
    */
   void check() throws IOException {
     if (!ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)) {
@@ -121,7 +124,7 @@ final class FieldProcess implements AutoCloseable {
         .toNanos();
   }
 
-  /** CPU time so far of the running processes that it has started; in steps of 10 ms. */
+  /** CPU time so far of the program's running child processes; in steps of 10 ms. */
   long cpuNanosOfChildren() {
     return ProcessHandle.of(pid).stream()
         .flatMap(ProcessHandle::children)
@@ -135,7 +138,7 @@ final class FieldProcess implements AutoCloseable {
     return status(pid, "RSS");
   }
 
-  /** Current resident memory in bytes of the processes that it has started. */
+  /** Current resident memory in bytes of the program's child processes. */
   long residentBytesOfChildren() throws IOException {
     long bytes = 0;
     for (ProcessHandle child :
@@ -162,7 +165,7 @@ final class FieldProcess implements AutoCloseable {
     throw new IOException("the kernel does not report the memory use of " + name);
   }
 
-  /** Processor time so far of the threads whose names begin so, in nanoseconds. */
+  /** Returns the CPU time of the threads whose names start with the prefix, in nanoseconds. */
   long threadNanos(String prefix) throws IOException {
     long nanos = 0;
     try (DirectoryStream<Path> threads =
@@ -183,11 +186,11 @@ final class FieldProcess implements AutoCloseable {
       if (Files.exists(thread)) {
         throw e;
       }
-      return 0; // the thread has ended since it was listed
+      return 0; // The thread has exited since it was listed.
     }
   }
 
-  /** Suspends it with its connections open. Only {@link #kill} ends it then. */
+  /** Suspends the program with its connections open. Only {@link #kill} can then end it. */
   void freeze() throws IOException, InterruptedException {
     int code = new ProcessBuilder("sh", "-c", "kill -STOP " + pid).start().waitFor();
     if (code != 0) {
@@ -195,17 +198,17 @@ final class FieldProcess implements AutoCloseable {
     }
   }
 
-  /** Kills it with SIGKILL. */
+  /** Kills the program with SIGKILL. */
   void kill() {
     ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
     close();
   }
 
-  /** Stops it and its child processes; kills those that do not stop. */
+  /** Stops the program and its child processes; kills those that do not stop. */
   @Override
   public void close() {
     List<ProcessHandle> all = new ArrayList<>(shell.descendants().toList());
-    // Also if the shell was killed, which leaves the program without a parent.
+    // Include the program explicitly: if the shell was killed, it is no longer a descendant.
     ProcessHandle.of(pid).filter(program -> !all.contains(program)).ifPresent(all::add);
     all.add(shell.toHandle());
     try {

@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * The members of one swarm with their data folders and keys in a scratch folder. The user's own
  * commands do not find them.
  *
- * <p>One member never runs: a task for it is one entry and stays open. One thread.
+ * <p>One member never runs: a task for it is one entry and stays open. Not thread-safe.
  */
 public final class FieldSwarm {
   /** The member that never runs. */
@@ -43,7 +43,10 @@ public final class FieldSwarm {
   private static final String SWARM = "swarm";
   private static final long START_MILLIS_MAX = 300_000;
 
-  /** Folding 100,000 tasks for the first ledger hash takes a while. */
+  /**
+   * Timeout of a call. It is long because the first ledger hash may need the states of 100,000
+   * tasks.
+   */
   private static final int CALL_MILLIS_MAX = 120_000;
 
   private final Path folder;
@@ -74,7 +77,10 @@ public final class FieldSwarm {
     return make(folder, names, false);
   }
 
-  /** As {@link #make(Path, List)}; {@code withAuthority}: the first member keeps that key. */
+  /**
+   * Like {@link #make(Path, List)}; if {@code withAuthority} is true, the first member keeps the
+   * authority key.
+   */
   public static FieldSwarm make(Path folder, List<String> names, boolean withAuthority)
       throws IOException {
     FieldSwarm swarm = new FieldSwarm(folder, Build.own());
@@ -108,13 +114,14 @@ public final class FieldSwarm {
     }
   }
 
-  /** Returns the same members, whose agents another build runs. */
+  /** Returns a view of this swarm whose agents run from another build. */
   public FieldSwarm by(Build other) {
     return new FieldSwarm(folder, other);
   }
 
   /**
-   * Returns the same members with all compilers and a large heap, for work that is not measured.
+   * Returns a view of this swarm whose agents use all JIT compilers and a large heap, for work that
+   * is not measured.
    */
   public FieldSwarm hurried() {
     return new FieldSwarm(
@@ -125,7 +132,7 @@ public final class FieldSwarm {
             "-XX:TieredStopAtLevel=4 -Xms1g -Xmx1g -Xmn512m -XX:ReservedCodeCacheSize=128m"));
   }
 
-  /** Returns the same members, whose health does not change with the machine's load. */
+  /** Returns a view of this swarm whose agents' health does not depend on the machine's load. */
   public FieldSwarm steady() {
     return new FieldSwarm(folder, build, Map.of("ECHOFIELD_JAVA_OPTS", "-Dechofield.fixed-load=0"));
   }
@@ -175,7 +182,7 @@ public final class FieldSwarm {
     return start(name, List.of());
   }
 
-  /** Starts a member's agent with one link through a cable, and waits until it answers. */
+  /** Starts a member's agent with one link through a proxy, and waits until it answers. */
   public FieldNode start(String name, FieldBroker broker, TcpProxy cable)
       throws IOException, InterruptedException {
     return start(name, broker.linkFlags(cable.port()));
@@ -215,7 +222,8 @@ public final class FieldSwarm {
   }
 
   /**
-   * Runs a command for a member's agent, which ends within its own timeouts; throws if it fails.
+   * Runs a CLI command against a member's agent, and throws if it fails. Relies on the command's
+   * own timeouts.
    */
   void type(String name, List<String> words) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(build.launcher().toString()));
@@ -229,14 +237,14 @@ public final class FieldSwarm {
     }
   }
 
-  /** Returns the calls of a member's agent; empty if it does not run. */
+  /** Returns an API client for a member's agent; empty if it is not running. */
   public Optional<AgentCalls> calls(String name) {
     return agents.find(Optional.empty(), Optional.of(dataDir(name))).stream()
         .findFirst()
         .flatMap(FieldSwarm::calls);
   }
 
-  /** Returns the calls of all running agents, by their names. */
+  /** Returns API clients for all running agents, by name. */
   public Map<String, AgentCalls> calls() {
     Map<String, AgentCalls> all = new TreeMap<>();
     for (RunningAgent agent : agents.list()) {
@@ -245,7 +253,7 @@ public final class FieldSwarm {
     return all;
   }
 
-  /** Returns the agent's calls; empty if it has ended. */
+  /** Returns an API client for the agent; empty if it has exited. */
   private static Optional<AgentCalls> calls(RunningAgent agent) {
     try {
       return Optional.of(agent.calls(CALL_MILLIS_MAX));

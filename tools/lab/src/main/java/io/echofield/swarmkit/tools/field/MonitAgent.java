@@ -7,7 +7,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 
-/** Runs Monit with the checks that a node has by default: disk, load and memory. One thread. */
+/**
+ * Runs Monit with the checks that a node has by default: disk, load and memory. Not thread-safe.
+ */
 public final class MonitAgent implements MeasuredProgram {
   public static final String PROGRAM = "monit";
 
@@ -40,7 +42,7 @@ public final class MonitAgent implements MeasuredProgram {
     return FieldProcess.isInstalled(PROGRAM, "-V");
   }
 
-  /** Starts it, with its files in this folder. */
+  /** Starts Monit, with its files in this folder. */
   public static MonitAgent start(Path folder, int cycleSeconds)
       throws IOException, InterruptedException {
     Path file = folder.resolve("monitrc");

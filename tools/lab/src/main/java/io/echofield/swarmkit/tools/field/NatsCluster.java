@@ -21,14 +21,17 @@ import java.util.stream.IntStream;
 
 /**
  * Three NATS servers as the manual's recipe sets them up, each on a loopback address of its own.
- * One thread.
+ * Not thread-safe.
  */
 public final class NatsCluster implements AutoCloseable {
   public static final int SERVERS = 3;
 
   private static final String PROGRAM = "/usr/sbin/nats-server";
 
-  /** Not the recipe's 8883, on which an embedded broker of this machine takes all addresses. */
+  /**
+   * The MQTT port. It differs from the manual's 8883, which an embedded broker on this machine may
+   * bind on all addresses.
+   */
   private static final int PORT = 8884;
 
   private static final long READY_MILLIS_MAX = 120_000;
@@ -41,7 +44,9 @@ public final class NatsCluster implements AutoCloseable {
 
   private final Path folder;
 
-  /** The first three numbers of the addresses: random, since the recipe's ports are fixed. */
+  /**
+   * The first three octets of the servers' addresses. They are random, because the ports are fixed.
+   */
   private final String network;
 
   private final SortedMap<Integer, FieldProcess> servers = new TreeMap<>();
@@ -60,9 +65,9 @@ public final class NatsCluster implements AutoCloseable {
   }
 
   /**
-   * Writes the files of the servers, and starts none.
+   * Writes the servers' configuration files without starting them.
    *
-   * @param folder exists; for their files
+   * @param folder an existing folder for the servers' files
    * @throws IOException if a program is missing; the message says what to install
    */
   public static NatsCluster prepare(Path folder) throws IOException, InterruptedException {
@@ -108,12 +113,13 @@ public final class NatsCluster implements AutoCloseable {
     }
   }
 
-  /** Starts a server, 1 to {@value #SERVERS}, that does not run. */
+  /** Starts a stopped server, numbered from 1 to {@value #SERVERS}. */
   public void start(int server) throws IOException, InterruptedException {
     String name = "hub-" + server;
     List<String> command = new ArrayList<>();
     if (ThisUser.isRoot()) {
-      // Real servers have CPUs of their own. Beside hundreds of agents they would elect no leader.
+      // Raise the priority: real servers have their own CPUs, and these would fail to elect a
+      // leader while competing with hundreds of agents.
       command.addAll(List.of("nice", "-n", "-20"));
     }
     command.addAll(List.of(PROGRAM, "-c", folder.resolve(name + ".conf").toString()));

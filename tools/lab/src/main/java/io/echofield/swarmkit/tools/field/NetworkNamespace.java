@@ -14,7 +14,7 @@ import java.util.Map;
  * processes that it started, and removes their interfaces. Needs root.
  */
 public final class NetworkNamespace {
-  /** Precedes the command of the process. */
+  /** Command prefix that runs a process in new namespaces. */
   public static final List<String> COMMAND =
       List.of(
           "unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc", "--");
@@ -28,9 +28,9 @@ public final class NetworkNamespace {
   private NetworkNamespace() {}
 
   /**
-   * Checks that this machine and user can do it.
+   * Checks that the current user can create network namespaces on this machine.
    *
-   * @throws IOException if not; the message says what to do
+   * @throws IOException if a tool or a privilege is missing; the message says what to do
    */
   public static void check() throws IOException, InterruptedException {
     for (Map.Entry<String, String> tool : TOOLS.entrySet()) {
@@ -61,7 +61,7 @@ public final class NetworkNamespace {
    * @return a folder in memory that only this process and its children see
    */
   public static Path enter() throws IOException, InterruptedException {
-    // This also hides an agent that is the service of this machine.
+    // Mounting over /run also hides an agent that runs as a system service.
     run(List.of("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", FOLDER.toString()), "");
     run(List.of("ip", "link", "set", "lo", "up"), "");
     return Files.createDirectory(FOLDER.resolve("field"));

@@ -13,7 +13,7 @@ import java.net.Socket;
 
 /**
  * A minimal MQTT 3.1.1 client: publishes and receives at QoS 0, which costs the fewest bytes and
- * the least work. Messages that a broker must queue are published at QoS 1. One thread.
+ * the least work. Messages that a broker must queue are published at QoS 1. Not thread-safe.
  */
 public final class PlainMqtt implements AutoCloseable {
   private static final int CONNECT = 0x10;
@@ -81,7 +81,7 @@ public final class PlainMqtt implements AutoCloseable {
     packet(PUBLISH | RETAIN, body.toByteArray());
   }
 
-  /** Publishes something at QoS 0; perhaps not before {@link #settle}. */
+  /** Publishes a message at QoS 0; it may stay buffered until {@link #settle}. */
   public void publish(String topic, byte[] payload) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     DataOutputStream fields = new DataOutputStream(body);
@@ -132,7 +132,7 @@ public final class PlainMqtt implements AutoCloseable {
     await(SUBACK);
   }
 
-  /** Returns the next message; waits up to half a minute for it. */
+  /** Returns the next message; waits up to five minutes for it. */
   public Message next() throws IOException {
     int first = in.readUnsignedByte();
     while ((first & KIND) != PUBLISH) {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs a Serf agent on loopback ports. One thread. */
+/** Runs a Serf agent on loopback ports. Not thread-safe. */
 public final class SerfAgent implements MeasuredProgram {
   private static final String PROGRAM = "serf";
   private static final String QUERY = "update-maps";
@@ -40,8 +40,8 @@ public final class SerfAgent implements MeasuredProgram {
    * Starts an agent.
    *
    * @param folder for its log
-   * @param port of its own
-   * @param joined port of the agent to join; its own port: it starts a cluster
+   * @param port the port that the agent binds
+   * @param joined the port of the agent to join; equal to {@code port} to start a new cluster
    * @param profile Serf's name for a set of intervals and timeouts; its default is {@code lan}
    */
   public static SerfAgent start(Path folder, String name, int port, int joined, String profile)
@@ -61,9 +61,9 @@ public final class SerfAgent implements MeasuredProgram {
   }
 
   /**
-   * Returns the members that it considers alive, including itself.
+   * Returns the members that the agent considers alive, including itself.
    *
-   * @throws IOException if it has ended
+   * @throws IOException if the agent has exited
    */
   public Set<String> alive() throws IOException {
     process.check();
@@ -82,11 +82,11 @@ public final class SerfAgent implements MeasuredProgram {
   /**
    * The answers to a query.
    *
-   * @param seconds until the last of them
+   * @param seconds the time until the last answer
    */
   public record Answers(int count, double seconds) {}
 
-  /** Lets every member run a script, and waits for so many answers or for a minute. */
+  /** Makes every member run a script, and waits up to a minute for the given number of answers. */
   public Answers queryAll(int members) throws IOException {
     long start = System.nanoTime();
     Process query =
@@ -117,12 +117,12 @@ public final class SerfAgent implements MeasuredProgram {
     return process.residentBytes();
   }
 
-  /** Suspends it without a notice to others. */
+  /** Suspends the agent without notifying its peers. */
   public void freeze() throws IOException, InterruptedException {
     process.freeze();
   }
 
-  /** Ends it with SIGKILL. */
+  /** Kills the agent with SIGKILL. */
   public void kill() {
     process.kill();
   }

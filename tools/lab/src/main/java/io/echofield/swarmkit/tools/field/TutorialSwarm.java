@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * configuration file each, a closed and encrypted swarm, and the base's embedded broker with TLS.
  *
  * <p>The vans accept orders, scripts and files. The tutorial's {@code manage} would also create a
- * folder in {@code /srv} and send broadcasts to the local network. One thread.
+ * folder in {@code /srv} and send broadcasts to the local network. Not thread-safe.
  */
 public final class TutorialSwarm {
   public static final String BASE = "base";
@@ -40,7 +40,10 @@ public final class TutorialSwarm {
     return make(folder, build, vans, List.of());
   }
 
-  /** As {@link #make(Path, Build, List)}; the vans also accept these words of {@code --accept}. */
+  /**
+   * Like {@link #make(Path, Build, List)}, with additional {@code --accept} values for the joining
+   * nodes.
+   */
   public static TutorialSwarm make(Path folder, Build build, List<String> vans, List<String> more)
       throws IOException, InterruptedException {
     TutorialSwarm made =
@@ -102,7 +105,7 @@ public final class TutorialSwarm {
   /**
    * Starts a van, and waits until it answers.
    *
-   * @param atPort {@link #port}, or that of a cable to it
+   * @param atPort {@link #port}, or that of a proxy in front of it
    */
   public FieldNode startVan(String name, int atPort) throws IOException, InterruptedException {
     Path stored = dataDir(name).resolve("fleet.yaml");

@@ -16,7 +16,7 @@ public final class Wait {
   }
 
   /**
-   * Returns how many seconds it took.
+   * Polls until the condition is met, and returns the elapsed seconds.
    *
    * @throws IOException if the condition is not met in time
    */

@@ -22,13 +22,13 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * A mosquitto behind real network interfaces: one line for each client, on which the kernel counts
- * all packets.
+ * A mosquitto behind real network interfaces: one veth pair for each client, on which the kernel
+ * counts all packets.
  *
  * <p>The broker has its own network namespace. The clients share that of this process, which must
  * be an {@link NetworkNamespace}. Both ends of a line know each other's hardware address and have
- * no IPv6, so it carries only the client's own packets, and none larger than on a real line. One
- * thread.
+ * no IPv6, so it carries only the client's own packets, and none larger than on a real line. Not
+ * thread-safe.
  */
 public final class WiredBroker {
   private static final int PORT = 1883;
@@ -66,7 +66,7 @@ public final class WiredBroker {
     Path chain = folder.resolve("chain.pem");
     Path key = folder.resolve("key.pem");
     certify(folder, chain, key, secure.size());
-    // It keeps its user: another one could not read the key.
+    // mosquitto stays root, because another user could not read the key.
     Files.writeString(
         config,
         Texts.format(
@@ -143,7 +143,7 @@ public final class WiredBroker {
       socket.connect(new InetSocketAddress(line.broker(), PORT), CONNECT_MILLIS_MAX);
       return true;
     } catch (IOException e) {
-      return false; // not yet
+      return false; // The broker is not listening yet.
     }
   }
 
@@ -162,7 +162,7 @@ public final class WiredBroker {
     lines.put(name, new ClientLine(name, broker));
   }
 
-  /** Configures one end of a line. */
+  /** Configures one end of a veth pair. */
   private static void end(
       List<String> where, String name, String before, String own, String other, String hardware)
       throws IOException, InterruptedException {
@@ -197,7 +197,7 @@ public final class WiredBroker {
     return "mqtts://" + line(client).broker() + ":" + TLS_PORT;
   }
 
-  /** Returns the file with the authority for TLS. */
+  /** Returns the file with the CA certificate. */
   public Path authority() {
     return folder.resolve(AUTHORITY);
   }

@@ -154,7 +154,9 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  /** Records each result as soon as it is there, because all benchmarks together take hours. */
+  /**
+   * Runs the benchmarks. Records each result immediately, because all of them together take hours.
+   */
   private Map<String, Object> measure(List<Benchmark> chosen, List<Values> values, Path scratch)
       throws MeasureException, IOException, InterruptedException {
     Rounds runner = new Rounds(scratch, this::progress);
@@ -257,7 +259,10 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  /** Checks the folder first, so that minutes of measuring are not lost. */
+  /**
+   * Checks in advance that the results file can be written, so that minutes of measuring are not
+   * lost.
+   */
   private void checkRecordable() {
     if (record != null && !Files.isWritable(record.toAbsolutePath().getParent())) {
       throw new Failure(

@@ -20,7 +20,7 @@ final class CampaignAnswer {
   private final SeedRunner.Summary summary;
   private final LongFunction<String> again;
 
-  /** {@code again}: returns the command that repeats a seed. */
+  /** Creates the answer; {@code again} returns the command that repeats a seed. */
   CampaignAnswer(SeedRunner.Summary summary, LongFunction<String> again) {
     this.summary = summary;
     this.again = again;

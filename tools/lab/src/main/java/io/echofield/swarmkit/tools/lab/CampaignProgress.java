@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Shows a campaign's progress on stderr: continuously on a terminal, otherwise now and then.
  * Reports each failure immediately, because the others may take hours, and the state if the user
- * ends the process. Shows nothing for a single schedule. Any thread.
+ * ends the process. Shows nothing for a single schedule. Thread-safe.
  */
 final class CampaignProgress implements SeedRunner.Listener, AutoCloseable {
   /** Interval of lines if stderr is not a terminal. */
@@ -30,7 +30,7 @@ final class CampaignProgress implements SeedRunner.Listener, AutoCloseable {
     this.shown = count > 1 && !globals.isQuiet();
   }
 
-  /** {@code count}: the number of schedules. */
+  /** Starts to show the progress of {@code count} schedules. */
   static CampaignProgress begin(Globals globals, long count) {
     CampaignProgress progress = new CampaignProgress(globals, count);
     Runtime.getRuntime().addShutdownHook(new Thread(progress::ended));

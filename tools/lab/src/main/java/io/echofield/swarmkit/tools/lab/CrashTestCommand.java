@@ -89,7 +89,7 @@ final class CrashTestCommand implements Callable<Integer> {
     if (globals.isDryRun()) {
       return DryRun.say(globals, "run the experiments in a temporary folder");
     }
-    // The report counts what the store logs.
+    // Hide the store's warnings by default, because the report already counts them.
     Logging.setUp(globals.isVerbose() ? "warn" : "error", globals.isVerbose());
     Terminal terminal = globals.terminal();
     TrialProgress progress =
@@ -116,7 +116,7 @@ final class CrashTestCommand implements Callable<Integer> {
     try {
       test.close();
     } catch (IOException e) {
-      // A process still writes there; it is only a temporary folder.
+      // A child process is still writing to the temporary folder, so it is left behind.
     }
     Runtime.getRuntime().halt(INTERRUPTED);
   }

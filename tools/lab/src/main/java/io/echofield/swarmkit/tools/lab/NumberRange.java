@@ -12,7 +12,7 @@ record NumberRange(long first, long last) {
    *
    * @param flag the option
    * @param next advice for an invalid value
-   * @throws Failure if it is no range, or has more than 2^63-1 numbers
+   * @throws Failure if the value is not a range, or has more than 2^63-1 numbers
    */
   static NumberRange of(String flag, String typed, String next) {
     int at = typed.indexOf(BETWEEN);
@@ -36,7 +36,7 @@ record NumberRange(long first, long last) {
   }
 
   /**
-   * Returns how many numbers it has.
+   * Returns the size of the range.
    *
    * @throws ArithmeticException if a long cannot hold the result
    */

@@ -249,7 +249,10 @@ final class SimRunCommand implements Callable<Integer> {
         : "echofield sim replay " + ShellWord.of(name) + " --seed " + seed;
   }
 
-  /** Runs a story with its own rules; {@code actions}: what it counts. */
+  /**
+   * Runs a specialised simulation for a range of seeds; {@code actions} names the events that it
+   * counts.
+   */
   private int story(String actions, LongFunction<ScenarioCampaign.Result> story)
       throws InterruptedException {
     if (report != null) {

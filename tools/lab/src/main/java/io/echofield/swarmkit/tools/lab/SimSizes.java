@@ -50,7 +50,7 @@ final class SimSizes {
     return Schedule.of(seed, nodes(), operations == null ? Schedule.OPERATIONS : operations);
   }
 
-  /** Returns the number of nodes from {@code --nodes}, or this default. */
+  /** Returns the number of nodes from {@code --nodes}, or the default. */
   Schedule.Nodes nodes() {
     if (nodes == null) {
       return Schedule.Nodes.USUAL;

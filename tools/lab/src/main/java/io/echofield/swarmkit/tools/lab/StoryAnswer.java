@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Formats the result of {@code sim run healing} and the other stories.
+ * Formats the result of {@code sim run healing} and the other specialised simulations.
  *
- * @param name of the story
+ * @param name the name of the simulation
  * @param actions what {@link ScenarioCampaign.Summary#actions} counts, in words
  */
 record StoryAnswer(String name, String actions, ScenarioCampaign.Summary summary) {

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
  * A size that users can choose with {@code --name N}. A name means the same in all benchmarks; the
  * default may differ.
  *
- * @param name small letters and dashes
- * @param what what it counts, with its unit
+ * @param name lower-case letters and hyphens
+ * @param what what the parameter counts, with its unit
  */
 public record BenchParameter(String name, String what, long byDefault, long min, long max) {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z-]*");
@@ -22,7 +22,7 @@ public record BenchParameter(String name, String what, long byDefault, long min,
   }
 
   /**
-   * Returns the value.
+   * Returns the value after checking its range.
    *
    * @throws IllegalArgumentException if it is out of range
    */

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * A goal of a benchmark: a multiple of the best baseline, or a number. The report shows whether it
- * was reached; a missed target is no failure.
+ * was reached; a missed target is not a failure.
  *
  * @param ours the series to compare
  * @param baselines the baselines, all of one workload; the one with the best median counts. None:
@@ -18,12 +18,12 @@ public record BenchTarget(Series ours, List<Series> baselines, double goal) {
     baselines = List.copyOf(baselines);
   }
 
-  /** Requires this multiple of the best baseline. */
+  /** Returns a target that is a multiple of the best baseline. */
   public static BenchTarget times(double goal, Series ours, Series... baselines) {
     return new BenchTarget(ours, List.of(baselines), goal);
   }
 
-  /** Requires a number. */
+  /** Returns a target with an absolute value. */
   public static BenchTarget number(double goal, Series ours) {
     return new BenchTarget(ours, List.of(), goal);
   }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** One comparison: the workload, the baselines and the targets. Stateless. */
 public interface Benchmark {
-  /** The name on the command line: small letters, digits and dashes. */
+  /** The name on the command line: lower-case letters, digits and dashes. */
   String name();
 
   /** The workload, the metric and the baselines, in one sentence. */

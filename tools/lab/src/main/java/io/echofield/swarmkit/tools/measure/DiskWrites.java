@@ -18,7 +18,10 @@ public final class DiskWrites {
   private static final Path PROCESS = Path.of("/proc/self/io");
   private static final String HANDED_OVER = "wchar";
 
-  /** The seventh number of a block device's statistics. Source: block/stat.rst of Linux. */
+  /**
+   * Index of the "sectors written" field in a block device's statistics. Source: block/stat.rst of
+   * Linux.
+   */
   private static final int SECTORS_WRITTEN_AT = 6;
 
   private static final int SECTOR_BYTES = 512;
@@ -46,7 +49,8 @@ public final class DiskWrites {
       Path statistics = Path.of("/sys/dev/block", number(device), "stat");
       return OptionalLong.of(sectors(Files.readString(statistics)) * SECTOR_BYTES);
     } catch (IOException | UnsupportedOperationException e) {
-      // Another operating system, or a file system without its own device.
+      // There are no statistics on other operating systems, or for a file system without its own
+      // device.
       return OptionalLong.empty();
     }
   }

@@ -62,7 +62,7 @@ public final class MeasuredMachine {
     try {
       return Files.readAllLines(file);
     } catch (IOException e) {
-      // Another operating system.
+      // The file does not exist on other operating systems.
       return List.of();
     }
   }

@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.tools.measure;
 
 /**
- * One number of one trial.
+ * One measured value of one trial.
  *
  * @param coversEarlierRounds whether it replaces the numbers of the rounds before
  */
 public record Measurement(Metric metric, double value, boolean coversEarlierRounds) {
-  /** A number of this round alone. */
+  /** Creates a measurement that covers only the current round. */
   public Measurement(Metric metric, double value) {
     this(metric, value, false);
   }

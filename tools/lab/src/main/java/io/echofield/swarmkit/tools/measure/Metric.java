@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.measure;
 
-/** A kind of number: its name, its unit, and whether higher or lower is better. */
+/** A measured quantity: its name, its unit, and whether higher or lower is better. */
 public record Metric(String name, String unit, Better better) {
-  /** Which of two numbers is better. */
+  /** The direction in which a metric improves. */
   public enum Better {
     HIGHER,
     LOWER

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs a benchmark. Each round runs all sides in turn, so that a slow minute of the machine affects
- * all of them. One thread.
+ * all of them. Not thread-safe.
  */
 public final class Rounds {
   /** The default number of rounds. */
@@ -36,7 +36,7 @@ public final class Rounds {
   /**
    * Runs a benchmark.
    *
-   * @param rounds that count, 1 to {@value #MAX}
+   * @param rounds the number of recorded rounds, 1 to {@value #MAX}
    * @throws MeasureException if a side failed
    */
   public Measured run(Benchmark benchmark, Values values, int rounds)

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The work of one side in each round.
+ * The work that one side (EchoField or a baseline) does in each round of a benchmark.
  *
  * @param workload sides are compared within a workload
  * @param side {@link #OURS} or the name of a baseline
  */
 public record Trial(String workload, String side, Work work) {
-  /** This project's side in every benchmark. */
+  /** The name under which EchoField appears in benchmark results. */
   public static final String OURS = "echofield";
 
   /** Does the work once and returns the measurements. */
@@ -18,7 +18,7 @@ public record Trial(String workload, String side, Work work) {
     /**
      * Runs in its own empty folder, which is deleted afterwards.
      *
-     * @throws Exception if something failed; a slow result is no failure
+     * @throws Exception if something failed; a slow result is not a failure
      */
     List<Measurement> run(Path folder) throws Exception;
   }

@@ -34,25 +34,27 @@ import java.util.SplittableRandom;
  * crash, shut down as planned or not, fail to restart, lose their links and have faulty checks;
  * senders freeze or are suspended. Checks that every undeclared absence and every lasting critical
  * reading is reported in time, that nothing else is, and that only a crash, a partition between two
- * senders or the coincidence of {@link #crossed} makes two alerts of one.
+ * senders or the coincidence of {@link #crossed} causes a duplicate alert.
  */
 public final class AlertSchedule {
   static final long SILENT_AFTER_MILLIS = 600_000;
 
-  /** A machine that sends nothing for six beacon intervals counts as gone. */
+  /** Time to detect an absent machine: six beacon intervals, plus a margin. */
   private static final long NOTICED_MILLIS = 6 * 15_000 + 10_000;
 
   /**
-   * How much later others may notice it if one of them has a metered link: such a node sends
-   * something every five minutes, and where no other node sends it a feed, it listens to the others
-   * every ten minutes.
+   * Additional detection time if a metered link is involved. A metered node sends every five
+   * minutes and, if no peer sends it a feed, listens every ten minutes.
    */
   private static final long METERED_MILLIS = 25 * 60_000;
 
-  /** How long a sender waits for each one before it. */
+  /** How long an alert sender waits for each sender that ranks before it. */
   private static final long TURN_MILLIS = 120_000;
 
-  /** One turn for each other sender, the time to settle after a change, and some looks. */
+  /**
+   * Allowed delay of an alert: one turn for each other sender, the settling time after a change, a
+   * few polls and the detection time.
+   */
   static final long LATE_MILLIS = 2 * TURN_MILLIS + 60_000 + 90_000 + NOTICED_MILLIS;
 
   private static final long SLICE_MILLIS = 5_000;
@@ -69,17 +71,20 @@ public final class AlertSchedule {
   private final Map<Author, Station> byKey = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
 
-  /** Sender, incident and machine, if its first message also said that this is over. */
+  /**
+   * Keys (sender, incident, machine) of incidents whose first alert already reported them as
+   * resolved.
+   */
   private final Set<String> over = new HashSet<>();
 
   private int messages;
 
-  /** When two messages crossed; -1: none did. */
+  /** When two senders sent the same alert simultaneously; -1 if that has not happened. */
   private long crossedMillis = -1;
 
   /**
-   * When the brokers were joined again: each then publishes the last message of every machine, as
-   * if it had just come.
+   * When the bridge last reconnected. Each broker then republishes the last message of every
+   * machine as if it were new.
    */
   private long joinedMillis;
 
@@ -99,12 +104,12 @@ public final class AlertSchedule {
     this.bridge = swarm.bridge(cells.get(0), cells.get(1));
   }
 
-  /** Runs one seed; its actions are the messages to people. */
+  /** Runs one seed. The result counts the sent alerts as actions. */
   public static ScenarioCampaign.Result run(long seed) {
     return new AlertSchedule(seed).run();
   }
 
-  /** A reading of a machine. */
+  /** Identifies one health reading of one machine. */
   private record Check(Station station, String reading) {}
 
   /** A machine on one of the brokers. */
@@ -112,41 +117,46 @@ public final class AlertSchedule {
     final VirtualNode node;
     final VirtualCell cell;
 
-    /** Whether it is configured to send messages. */
+    /** Whether this node is configured to send alerts. */
     final boolean speaks;
 
-    /** Since when messages can leave it; -1: they cannot. */
+    /** Time since which this node can deliver alerts; -1 if it cannot. */
     long openMillis;
 
-    /** Since when it can reach each other machine, by number; -1: it cannot. */
+    /** Time since which each machine has been reachable; -1 if it is unreachable. */
     final Map<Station, Long> reaches = new HashMap<>();
 
-    /** Since when it cannot reach each other machine; -1: it can. */
+    /** Time since which each machine has been unreachable; -1 if it is reachable. */
     final Map<Station, Long> misses = new HashMap<>();
 
-    /** When it last sent a message about the silence of each machine. */
+    /** When this node last sent an absence alert about each machine. */
     final Map<Station, Long> reported = new HashMap<>();
 
-    /** The machines for which it had waited a turn or longer before that message. */
+    /**
+     * The machines whose last absence alert this node sent only after waiting at least one turn.
+     */
     final Set<Station> waitedFor = new HashSet<>();
 
     final FaultyChecks checks = new FaultyChecks(swarm::nowMillis);
 
-    /** When it last sent an alert about each critical reading that has had no all-clear since. */
+    /**
+     * When this node last sent an alert about each critical reading that has had no all-clear
+     * since.
+     */
     final Map<Check, Long> alerted = new HashMap<>();
 
-    /** When it last could not reach each other machine. */
+    /** When each machine was last unreachable from this node. */
     final Map<Station, Long> missedMillis = new HashMap<>();
 
-    /** When its last stall ends or ended. */
+    /** When this node's last stall ends or ended. */
     long stalledUntilMillis = -1;
 
-    /** Whether it was stopped as planned. */
+    /** Whether this node is stopped after a planned shutdown. */
     boolean left;
 
     long leftMillis = -1;
 
-    /** When it could last reach each other machine. */
+    /** When each machine was last reachable from this node. */
     final Map<Station, Long> metMillis = new HashMap<>();
 
     /** The machines whose last message here was a shutdown notice. */
@@ -155,7 +165,7 @@ public final class AlertSchedule {
     long startedMillis;
     long crashedMillis = Long.MIN_VALUE;
 
-    /** Null while the node is stopped. */
+    /** The node's alert state; null while the node is stopped. */
     AlertWatch watch;
 
     List<PendingIncident> kept = List.of();
@@ -172,7 +182,7 @@ public final class AlertSchedule {
     }
 
     boolean canReach(Station other) {
-      // Its own stall is no absence of the others.
+      // A node's own stall does not make its peers absent.
       return connected()
           && other.connected()
           && (other == this || !other.node.suspended())
@@ -208,7 +218,8 @@ public final class AlertSchedule {
       } else {
         node.terminated();
       }
-      swarm.run(1_000); // as an agent that stops, until its links have sent the notice
+      // Like a stopping agent, wait until the links have sent the shutdown notice.
+      swarm.run(1_000);
       node.leave();
       left = planned;
       leftMillis = planned ? swarm.nowMillis() : leftMillis;
@@ -263,7 +274,7 @@ public final class AlertSchedule {
       judge(this, alert);
       Command record = watch.sent(alert, "text");
       if (random.nextInt(20) == 0) {
-        crash(); // between the message and its record
+        crash(); // Crash after sending the alert but before recording it.
       } else {
         record(alert.key(), record);
       }
@@ -297,7 +308,7 @@ public final class AlertSchedule {
     Station about = check.station();
     String name = check.reading() + " of " + about.node.id();
     Optional<FaultyChecks.Fault> fault = about.checks.fault(check.reading());
-    // Otherwise the sender may have only an old report.
+    // Without steady, unmetered contact, the sender may have only an old report.
     boolean informed =
         laterMillis(sender, about) == 0 && isSteady(sender, about, now - NOTICED_MILLIS);
     if (alert.stage() == DueAlert.Stage.BACK) {
@@ -357,7 +368,7 @@ public final class AlertSchedule {
       violate(sender, "reported " + about.node.id() + ", which was there all the time");
     }
     boolean lasts = alert.untilMillis() == 0;
-    // It may have been there for a moment since the incident began.
+    // The machine may have been reachable briefly since the incident began.
     boolean since = began > missing - 60_000;
     boolean early =
         missing < 0
@@ -404,14 +415,17 @@ public final class AlertSchedule {
     stations.forEach(each -> each.reported.remove(about));
   }
 
-  /** Only a crash, a partition between the senders, or a crossing excuses a second message. */
+  /**
+   * Checks for a duplicate alert, which only a crash, a partition between the senders or
+   * simultaneous sending may cause.
+   */
   private void twice(Station sender, Station about) {
     long missing = sender.misses.get(about);
     long back =
         sender.watch.alertIndex().backMillis(about.node.author()) - VirtualSwarm.WALL_START_MILLIS;
     for (Station other : stations) {
       long before = other.reported.getOrDefault(about, -1L);
-      // The ledger has whole seconds.
+      // The ledger stores times in whole seconds.
       boolean same =
           before >= 0 && missing >= 0 && missing <= before && back < before / 1_000 * 1_000;
       boolean apart = !other.equals(sender) && !isSteady(sender, other, before - 60_000);
@@ -424,9 +438,9 @@ public final class AlertSchedule {
   }
 
   /**
-   * Whether a sender that was late acted at the very moment when another one had waited its turn
-   * for it, so that neither could have the other's record. No timeout rules that out, but it is so
-   * rare that a second time in one schedule is no coincidence.
+   * Whether a late sender acted at the exact moment when another finished waiting for it, so that
+   * neither had the other's record. No timeout can prevent this, but it is so rare that only one
+   * occurrence per schedule is allowed.
    */
   private boolean crossed(Station sender, Station other, Station about) {
     long now = swarm.nowMillis();
@@ -478,7 +492,7 @@ public final class AlertSchedule {
         if (can) {
           one.saidGoodbye.remove(other);
           long since = one.reaches.getOrDefault(other, -1L);
-          // A metered node may miss a short visit.
+          // A metered node may miss a peer that is reachable only briefly.
           if (now - (since < 0 ? now : since) >= laterMillis(one, other)) {
             one.metMillis.put(other, now);
           }
@@ -491,7 +505,7 @@ public final class AlertSchedule {
     }
   }
 
-  /** Finds absences and faults that somebody should have reported by now. */
+  /** Finds absences and faults that a sender should have reported by now. */
   private void missed() {
     long now = swarm.nowMillis();
     for (Station sender : stations) {
@@ -525,7 +539,10 @@ public final class AlertSchedule {
     }
   }
 
-  /** {@code ableMillis}: since when nothing keeps the sender from sending. */
+  /**
+   * Checks for an overdue alert about a reading. The sender has been able to send since {@code
+   * ableMillis}.
+   */
   private void missed(Station sender, Check check, long ableMillis) {
     Station about = check.station();
     Optional<FaultyChecks.Fault> fault =
@@ -555,7 +572,7 @@ public final class AlertSchedule {
     return sender.node.metered || about.node.metered ? METERED_MILLIS : 0;
   }
 
-  /** Whether a sender's ledger shows that people know of a machine. */
+  /** Whether the sender's ledger records an alert about this absence of the machine. */
   private static boolean isKnown(Station sender, Station about, long missingMillis) {
     return sender.watch.alertIndex().incidents().stream()
         .filter(incident -> incident.kind().isAbsence())
@@ -603,7 +620,7 @@ public final class AlertSchedule {
           any.start();
           if (random.nextBoolean()) {
             swarm.run(random.nextInt(3_000));
-            any.shutDown(false); // the restart fails
+            any.shutDown(false); // Simulate a failed restart.
           }
         }
       }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The scenarios that come with the program: typical failures that users should know. */
 public final class BuiltInScenarios {
-  /** In the order of {@code sim list}. */
+  /** The scenario names, in the order of {@code sim list}. */
   public static final List<String> NAMES =
       List.of(
           "partition",
@@ -62,7 +62,7 @@ public final class BuiltInScenarios {
     }
   }
 
-  /** Runs a scenario and logs what is done and what follows. */
+  /** Runs a scenario and logs its statements and their effects. */
   public static LoggedRun runLogged(Scenario scenario, SimRun runner) {
     EventLog log = new EventLog();
     SimRun.Result result = runner.run(scenario, log);

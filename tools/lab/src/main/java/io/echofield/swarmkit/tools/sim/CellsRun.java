@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Simulates very many nodes in cells that gateways join, and measures how long news takes to reach
- * all of them and what it costs.
+ * Simulates very many nodes in cells that gateways join, and measures how long a new task takes to
+ * reach all of them and what it costs.
  *
  * <p>Uses toy keys, one thread and no faults. The swarm is open: a roster of ten thousand members
  * would be most of the traffic.
@@ -33,8 +33,8 @@ public final class CellsRun {
   public static final int CELL_NODES_MIN = 2;
 
   /**
-   * In larger swarms nodes ignore reports on other cells. Each node would keep 1 kB for each other
-   * one, which a real node can, but not one process for all of them.
+   * Maximum swarm size in which nodes keep health reports from other cells. Each node needs 1 kB
+   * per peer, which is too much when one process simulates all nodes.
    */
   private static final int FAR_HEALTH_NODES_MAX = 1_500;
 
@@ -66,7 +66,7 @@ public final class CellsRun {
    *
    * @param convergedMillis virtual time from the tasks to equal ledgers; -1: not within 2 h
    * @param hops the largest number of gateways between two cells
-   * @param framesPerNode sent because of the tasks until then
+   * @param framesPerNode frames sent from the creation of the tasks until convergence
    * @param heapPerNode bytes of heap in the end, measured
    */
   public record Result(
@@ -113,7 +113,10 @@ public final class CellsRun {
   private final boolean pictured;
   private Optional<Sampler.Seen> seen = Optional.empty();
 
-  /** {@code pictured}: whether to sample all nodes during the run, which takes longer. */
+  /**
+   * Creates a run. If {@code pictured} is true, all nodes are sampled for charts, which takes
+   * longer.
+   */
   public CellsRun(Options options, boolean pictured) {
     this.options = options;
     this.pictured = pictured;

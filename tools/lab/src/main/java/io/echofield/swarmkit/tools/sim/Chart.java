@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param points one or more, oldest first
  */
 record Chart(String name, List<Point> points, String colour) {
-  // size of the picture in pixels, at its natural width
+  // Dimensions of the chart in pixels, before scaling.
   private static final int WIDTH = 860;
   private static final int HEIGHT = 190;
   private static final int LEFT = 90;
@@ -26,7 +26,7 @@ record Chart(String name, List<Point> points, String colour) {
   /** Distance from the middle of a text line to its baseline. */
   private static final int HALF_LETTER = 4;
 
-  /** The number at a time since the beginning. */
+  /** A value and its time since the start of the run. */
   record Point(long millis, long number) {}
 
   Chart {

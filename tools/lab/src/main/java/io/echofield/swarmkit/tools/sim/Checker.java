@@ -4,8 +4,8 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 
 /**
- * Checks one invariant of a simulation. Observes everything in order and changes nothing. One
- * simulation, one thread.
+ * Checks one invariant of a simulation. Observes everything in order and changes nothing. An
+ * instance belongs to one simulation and is not thread-safe.
  */
 public abstract class Checker implements SwarmWatcher {
   private Simulation simulation;
@@ -22,16 +22,16 @@ public abstract class Checker implements SwarmWatcher {
   /** The invariant's number in PROTOCOL.md, section 9; 0 if it has none. */
   public abstract int invariant();
 
-  /** A statement of the scenario was carried out. */
+  /** Called after each statement of the scenario. */
   public void statementDone() {}
 
-  /** Time leapt: nothing could happen meanwhile. */
+  /** Called after virtual time jumped forward without running any events. */
   public void leapt() {}
 
-  /** All nodes run, can reach each other and store the same. */
+  /** Called when all nodes are running, connected and converged. */
   public void quiescent() {}
 
-  /** The scenario is over, whether or not the nodes converged. */
+  /** Called when the scenario ends, whether or not the nodes converged. */
   public void end() {}
 
   /**

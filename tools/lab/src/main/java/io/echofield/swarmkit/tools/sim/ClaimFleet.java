@@ -16,9 +16,9 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
- * Draws a fleet for {@link ClaimSchedule}: a broker or a folder, and perhaps metered nodes, slow
- * lines, a second cell behind a gateway, a radio, and a second site behind that. Every link keeps
- * the delays of C-16.
+ * Generates a random fleet for {@link ClaimSchedule}: a broker or a folder, and perhaps metered
+ * nodes, slow lines, a second cell behind a gateway, a radio, and a second site behind that. Every
+ * link keeps the delays of C-16.
  */
 final class ClaimFleet {
   private static final long MAX_AGE_MILLIS = 900_000;
@@ -51,7 +51,10 @@ final class ClaimFleet {
     swarm.nodes().forEach(node -> node.maxAgeMillis = MAX_AGE_MILLIS);
   }
 
-  /** Neighbours wait for receipts, so their link may be far slower than one behind a gateway. */
+  /**
+   * Builds a fleet of one cell. Direct peers wait for receipts, so their link may be far slower
+   * than one behind a gateway.
+   */
   private void oneCell(int shape) {
     VirtualCell cell = fast("a", shape < 3 ? 6_000 : 500);
     swarm.node(cell);
@@ -79,7 +82,10 @@ final class ClaimFleet {
     }
   }
 
-  /** {@code legMillisMax}: an entry takes two legs, to the broker and from it. */
+  /**
+   * Adds a broker or folder cell. {@code legMillisMax} bounds the delay of one leg; an entry takes
+   * two, to the broker and from it.
+   */
   private VirtualCell fast(String name, long legMillisMax) {
     boolean folder = random.nextInt(3) == 0;
     VirtualCell cell = swarm.cell(name, folder ? FOLDER : VirtualSwarm.LAN);

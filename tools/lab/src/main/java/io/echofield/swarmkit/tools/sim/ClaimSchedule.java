@@ -34,10 +34,15 @@ public final class ClaimSchedule implements SwarmWatcher {
   private static final long HEALTH_MILLIS = 60_000;
   private static final int STEPS = 12;
 
-  /** Longer than ten leases, for which a silent holder behind a gateway keeps its task. */
+  /**
+   * Duration of a long action. It exceeds the ten leases for which a silent holder behind a gateway
+   * keeps its task.
+   */
   private static final long LONG_ACTION_MILLIS = 12 * MINUTE;
 
-  /** The delay of C-16 on LongFast in EU_868. */
+  /**
+   * The delivery delay that rule C-16 assumes for Meshtastic's LongFast preset in region EU_868.
+   */
   private static final long AIR_DELAY_MILLIS = 366_000;
 
   private static final String LABEL = "role=worker";
@@ -67,12 +72,12 @@ public final class ClaimSchedule implements SwarmWatcher {
     this.fleet = new ClaimFleet(swarm, random, slowLines);
   }
 
-  /** Runs one seed; its actions are the tasks that ran. */
+  /** Runs one seed. The result counts the executed tasks as actions. */
   public static ScenarioCampaign.Result run(long seed) {
     return new ClaimSchedule(seed, true).run();
   }
 
-  /** Runs a seed without slow lines, which also change all that is drawn after them. */
+  /** Runs a seed without slow links. Omitting them also changes all later random choices. */
   static ScenarioCampaign.Result runOnFastLines(long seed) {
     return new ClaimSchedule(seed, false).run();
   }

@@ -36,7 +36,10 @@ final class DisturbedRepairs {
   private static final long MINUTE = 60_000;
   private static final int KEEP_TASKS = 24;
 
-  /** Longer than the backoff and the rate limits after the few attempts of one seed. */
+  /**
+   * Timeout for a repair; longer than the backoff and rate limits that one seed's few attempts can
+   * trigger.
+   */
   private static final long REPAIR_MILLIS_MAX = 180 * MINUTE;
 
   private static final List<EpisodeState.Phase> PHASES =
@@ -148,7 +151,7 @@ final class DisturbedRepairs {
     operator.cancel(task);
   }
 
-  /** A copy of the running van's disk starts on a machine with a service of its own. */
+  /** Runs a duplicate node from a copy of the node's disk, on a machine with its own service. */
   private void duplicate() {
     VirtualNode copy = swarm.copyOf(van, lan);
     Web other = new Web();
@@ -170,7 +173,10 @@ final class DisturbedRepairs {
     van.start();
   }
 
-  /** The base ends the task and forgets it, perhaps while the van is unreachable. */
+  /**
+   * Makes the base cancel the task and remove it by retention, sometimes while the repairing node
+   * is unreachable.
+   */
   private void forget(TaskId task) {
     if (random.nextBoolean()) {
       van.cut(lan);

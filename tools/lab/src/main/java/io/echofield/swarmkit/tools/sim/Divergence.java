@@ -25,7 +25,7 @@ final class Divergence {
   private SortedMap<LogId, Union> unions = new TreeMap<>();
 
   /**
-   * A measurement.
+   * The result of comparing the nodes' entries.
    *
    * @param ledgers number of different sets of entries
    * @param missing entries that a node lacks and another one stores, summed over all nodes
@@ -48,7 +48,7 @@ final class Divergence {
   /** The number of entries in all states of a log together. */
   private record Union(Set<State> states, long count) {}
 
-  /** Measures nodes, all of which must run. */
+  /** Measures the divergence of the given nodes, which must all be running. */
   Found between(List<VirtualNode> nodes) {
     SortedMap<LogId, Map<State, LedgerReader>> logs = new TreeMap<>();
     Set<State> ledgers = new HashSet<>();

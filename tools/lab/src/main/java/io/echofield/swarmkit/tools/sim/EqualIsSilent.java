@@ -16,10 +16,13 @@ final class EqualIsSilent extends Checker {
   /** Heads and signatures may still be sent for this long after the last new entry. */
   static final long SETTLE_MILLIS = 180_000;
 
-  /** The same if a radio carries part of it. */
+  /** Settling time if the swarm includes a radio link. */
   static final long RADIO_SETTLE_MILLIS = 900_000;
 
-  /** Tasks that waited for a lease to expire are done by then, however long settling takes. */
+  /**
+   * Maximum total wait for the swarm to settle. Tasks that wait for a lease to expire finish within
+   * it.
+   */
   private static final long WORK_MILLIS_MAX = 3_600_000;
 
   private static final long SETTLE_STEP_MILLIS = 1_000;
@@ -31,7 +34,10 @@ final class EqualIsSilent extends Checker {
 
   private final ConvergesAfterFairHeal equality;
 
-  /** Cells on which nodes with metered links look at everything now and then. */
+  /**
+   * Cells whose frames are ignored, because a metered node without a feed periodically reconciles
+   * there.
+   */
   private final Set<LinkName> looks = new TreeSet<>();
 
   EqualIsSilent(ConvergesAfterFairHeal equality) {
@@ -76,7 +82,10 @@ final class EqualIsSilent extends Checker {
     }
   }
 
-  /** Waits until there was nothing new for a while: unanswered requests are repeated then. */
+  /**
+   * Waits until no node has stored a new entry for the settling time, in which unanswered requests
+   * are retried.
+   */
   private void settle(long latest) {
     boolean radio = simulation().cells().values().stream().anyMatch(cell -> cell.limits().radio());
     long settleMillis = radio ? RADIO_SETTLE_MILLIS : SETTLE_MILLIS;

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * Tasks that one statement added many times are left out.
  */
 final class EventLog implements SwarmWatcher, SimRun.Onlooker {
-  /** {@code task}: the one that it is about. */
+  /** A log line, and the task that it concerns, if any. */
   private record Line(Optional<TaskKey> task, Supplier<String> text) {}
 
   private Simulation simulation;
@@ -34,7 +34,7 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
   /** The traffic at the end of the scenario, without what checkers cause afterwards. */
   private Optional<List<String>> totals = Optional.empty();
 
-  /** Formatted when they are read: by then each task has its name. */
+  /** The log lines. They are formatted lazily, because a task may get its name later. */
   private final List<Line> lines = new ArrayList<>();
 
   private final SortedMap<String, String> seen = new TreeMap<>();

@@ -29,11 +29,7 @@ final class Expectations {
     silence.attach(simulation);
   }
 
-  /**
-   * expect equal within TIME, expect different, expect silent for TIME, expect task TASK STATUS [at
-   * NODE] [within TIME], expect runs TASK NUMBER, expect notice NODE, and those of the methods
-   * below.
-   */
+  /** Checks an {@code expect} statement; {@link Grammar} lists its forms. */
   void check(Statement s) {
     switch (s.word(1)) {
       case "equal" -> equality.within(time(s, "within"));
@@ -96,7 +92,7 @@ final class Expectations {
         "nothing is noticed");
   }
 
-  /** expect reachable within|throughout TIME. */
+  /** Checks {@code expect reachable within|throughout TIME}. */
   private void reachable(Statement s) {
     if (s.has("within")) {
       simulation.runUntil(() -> unreachable().isEmpty(), time(s, "within"));
@@ -134,7 +130,7 @@ final class Expectations {
         .isPresent();
   }
 
-  /** expect finished within TIME. */
+  /** Checks {@code expect finished within TIME}. */
   private void finished(Statement s) {
     simulation.runUntil(() -> unfinished().isEmpty(), time(s, "within"));
     unfinished().ifPresent(what -> hold(false, s, what));
@@ -167,7 +163,7 @@ final class Expectations {
         .findFirst();
   }
 
-  /** expect air CELL below COUNT percent. */
+  /** Checks {@code expect air CELL below COUNT percent}. */
   private void air(Statement s) {
     AirUse use =
         Simulation.airUse(simulation.cell(s.word(2)))

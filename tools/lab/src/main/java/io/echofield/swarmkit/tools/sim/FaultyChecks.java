@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The health checks of a simulated machine, which fail for good, on and off, or for a moment. */
+/** The health checks of a simulated machine, which fail permanently, intermittently or briefly. */
 final class FaultyChecks {
-  /** The readings that fail for long. */
+  /** The readings that can have long-lasting faults. */
   static final List<String> LASTING = List.of("camera_up", "pump_up");
 
   /** The reading that is critical for a minute at a time. */
@@ -28,7 +28,7 @@ final class FaultyChecks {
   /**
    * The newest fault of a reading.
    *
-   * @param untilMillis the greatest number while it lasts
+   * @param untilMillis when the fault ended; {@code Long.MAX_VALUE} while it is active
    * @param flaps whether the reading is fine in every fourth minute
    */
   record Fault(long sinceMillis, long untilMillis, boolean flaps) {
@@ -50,7 +50,7 @@ final class FaultyChecks {
         (old, next) -> old.lasts() ? new Fault(old.sinceMillis(), now, old.flaps()) : next);
   }
 
-  /** Makes {@link #BRIEF} critical, unless it was so lately. */
+  /** Makes {@link #BRIEF} critical, unless it was critical recently. */
   void blip() {
     long now = clock.getAsLong();
     briefMillis = now - briefMillis >= BRIEF_APART_MILLIS ? now : briefMillis;

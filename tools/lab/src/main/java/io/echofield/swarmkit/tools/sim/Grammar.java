@@ -68,7 +68,7 @@ final class Grammar {
           "NODE adds COUNT times ACTION for any|NODE [text WORD...]",
           "NODE cancels|reopens|retries TASK");
 
-  /** A shorter word could begin too many verbs. */
+  /** Minimum length of a word for which a verb is suggested; a shorter one would match too many. */
   private static final int VERB_LETTERS_MIN = 3;
 
   private static final String TIME = "\\d{1,9}(?:ms|s|m|h|d)";
@@ -184,7 +184,8 @@ final class Grammar {
               .collect(Collectors.joining("|", " (?:", ")"));
       regex
           .append(token.startsWith("[") ? "(?:" : "")
-          // A repetition ends its form. If it could give words back, each would need a stack frame.
+          // The quantifier is possessive, because backtracking would need a stack frame per word.
+          // That is safe: a repetition always ends its form.
           .append(repeated ? "(?:" + one + ")++" : one)
           .append(token.endsWith("]") ? ")?" : "");
     }

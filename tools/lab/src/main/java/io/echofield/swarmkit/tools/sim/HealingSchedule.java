@@ -37,13 +37,13 @@ import java.util.TreeSet;
  * from its work. Each seed also runs {@link DisturbedRepairs}.
  *
  * <p>Its verdict uses only what a node could know: a peer counts as reachable if both could
- * communicate for {@value #HEARD_MILLIS} ms without a break, and as unhealthy after two unhealthy
+ * communicate for {@code HEARD_MILLIS} without a break, and as unhealthy after two unhealthy
  * cycles.
  */
 public final class HealingSchedule {
   static final long HEARD_MILLIS = 90_000;
 
-  /** A node sees within two cycles that a service is well again. */
+  /** Time within which a node notices that a service has recovered: two health cycles. */
   private static final long WELL_MILLIS = 60_000;
 
   private static final long SLICE_MILLIS = 5_000;
@@ -78,7 +78,7 @@ public final class HealingSchedule {
     this.cell = swarm.cell("lan");
   }
 
-  /** Runs one seed; its actions are the disruptive actions that started. */
+  /** Runs one seed. The result counts the disruptive actions that started. */
   public static ScenarioCampaign.Result run(long seed) {
     return new HealingSchedule(seed).run();
   }
@@ -90,18 +90,18 @@ public final class HealingSchedule {
     boolean runs = true;
     boolean hangs;
 
-    /** Whether its newest action disrupted a service: a dead one cannot be disrupted. */
+    /** Whether the node's latest action was disruptive. Restarting a dead service is not. */
     boolean disturbs;
 
-    /** Since when peers can reach it; -1: they cannot. */
+    /** Time since which peers can reach this node; -1 if they cannot. */
     long connectedMillis = -1;
 
     long unwellMillis = -1;
 
-    /** Since when the service works; -1: it does not. */
+    /** Time since which the service has been healthy; -1 if it is unhealthy. */
     long wellMillis;
 
-    /** When each action was taken, as far as its clock lets the node know. */
+    /** The start times of each action since the node's clock last jumped. */
     final Map<String, List<Long>> actions = new TreeMap<>();
 
     Station(VirtualNode node) {
@@ -157,7 +157,10 @@ public final class HealingSchedule {
           .findFirst();
     }
 
-    /** Whether its rule leaves a dead service alone because of the other rule's attempts. */
+    /**
+     * Whether the service's repair is blocked by a rate limit that the other rule's attempts used
+     * up.
+     */
     boolean isStarved(long now) {
       long own =
           actions.entrySet().stream()
@@ -253,7 +256,8 @@ public final class HealingSchedule {
       Station station = new Station(node);
       node.machine = station;
       node.maxAgeMillis = 900_000;
-      // Nodes with metered links alone learn of each other's trouble only now and then.
+      // Keep the first node unmetered: metered nodes on their own learn of each other's faults only
+      // occasionally.
       node.metered = i > 0 && random.nextInt(3) == 0;
       node.earlier = i > 0 && !node.metered && random.nextInt(4) == 0;
       node.remedyMillis = 500L + random.nextInt(20_000);
@@ -298,7 +302,8 @@ public final class HealingSchedule {
       case 9 -> any.node.restart();
       case 10 -> {
         any.node.clock.skewMillis = CLOCKS.get(random.nextInt(CLOCKS.size()));
-        // A node that starts again takes the jump for time in which it did not run.
+        // After a restart the node treats the clock jump as downtime, so earlier actions may no
+        // longer count.
         any.actions.clear();
       }
       default -> {}

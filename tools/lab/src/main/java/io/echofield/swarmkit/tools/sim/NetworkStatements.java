@@ -133,7 +133,7 @@ final class NetworkStatements {
     }
   }
 
-  /** link CELL good|bad, link CELL loss P dup P delay TIME TIME. */
+  /** Executes {@code link CELL good|bad} or {@code link CELL loss P dup P delay TIME TIME}. */
   private void link(Statement s) {
     VirtualCell cell = simulation.cell(s.word(1));
     switch (s.word(2)) {

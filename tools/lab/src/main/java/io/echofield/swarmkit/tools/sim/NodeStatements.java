@@ -183,7 +183,8 @@ final class NodeStatements {
     Body.RosterItem.Revoke revoke =
         new Body.RosterItem.Revoke(member, operator.core().ledger().headsOf(member));
     Signer authority = swarm.parts().authority();
-    // In a log of its own, as after a restart: a crash or a restore may lose any removal.
+    // Write each removal to a new log, as after a restart, because a crash or restore may lose any
+    // earlier one.
     LogId log =
         new LogId(
             authority.author(), SwarmParts.AUTHORITY_EPOCH + 1 + simulation.removals().size());

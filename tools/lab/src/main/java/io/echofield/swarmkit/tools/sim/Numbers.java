@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.sim;
 
-/** Reads the numbers of a scenario; a word that is none is a {@link ScenarioException}. */
+/** Parses the numbers in a scenario. An invalid one causes a {@link ScenarioException}. */
 final class Numbers {
   private Numbers() {}
 
@@ -20,7 +20,7 @@ final class Numbers {
     return (int) number;
   }
 
-  /** A probability. */
+  /** Parses a probability. */
   static double share(String word) {
     return ScenarioException.legal(() -> Double.parseDouble(word));
   }

@@ -45,7 +45,7 @@ public final class RemovalsRun {
   }
 
   /**
-   * What a step cost.
+   * The cost of one step: a removal, a restart or a member catching up.
    *
    * @param millis virtual time until all ledgers were equal; -1: not within an hour
    * @param bytes that the link carried until then
@@ -54,11 +54,11 @@ public final class RemovalsRun {
   public record Cost(long millis, long bytes, long cpuMillis) {}
 
   /**
-   * The result.
+   * The measured costs of a run.
    *
-   * @param entries of the roster in the end
-   * @param restart of one node after the last removal
-   * @param late of a member that was switched off until then
+   * @param entries the final number of roster entries
+   * @param restart the cost of restarting one node after the last removal
+   * @param late the cost of catching up a member that was off during all removals
    * @param converged whether all steps ended with equal ledgers and the right members
    */
   public record Result(
@@ -106,7 +106,9 @@ public final class RemovalsRun {
         converged);
   }
 
-  /** Returns the version of the roster that removes the last member, after so many others. */
+  /**
+   * Returns the roster entries that remove the last member, given the number of earlier removals.
+   */
   private List<Entry> removal(int earlier) {
     int version = earlier + 2;
     int members = options.members() - earlier;

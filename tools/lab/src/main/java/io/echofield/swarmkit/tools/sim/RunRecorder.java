@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Samples a run and creates a page about it. Both end when the result is taken. */
+/** Samples a run until the end of its scenario, and creates an HTML report of it. */
 public final class RunRecorder implements SimRun.Onlooker {
   private static final long EVERY_MILLIS = 1_000;
   private static final String ABOUT =

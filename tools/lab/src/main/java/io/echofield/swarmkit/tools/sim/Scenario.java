@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A script of events: first the setting, then what happens.
+ * A simulation script: the setup, the events, and the final expectations.
  *
  * @param seed determines all random decisions
- * @param set the setting; never left out when a failure is shortened
- * @param acts what happens
- * @param ending what must hold in the end; never left out either
- * @param lines for a parsed text: the line number of each of the acts; otherwise empty
+ * @param set the setup statements; never removed when a failure is shrunk
+ * @param acts the events
+ * @param ending the final expectations; never removed when a failure is shrunk
+ * @param lines for a parsed text: the line number of each event; otherwise empty
  */
 public record Scenario(
     String name,
@@ -66,8 +66,8 @@ public record Scenario(
   }
 
   /**
-   * Returns why a statement may not follow the others; {@code once}: the statements so far that may
-   * occur only once, to which it is added.
+   * Returns an error if the statement repeats the seed or a task name. {@code once} collects those
+   * defined so far.
    */
   private static Optional<String> saidBefore(Statement statement, Set<String> once) {
     if (statement.word(0).equals(SEED)) {

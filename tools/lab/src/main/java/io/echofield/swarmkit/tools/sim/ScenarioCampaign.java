@@ -10,9 +10,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
-/** Runs many stories that are drawn from seeds, several at a time. */
+/** Runs a randomised simulation for many seeds in parallel. */
 public final class ScenarioCampaign {
-  /** Only this many failures are reported; of others only the number. */
+  /** Maximum number of failures reported in detail; further ones are only counted. */
   static final int REPORTED_MAX = 20;
 
   private ScenarioCampaign() {}
@@ -20,7 +20,8 @@ public final class ScenarioCampaign {
   /**
    * The result of one seed.
    *
-   * @param actions how often the nodes did what the story is about
+   * @param actions the number of events that this kind of simulation counts, such as alerts or
+   *     tasks
    * @param violations forbidden events, one line each
    */
   public record Result(long seed, int nodes, int actions, List<String> violations) {
@@ -32,8 +33,8 @@ public final class ScenarioCampaign {
   /**
    * The result of all seeds.
    *
-   * @param actions of all seeds
-   * @param failures the first {@value #REPORTED_MAX} stories with a violation
+   * @param actions the sum over all seeds
+   * @param failures the first {@value #REPORTED_MAX} results with a violation
    */
   public record Summary(long schedules, long actions, long failed, List<Result> failures) {
     public Summary {

@@ -11,7 +11,7 @@ public final class ScenarioException extends RuntimeException {
     super(why);
   }
 
-  /** {@code place}: the position of the line, or empty. */
+  /** Creates an exception for a statement; {@code place} is the position of its line, or empty. */
   ScenarioException(String place, Statement statement, String why) {
     super(place + "\"" + statement.text() + "\": " + why);
   }

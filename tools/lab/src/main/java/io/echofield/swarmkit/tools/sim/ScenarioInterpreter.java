@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 final class ScenarioInterpreter {
   private static final int ATTEMPTS_MAX = 2;
 
-  /** Most tasks that one statement adds. */
+  /** Maximum number of tasks that one statement adds. */
   private static final int TIMES_MAX = 10_000;
 
   /** How long actions take after {@code heal all}. */
@@ -40,7 +40,9 @@ final class ScenarioInterpreter {
   private final NodeStatements nodes;
   private final SortedMap<String, Consumer<Statement>> commands = new TreeMap<>();
 
-  /** {@code before}: called with each statement just before it is carried out. */
+  /**
+   * Creates an interpreter that passes each statement to {@code before} just before executing it.
+   */
   ScenarioInterpreter(Simulation simulation, Consumer<Statement> before) {
     this.simulation = simulation;
     this.before = before;
@@ -77,7 +79,7 @@ final class ScenarioInterpreter {
     }
   }
 
-  /** NODE adds ACTION ..., NODE cancels TASK, NODE reopens TASK, NODE retries TASK. */
+  /** Executes a statement in which a node adds, cancels, reopens or retries a task. */
   private void task(Statement s) {
     switch (s.word(1)) {
       case "adds" -> add(s);
@@ -89,7 +91,8 @@ final class ScenarioInterpreter {
   }
 
   /**
-   * NODE adds [COUNT times] ACTION for NODE|any [after TASK] [exclusive] [as TASK] [text WORD...].
+   * Executes {@code NODE adds [COUNT times] ACTION for NODE|any [after TASK] [exclusive] [as TASK]
+   * [text WORD...]}.
    */
   private void add(Statement whole) {
     Statement s = whole.withoutText();

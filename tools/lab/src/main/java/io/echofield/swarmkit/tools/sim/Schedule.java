@@ -20,7 +20,7 @@ public final class Schedule {
    * @param min 1 or more
    */
   public record Nodes(int min, int max) {
-    /** The default. */
+    /** The default range of node counts. */
     public static final Nodes USUAL = new Nodes(3, 15);
 
     public static Nodes exactly(int count) {
@@ -41,7 +41,7 @@ public final class Schedule {
   /** One schedule in this many has a long quiet period. */
   private static final int LONG_OF = 8;
 
-  /** One schedule in this many removes a member, and as many of these a further one. */
+  /** One schedule in this many removes a member; each further removal has the same odds. */
   private static final int REMOVAL_OF = 3;
 
   private static final int REMOVALS_MAX = 3;
@@ -145,7 +145,9 @@ public final class Schedule {
     return set;
   }
 
-  /** A third of the nodes has metered links, and some others are of an earlier release. */
+  /**
+   * Returns a random node type: a third of the nodes are metered, and some run an earlier release.
+   */
   private String sort() {
     int draw = random.nextInt(6);
     if (draw < 2) {
@@ -240,7 +242,7 @@ public final class Schedule {
     say("%s adds %s for %s%s%s as t%d", maker, action, target, after, exclusive, makers.size());
   }
 
-  /** Mostly selects a node that may do this. */
+  /** Cancels, reopens or retries a recent task, usually on the node that created it. */
   private void govern() {
     String task = recent();
     int number = Integer.parseInt(task.substring(1));

@@ -136,7 +136,7 @@ public final class SeedRunner {
     return new One(seed, result, shortest);
   }
 
-  /** The result so far. Any thread. */
+  /** Accumulates the results of all seeds. Thread-safe. */
   private static final class Sum {
     private final long begunNanos = System.nanoTime();
     private final List<Failure> failures = new ArrayList<>();
@@ -160,7 +160,7 @@ public final class SeedRunner {
       }
     }
 
-    /** Failures in the order of seeds. */
+    /** Returns the totals, with the failures sorted by seed. */
     synchronized Summary summary() {
       failures.sort(Comparator.comparingLong(Failure::seed));
       long nanos = System.nanoTime() - begunNanos;

@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 
 /**
  * Runs scenarios, each in its own simulation, until the first violation or the end. Any exception
- * counts as a violation too. Any thread; one per run.
+ * counts as a violation too. Thread-safe; each run stays on one thread.
  *
  * @param checkers creates the checkers of a simulation
- * @param tamper faults to plant; none in normal use
+ * @param tamper faults to inject; none in normal use
  * @param settings returns keys and times for a seed
  */
 public record SimRun(
@@ -24,7 +24,7 @@ public record SimRun(
   /** Name of the violation if anything but the core threw an exception. */
   static final String FELL_OVER = "RunFellOver";
 
-  /** Uses real keys and plants no faults. */
+  /** Returns a runner that uses real keys and injects no faults into the code. */
   public static SimRun earnest(Supplier<List<Checker>> checkers) {
     return new SimRun(checkers, Tamper.NONE, VirtualSettings::real);
   }
@@ -73,13 +73,13 @@ public record SimRun(
   /** Observes a run and changes nothing. */
   @FunctionalInterface
   interface Onlooker {
-    /** The simulation is still empty. */
+    /** Called before the first statement, while the simulation is still empty. */
     void begins(Simulation simulation);
 
-    /** This statement is carried out next. */
+    /** Called before each statement is executed. */
     default void does(Statement statement) {}
 
-    /** The result is taken; {@link Checker#afterwards} is still to come. */
+    /** Called after the result is recorded and before {@link Checker#afterwards}. */
     default void ends() {}
   }
 

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * A virtual swarm with names for its parts, its checkers, and the violations that they found. One
- * thread.
+ * A virtual swarm with names for its parts, its checkers, and the violations that they found. Not
+ * thread-safe.
  */
 public final class Simulation {
   /** Limit of recorded violations: one is enough to end a run, and the first ones say the most. */
@@ -35,11 +35,11 @@ public final class Simulation {
   /** Interval at which conditions are checked, in milliseconds of virtual time. */
   private static final long LOOK_MILLIS = 250;
 
-  // fixed
+  // Set at construction.
   private final VirtualSwarm swarm;
   private final List<Checker> checkers;
   private final OutsideAttacker hostile;
-  // by name
+  // The parts of the simulation, by their names in the scenario.
   private final SortedMap<String, VirtualCell> cells = new TreeMap<>();
   private final SortedMap<String, VirtualBridge> bridges = new TreeMap<>();
   private final SortedMap<String, VirtualNode> nodes = new TreeMap<>();
@@ -52,7 +52,7 @@ public final class Simulation {
   private final SortedMap<String, SortedMap<VirtualCell.Topic, VirtualCell.Kept>> keeps =
       new TreeMap<>();
   private final List<Entry> removals = new ArrayList<>();
-  // results
+  // Results of the run.
   private final List<Violation> violations = new ArrayList<>();
   private boolean fair;
   private boolean rested;
@@ -86,7 +86,7 @@ public final class Simulation {
     fair = now;
   }
 
-  /** Called when everything is healed and all nodes have converged: checkers check them. */
+  /** Notifies the checkers that all faults are healed and all nodes have converged. */
   void rest() {
     rested = true;
     checkers.forEach(Checker::quiescent);
@@ -161,7 +161,7 @@ public final class Simulation {
     taskNames.put(task.key(), name);
   }
 
-  /** In the order of names. */
+  /** Returns the cells, sorted by name. */
   public SortedMap<String, VirtualCell> cells() {
     return Collections.unmodifiableSortedMap(cells);
   }

@@ -9,7 +9,7 @@ package io.echofield.swarmkit.tools.sim;
  * @param node where it was seen; empty if it concerns all nodes
  */
 public record Violation(int number, String invariant, long atMillis, String node, String text) {
-  /** One line for people. */
+  /** Formats the violation as one line. */
   public String line() {
     String who = node.isEmpty() ? "" : " " + node;
     return (number > 0 ? "V-" + number + " " : "")

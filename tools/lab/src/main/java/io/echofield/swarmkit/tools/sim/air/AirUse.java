@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * How much of a channel the radios used, with their relays and telemetry.
  *
- * @param meanPercent of all the time in which any radio sent
+ * @param meanPercent the share of the total time in which any radio was sending
  * @param minutePercent the same in the busiest 60 s
  * @param hourPercent the most that one radio sent in any hour
  * @param overDutyCycle packets that radios refused because of the region's duty cycle

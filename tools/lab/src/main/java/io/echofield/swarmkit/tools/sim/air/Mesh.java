@@ -17,37 +17,37 @@ import java.util.TreeMap;
 
 /**
  * One Meshtastic channel on which every radio is in range of every other. Packets that overlap are
- * lost to all, so a radio that sends also hears nothing. One thread.
+ * lost to all, so a radio that sends also hears nothing. Not thread-safe.
  */
 public final class Mesh implements VirtualAir {
   static final long MINUTE_MILLIS = 60_000;
 
-  /** A radio listens for 2.5 symbols, and then needs this long until it sends. */
+  /** Time that a radio needs to switch to sending, after it has listened for 2.5 symbols. */
   private static final double TURNAROUND_MILLIS = 7.6;
 
   private static final double LISTEN_SYMBOLS = 2.5;
 
   private record Transmission(Radio sender, Packet packet, long fromMillis, long toMillis) {}
 
-  // fixed
+  // Set at construction.
   private final VirtualSwarm swarm;
   private final VirtualCell cell;
   private final AirtimeThrottle pace;
 
-  // state
+  // Mutable state.
   private final SortedMap<VirtualNode, Radio> radios = new TreeMap<>();
   private final SortedMap<VirtualNode, RadioLink> links = new TreeMap<>();
   private final List<Transmission> onAir = new ArrayList<>();
   private boolean collision;
   private long packets;
 
-  // results
+  // Channel statistics.
   private final BusyTime busy = new BusyTime(MINUTE_MILLIS);
   private double minutePercentMax;
   private double hourPercentMax;
   private long overDutyCycle;
 
-  /** {@code pace}: with which each link comes up. */
+  /** Creates a channel; {@code pace} is the initial throttle of each link. */
   public Mesh(VirtualSwarm swarm, VirtualCell cell, AirtimeThrottle pace) {
     this.swarm = swarm;
     this.cell = cell;
@@ -81,7 +81,7 @@ public final class Mesh implements VirtualAir {
         .orElse(false);
   }
 
-  /** Returns the figures of all the time so far. */
+  /** Returns the channel utilisation since the start. */
   public AirUse use() {
     double mean = 100.0 * busy.totalMillis() / Math.max(1, swarm.nowMillis());
     return new AirUse(mean, minutePercentMax, hourPercentMax, overDutyCycle);
@@ -114,7 +114,10 @@ public final class Mesh implements VirtualAir {
     return busy.percent(swarm.nowMillis());
   }
 
-  /** Returns whether a radio that sent for this part of the last hour may send; counts if not. */
+  /**
+   * Whether the duty cycle lets a radio send that has used this percentage of the last hour. Counts
+   * each refusal.
+   */
   boolean admits(double sentPercent) {
     boolean admitted = sentPercent <= pace.dutyPercent();
     overDutyCycle += admitted ? 0 : 1;

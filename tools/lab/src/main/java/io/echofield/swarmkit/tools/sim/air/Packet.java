@@ -15,7 +15,7 @@ record Packet(long number, int hops, int bytes, Optional<Frame> frame) {
   /** What a node handed to its link. */
   record Frame(NodeId writer, Channel channel, Bytes bytes) {}
 
-  /** The firmware's default. */
+  /** The default hop limit of the Meshtastic firmware. */
   static final int HOP_LIMIT = 3;
 
   boolean isRelay() {

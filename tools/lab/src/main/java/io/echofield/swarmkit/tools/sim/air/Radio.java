@@ -17,7 +17,7 @@ import java.util.Set;
 final class Radio {
   private static final long HOUR_MILLIS = 3_600_000;
 
-  /** A further packet is dropped. */
+  /** Maximum number of queued packets. Further ones are dropped. */
   private static final int QUEUE_PACKETS_MAX = 16;
 
   /** A contention window has 2^3 to 2^8 slots. */
@@ -25,13 +25,13 @@ final class Radio {
 
   private static final int WINDOW_BITS_MAX = 8;
 
-  /** Stands for the radio's telemetry, its name and its position. */
+  /** Size of the packet that stands in for the radio's telemetry, name and position. */
   private static final int TELEMETRY_BYTES = 40;
 
   private static final long TELEMETRY_MILLIS = 1_800_000;
   private static final double TELEMETRY_BUSY_PERCENT = 25;
 
-  /** Packets that the radio recognises when they come again. */
+  /** Number of recent packets that the radio remembers to detect duplicates. */
   private static final int SEEN_MAX = 256;
 
   private final Mesh mesh;
@@ -53,7 +53,7 @@ final class Radio {
     return node;
   }
 
-  /** Starts its timers; those of different radios are not in step. */
+  /** Starts the radio's timers at random offsets, so that radios are not synchronised. */
   void start() {
     swarm.plan(swarm.random().nextLong(Mesh.MINUTE_MILLIS), this::report);
     swarm.plan(swarm.random().nextLong(TELEMETRY_MILLIS), this::telemetry);
@@ -80,7 +80,7 @@ final class Radio {
     sent.add(fromMillis, swarm.nowMillis());
   }
 
-  /** Returns the part of the last hour in which it sent, 0 to 100. */
+  /** Returns the part of the last hour in which this radio was sending, 0 to 100. */
   double sentPercent() {
     return sent.percent(swarm.nowMillis());
   }
@@ -125,8 +125,9 @@ final class Radio {
   }
 
   /**
-   * The window of an own packet grows with the channel's load. That of a relay grows with the
-   * strength of the signal, here a random one, and begins after the slots of routers.
+   * Returns a random backoff in slots. For the radio's own packets the window grows with the
+   * channel load. For relays it grows with the signal strength (random here) and starts after the
+   * routers' slots.
    */
   private long slots(Packet packet) {
     if (packet.isRelay()) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** A node's link to its radio while it is up; it paces frames as the real link does. */
 final class RadioLink {
-  /** A further frame is refused. */
+  /** Maximum number of queued frames. Further ones are refused. */
   private static final int FRAMES_MAX = 64;
 
   private final Mesh mesh;
@@ -52,7 +52,7 @@ final class RadioLink {
     }
   }
 
-  /** Takes the report that the radio gives each minute. */
+  /** Adjusts the throttle to the utilisation that the radio reports each minute. */
   void reported(double busyPercent, double sentPercent) {
     AirtimeThrottle before = pace;
     pace = pace.after(busyPercent, sentPercent);

@@ -29,8 +29,8 @@ final class ClocksDecideNothing extends Checker {
   private static final long WINDOW_MILLIS = 60_000;
 
   /**
-   * Beacons come once a second after changes (X-5), and more often when links come up; the most
-   * seen is 51.
+   * Number of beacons per minute that is reported as a violation. Beacons come once a second after
+   * changes (X-5), and more often when links come up; the most seen is 51.
    */
   private static final int BEACONS_PER_WINDOW_MAX = 150;
 
@@ -94,7 +94,7 @@ final class ClocksDecideNothing extends Checker {
     forgive();
   }
 
-  /** Excuses nodes that cannot send now. */
+  /** Stops tracking the beacons of nodes that currently cannot send. */
   private void forgive() {
     long now = simulation().swarm().nowMillis();
     for (VirtualNode node : simulation().running()) {

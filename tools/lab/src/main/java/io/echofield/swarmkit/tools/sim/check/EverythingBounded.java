@@ -42,12 +42,15 @@ final class EverythingBounded extends Checker {
    */
   private static final long SENT_BYTES_MAX = 24_576;
 
-  /** One event may send the whole ledger this often: as news, as an answer, as a tail. */
+  /**
+   * Number of times that one event may send the entire ledger: as new entries, as an answer and as
+   * a tail.
+   */
   private static final long SENT_TIMES_MAX = 3;
 
   /**
-   * Limit for any ledger size: a burst, an answer as large (X-12), and frames of tails (16), HEADS
-   * (8) and RANGES (4).
+   * Bursts that one event may send, whatever the ledger's size: one, and an equally large answer
+   * (X-12). Frames of tails (16), HEADS (8) and RANGES (4) come on top.
    */
   private static final long BURSTS_MAX = 2;
 

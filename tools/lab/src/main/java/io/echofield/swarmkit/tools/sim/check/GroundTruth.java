@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who may do what according to the simulation itself and the removals on a node's disk, whatever
- * the node believes.
+ * The true permissions of each author, derived from the simulation and the removals on a node's
+ * disk rather than from the node's own state.
  */
 final class GroundTruth implements Trust {
   private final Simulation simulation;
@@ -61,7 +61,10 @@ final class GroundTruth implements Trust {
     return before && (!forked || node.core().ledger().counts(entry));
   }
 
-  /** Only the first node of the roster; nobody in an open swarm. */
+  /**
+   * Whether the author is the operator, which is the first node of the roster. An open swarm has
+   * none.
+   */
   @Override
   public boolean operator(Author author) {
     return !simulation.swarm().isOpen() && simulation.swarm().node(0).author().equals(author);

@@ -33,19 +33,22 @@ final class HealthTopicsAreTrue extends Checker {
   /** A node with a radio waits for four statuses before it reports a peer as offline. */
   private static final long RADIO_MILLIS = 3_600_000;
 
-  /** Time for the nodes to miss a peer. */
+  /** Time for the nodes to detect that a peer is gone. */
   private static final long NOTICE_MILLIS = 90_000;
 
   private static final String OFFLINE = HealthState.OFFLINE.word();
 
   private record Topic(VirtualCell cell, VirtualNode node) {}
 
-  /** The wrong topics, and by when each must be right. */
+  /** The deadline by which each incorrect health topic must be corrected. */
   private Map<Topic, Long> deadlines = new HashMap<>();
 
   private long sampleMillis;
 
-  /** A beacon without a document, as after a wipe, looks like {@code documents: false}. */
+  /**
+   * Topics that are exempt from the check. A beacon without a document, as after a wipe, looks like
+   * {@code documents: false} (R-4).
+   */
   private final Set<Topic> withheld = new HashSet<>();
 
   @Override
@@ -80,7 +83,10 @@ final class HealthTopicsAreTrue extends Checker {
     }
   }
 
-  /** Most outages of a schedule are too short for this invariant, so a lasting one follows. */
+  /**
+   * Causes one long outage, because most outages in a schedule are too short to test this
+   * invariant.
+   */
   @Override
   public void afterwards() {
     List<VirtualNode> running = simulation().running();
@@ -171,7 +177,7 @@ final class HealthTopicsAreTrue extends Checker {
     if (shown.equals(listed) || document.isEmpty()) {
       return shown.equals(listed);
     }
-    // The node itself, or a gateway behind a bridge, may know better.
+    // The node itself, or a gateway behind a bridge, may have newer information.
     return simulation().running().stream()
         .filter(node -> node.id().equals(document.get().via().orElse(topic.node().id())))
         .filter(node -> !writers.contains(node) && !shown.equals(OFFLINE))

@@ -48,12 +48,12 @@ final class RadioShares {
             * limits.burstBytes()
             / limits.frameBytesMax();
     Left before = shares.getOrDefault(line, new Left(burst, now));
-    // The fastest pace; a radio's reports can only slow it down.
+    // Use the highest rate; a radio's utilisation reports can only lower it.
     int rate = limits.air().map(AirShare::microsPerSecond).orElse(limits.bytesPerSecond());
     double given = (now - before.atMillis()) * rate / MILLIS_A_SECOND;
     double left = Math.min(burst, before.room() + given) - cost(limits, frame.size());
     shares.put(line, new Left(left, now));
-    // A shorter frame costs more than a whole one if the radio signs it.
+    // A shorter frame costs more than a full-size one if the radio signs it.
     int dearer = Math.max(0, cost(limits, frame.size()) - cost(limits, limits.frameBytesMax()));
     return left + dearer >= -1 || left + dearer >= -owedMax(node, limits, frame);
   }
@@ -71,7 +71,7 @@ final class RadioShares {
     return piece ? (long) cost(limits, limits.frameBytesMax()) * (entryBytesMax / room) : 0;
   }
 
-  /** Returns the bytes of a frame, or its microseconds on the air if the radio tells them. */
+  /** Returns the bytes of a frame, or its microseconds on the air if the radio reports airtime. */
   private static int cost(LinkLimits limits, int bytes) {
     return limits.air().map(air -> air.cost().micros(bytes)).orElse(bytes);
   }

@@ -51,7 +51,7 @@ final class RetainedIsAHint extends Checker {
     if (channel == Channel.BEACON || channel == Channel.HEAD) {
       Place place = new Place(node.number(), cell.name().text(), channel);
       published.put(place, frame);
-      // A slow transport may deliver it after it was replaced.
+      // A slow transport may deliver this frame after it was replaced.
       if (cell.quality.loss() > 0 || cell.bytesPerSecond > 0) {
         mayBeLost.add(place);
       } else {
@@ -102,8 +102,8 @@ final class RetainedIsAHint extends Checker {
   }
 
   /**
-   * Whether the right data will be there soon: a bridge can always bring older data, which is
-   * corrected within a back-off of 10 s.
+   * Runs the swarm briefly and returns whether the retained frame gets corrected. A bridge can
+   * always bring older data, which is corrected within a backoff of 10 s.
    */
   private boolean onTheWay(VirtualNode node, VirtualCell cell, Channel channel) {
     for (int step = 0; step < REPAIR_STEPS; step++) {

@@ -46,7 +46,10 @@ abstract class TaskWatch extends Checker {
     }
   }
 
-  /** A removal takes back what its member wrote meanwhile, even a result. */
+  /**
+   * Whether a removed member wrote to the task. A removal invalidates the member's later entries,
+   * even a result.
+   */
   private boolean isOfRemoved(VirtualNode node, TaskKey key) {
     return !simulation().removals().isEmpty()
         && node.store().reader().history(key, 0, Integer.MAX_VALUE).stream()

@@ -32,10 +32,10 @@ final class WorkIsDone extends Checker {
   /** A holder that was never reachable keeps its claim for this many leases (C-6). */
   private static final int FAR_LEASES = 10;
 
-  /** One slot for claims, and the pause in which a claim settles (C-3, C-4). */
+  /** Duration of one claim slot, and of the pause in which a claim settles (C-3, C-4). */
   private static final long SLOT_MILLIS = 500;
 
-  /** The last slot, and the pause after it. */
+  /** Number of slots that cover the last claim slot and the pause after it. */
   private static final int SLOTS_MAX = 64;
 
   /** Interval at which open tasks are checked, in virtual time. */

@@ -50,12 +50,15 @@ final class Eavesdropper {
                 new FrameWire(parts.hash(), key, parts.authority().author(), parts.codec())));
   }
 
-  /** Returns how many different encrypted frames it has seen. */
+  /** Returns the number of distinct encrypted frames seen so far. */
   int encryptedFrames() {
     return byNonce.size();
   }
 
-  /** {@code before}: the sender's keys before the event that made this frame. */
+  /**
+   * Checks that a frame leaks nothing. {@code before} holds the sender's keys before the event that
+   * produced it.
+   */
   void check(VirtualNode sender, ClosedSwarm before, Bytes frame) {
     if (FrameCipher.isEncrypted(frame)) {
       Bytes known =

@@ -48,7 +48,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   private static final int STEPS = 40;
   private static final int STEP_MILLIS_MAX = 6_000;
 
-  /** Covers the longest pause between two requests for the roster. */
+  /** Timeout for the final convergence; covers the longest backoff between two roster requests. */
   private static final long SETTLE_MILLIS = 30 * 60_000;
 
   private final long seed;
@@ -94,7 +94,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     swarm.watch(this);
   }
 
-  /** Runs one seed; its actions are the different encrypted frames. */
+  /** Runs one seed. The result counts the distinct encrypted frames as actions. */
   public static ScenarioCampaign.Result run(long seed) {
     return new EncryptionSchedule(seed).run();
   }
@@ -180,7 +180,8 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   }
 
   /**
-   * The removed machine keeps running. The gateway stays, because nothing else joins the brokers.
+   * Removes a member, whose machine keeps running. The gateway is never removed, because nothing
+   * else connects the brokers.
    */
   private void remove(KeyedNode member) {
     Author author = member.node.author();
@@ -196,7 +197,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     return base.node.core().roster().member(one.node.author()).isPresent();
   }
 
-  /** Does what members and {@code swarm encrypt} do. */
+  /** Advances the encryption poll, as the members' agents and {@code swarm encrypt} would. */
   private void tryToEncrypt() {
     keyed.values().stream()
         .filter(one -> one.node.running() && !one.keys().get().encrypted())

@@ -32,23 +32,23 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** What an agent adds to the core for the swarm's keys, on a virtual node. */
+/** Adds an agent's management of swarm keys to a virtual node. */
 public final class KeyedNode implements RosterPort {
   private static final Map<String, Ed25519Signer> SIGNERS = new ConcurrentHashMap<>();
 
   final VirtualNode node;
 
-  /** Whether it runs a version that cannot decrypt. */
+  /** Whether the node runs a version that cannot decrypt. */
   boolean earlier;
 
-  /** Whether its key file says that the swarm encrypts. */
+  /** Whether the node's key file says that the swarm encrypts. */
   boolean marked;
 
   private final VirtualSwarm swarm;
   private final SwarmCredentials joined;
   private final Function<VirtualNode, KeyedNode> peers;
 
-  // of the running process
+  // State of the running process, replaced at each start.
   private SwarmKeys keys;
   private RosterResender router;
   private RosterWatch watch;
@@ -62,7 +62,9 @@ public final class KeyedNode implements RosterPort {
     this.peers = peers;
   }
 
-  /** Returns the agent's kind of key for a name; computing one takes a millisecond. */
+  /**
+   * Returns the Ed25519 signer for a name. It is cached, because deriving one takes a millisecond.
+   */
   public static Ed25519Signer signer(String name) {
     return SIGNERS.computeIfAbsent(name, key -> Ed25519Signer.ofSeed(RealKeys.seed(key)));
   }
@@ -71,7 +73,7 @@ public final class KeyedNode implements RosterPort {
     return keys;
   }
 
-  /** Begins a process, and returns its codec. */
+  /** Resets the state for a new process of the node, and returns its frame codec. */
   public FrameCodec begin() {
     Ed25519Signer self = signer(node.id().text());
     SwarmParts parts = swarm.parts();
@@ -111,7 +113,7 @@ public final class KeyedNode implements RosterPort {
     }
   }
 
-  /** Answers the operator's question, as the agent does soon after it has arrived. */
+  /** Answers the operator's encryption poll, as an agent does soon after receiving it. */
   void answer() {
     if (!earlier) {
       poll().dueAnswer().ifPresent(node::command);
@@ -176,7 +178,8 @@ public final class KeyedNode implements RosterPort {
 
   @Override
   public void clear(NodeId gone) {
-    // A broker need not obey, so these keep what a removed member left.
+    // A broker may ignore the request, so the simulated ones keep a removed member's retained
+    // messages.
   }
 
   @Override
@@ -195,6 +198,6 @@ public final class KeyedNode implements RosterPort {
 
   @Override
   public void reportRemoval(long rosterVersion) {
-    // The schedule knows whom it removed.
+    // No report is needed, because the schedule knows which members it removed.
   }
 }

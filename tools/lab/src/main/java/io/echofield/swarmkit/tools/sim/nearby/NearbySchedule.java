@@ -44,7 +44,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Simulates a fleet whose members accept {@code nearby}, in one of three stories: the base dies,
+ * Simulates a fleet whose members accept {@code nearby}, in one of three scenarios: the base dies,
  * the base comes and goes, or a van visits a station that has no uplink and an old roster.
  *
  * <p>Checks that neighbours converge within 90 s (V-3), that each task runs once (V-11, V-19), that
@@ -96,7 +96,10 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     swarm.watch(this);
   }
 
-  /** Runs one seed, whose remainder by 3 chooses the story; its actions are the calls. */
+  /**
+   * Runs one seed, whose remainder modulo 3 selects the scenario. The result counts the connections
+   * to neighbours as actions.
+   */
   public static ScenarioCampaign.Result run(long seed, int vansMin, int vansMax) {
     NearbySchedule story = new NearbySchedule(seed, vansMin, vansMax);
     switch (Math.floorMod(seed, 3)) {
@@ -181,7 +184,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
       change(RosterChange.remove(List.of(new Body.RosterItem.Revoke(node.author(), List.of()))));
       swarm.run(5_000);
     }
-    // It knows nothing of its removal, and announces its hub among the vans.
+    // This removed node does not know of its removal, and announces its hub among the vans.
     site.move(sold.get(0), DEPOT);
     site.start(sold.get(0));
     VirtualNode van = machine("new-van", DEPOT, broker);
@@ -206,13 +209,16 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
                   heard >= leftWallMillis - VISIT_MILLIS && heard <= leftWallMillis + 2_000,
                   "the age of the carried health is wrong");
             });
-    // Only a van that has missed the removal may call it; the site checks that.
+    // Only a van that has missed the removal may connect to the removed node; the site checks that.
     expect(
         site.wasCalled(sold.get(0)) || sold.get(0).core().roster().version() == 1,
         "a removed machine learned something");
   }
 
-  /** The van may have no signal on the hill, and may be switched off on its way back. */
+  /**
+   * Takes the van to the station and back. It may lose its uplink on the way there, and restart on
+   * the way back.
+   */
   private void visit(VirtualNode van, VirtualNode station) {
     site.move(van, Site.ROAD);
     if (random.nextInt(3) > 0) {
@@ -243,7 +249,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
                     .isPresent());
   }
 
-  /** The vans notice it only when their pings stay unanswered. */
+  /** Kills the base silently, so that the vans notice only when their pings go unanswered. */
   private void killBase() {
     broker.wills = false;
     site.crash(base);

@@ -111,7 +111,7 @@ final class Site {
     }
   }
 
-  /** Returns how many calls were begun so far. */
+  /** Returns the number of connections to hubs that were started so far. */
   int calls() {
     return calls;
   }
@@ -120,7 +120,7 @@ final class Site {
     return machine(node).wasCalled;
   }
 
-  /** Returns the number of calls and open hubs now. */
+  /** Returns the current number of connections to hubs, plus the number of open hubs. */
   int links() {
     return machines.values().stream()
         .mapToInt(one -> one.called.size() + (one.announced.isPresent() ? 1 : 0))
@@ -212,7 +212,10 @@ final class Site {
     machines.values().forEach(this::connect);
   }
 
-  /** Lets the calls of a machine work or fail, and its hub be up only while it has a caller. */
+  /**
+   * Updates which of a machine's connections work. Its own hub link is up only while a peer is
+   * connected.
+   */
   private void connect(Machine machine) {
     for (Called call : machine.called.values()) {
       Machine hub = call.hub();

@@ -36,7 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Watches a swarm that forgets: V-20 to V-22. */
+/** Checks the retention invariants V-20 to V-22. */
 final class FloorInvariants implements SwarmWatcher {
   private record Run(TaskKey task, int gen) {}
 
@@ -48,10 +48,10 @@ final class FloorInvariants implements SwarmWatcher {
   private final VirtualSwarm swarm;
   private final Map<TaskKey, Entry> creates = new HashMap<>();
 
-  /** What nodes have made durable of their own, and have not lost with a disk. */
+  /** The entries that their authors stored durably and have not lost in a restore. */
   private final Set<Entry> acknowledged = new LinkedHashSet<>();
 
-  /** Each floor as its author follows it, by its head. */
+  /** Each retention floor as its author applies it, by its head entry. */
   private final Map<Entry, Floor> floors = new LinkedHashMap<>();
 
   private final Map<VirtualNode, Map<Run, Author>> knownDone = new HashMap<>();
@@ -138,7 +138,7 @@ final class FloorInvariants implements SwarmWatcher {
     if (ledger.floor().forgets(create) || named) {
       violated("%s starts %s, which a floor that it knows has closed", node, key.brief());
     }
-    // A floor may swallow the end that a restored machine wrote, until that writes it again.
+    // A floor may discard the DONE entry of a restored node, until that node writes it again.
     Author finisher = knownDone.getOrDefault(node, Map.of()).get(new Run(key, job.gen()));
     if (finisher != null && !restored.contains(finisher)) {
       violated("%s starts %s, which it knew as done", node, key.brief());
@@ -171,7 +171,10 @@ final class FloorInvariants implements SwarmWatcher {
                     entry.seq(), entry.log(), entry.body()));
   }
 
-  /** Whether its author has written it again, or has recorded its task as undelivered. */
+  /**
+   * Whether the author of a lost entry has written it again, or has recorded its task as
+   * undelivered.
+   */
   private static boolean isRescued(Entry lost, Set<Entry> all) {
     String task = lost.key().orElseThrow().toString();
     return all.stream()
@@ -183,7 +186,10 @@ final class FloorInvariants implements SwarmWatcher {
                     : entry.task().equals(lost.task()) && entry.body().equals(lost.body()));
   }
 
-  /** The states of logs and the digest must be what the floor and the stored entries give. */
+  /**
+   * Checks that a node has the base's floor, and that its log states match the floor and the stored
+   * entries.
+   */
   private void checkStore(VirtualNode node) {
     Restored stored = node.store().restored();
     Floor floor = stored.floor().floor();

@@ -34,9 +34,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * Simulates a fleet that forgets every few dozen tasks, drawn from a seed. Between its work
- * machines crash, lose links, are away for a year, get old USB drives, are restored from images,
- * have wrong clocks or run an earlier release, and a second base writes floors too.
+ * Simulates a fleet that removes old tasks after every few dozen new ones, drawn from a seed.
+ * Between its work machines crash, lose links, are away for a year, get old USB drives, are
+ * restored from images, have wrong clocks or run an earlier release, and a second base writes
+ * floors too.
  */
 public final class RetentionSchedule implements Tamper {
   private static final long SECOND = 1_000;
@@ -72,12 +73,15 @@ public final class RetentionSchedule implements Tamper {
     }
   }
 
-  /** Runs one seed; its actions are the floors. */
+  /** Runs one seed. The result counts the written retention floors as actions. */
   public static ScenarioCampaign.Result run(long seed) {
     return new RetentionSchedule(seed).run();
   }
 
-  /** An earlier release stores the notes of floors, and nothing tells it what they mean. */
+  /**
+   * Simulates an earlier release, which stores floor notes without applying them, by rejecting
+   * their signatures.
+   */
   @Override
   public NodeParts parts(VirtualNode node, NodeParts parts) {
     Verifier real = parts.verifier();
@@ -129,7 +133,7 @@ public final class RetentionSchedule implements Tamper {
         seed, swarm.nodes().size(), invariants.floorsWritten(), invariants.violations);
   }
 
-  // ------------------------------------------------------------- ordinary life
+  // Normal operation.
 
   private VirtualNode van() {
     return swarm.node(random.nextInt(2, swarm.nodes().size()));
@@ -206,7 +210,7 @@ public final class RetentionSchedule implements Tamper {
       case 0 -> node.clock.skewMillis = random.nextBoolean() ? 73 * YEAR : -56 * YEAR;
       case 1 -> {
         node.restartMillis = random.nextLong(3 * SECOND);
-        // The next writes after a floor are mostly those of its removal.
+        // The next writes after a floor are mostly the removal of old entries.
         work(1);
         node.crashes.add(random.nextBoolean() ? CrashPoint.BEFORE_COMMIT : CrashPoint.AFTER_COMMIT);
         swarm.run(5 * SECOND);
@@ -244,9 +248,12 @@ public final class RetentionSchedule implements Tamper {
     node.start();
   }
 
-  // ------------------------------------------------------------- the five attacks
+  // The five adversarial scenarios.
 
-  /** It holds open tasks that the others finish and forget, and results that nobody has seen. */
+  /**
+   * Simulates a node that returns after a year, with unseen results and with open tasks that its
+   * peers have finished and removed.
+   */
   private void returnsAfterAYear(VirtualNode van) {
     for (int i = 0; i < 3; i++) {
       swarm.node(0).addForAny("noop", 1).ifPresent(tasks::add);
@@ -264,7 +271,10 @@ public final class RetentionSchedule implements Tamper {
     work(1);
   }
 
-  /** A new machine knows the floor's head from its invitation, and gets creates without ends. */
+  /**
+   * Simulates a new node that knows the floor's head from its invitation, and imports the creates
+   * of old tasks without their results.
+   */
   private void joinsWithOldDrive(VirtualNode van) {
     VirtualNode base = swarm.node(0);
     base.addForAny("noop", 1).ifPresent(tasks::add);
@@ -288,7 +298,10 @@ public final class RetentionSchedule implements Tamper {
     work(1);
   }
 
-  /** An old image of the whole disk writes new entries at sequence numbers below the floor. */
+  /**
+   * Restores a node from an old disk image, so that it writes new entries at sequence numbers below
+   * the floor.
+   */
   private void isRestored(VirtualNode node) {
     List<List<Write>> image = node.backup();
     work(random.nextInt(1, 7));
@@ -306,7 +319,10 @@ public final class RetentionSchedule implements Tamper {
     node.clock.skewMillis = 0;
   }
 
-  /** The base gets an end long before its create, while a second base writes floors too. */
+  /**
+   * Delivers a task's result to the base long before its create, while a second base also writes
+   * floors.
+   */
   private void endComesFirst() {
     VirtualNode creator = van();
     VirtualNode runner = van(creator);
@@ -333,7 +349,10 @@ public final class RetentionSchedule implements Tamper {
     work(1);
   }
 
-  /** It stores floors without following them, and new tasks must still reach it. */
+  /**
+   * Restores a node to an earlier release, which stores floors without applying them. New tasks
+   * must still reach it.
+   */
   private void returnsAsOldRelease(VirtualNode van, List<List<Write>> image) {
     work(4);
     van.crash();
@@ -353,7 +372,7 @@ public final class RetentionSchedule implements Tamper {
     return node.store().reader().arrivals(0, Integer.MAX_VALUE).stream().map(StoredEntry::entry);
   }
 
-  // ------------------------------------------------------------- the end
+  // Final checks.
 
   private void finish() {
     swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);

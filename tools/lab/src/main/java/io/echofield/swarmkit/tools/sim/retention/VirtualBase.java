@@ -19,19 +19,22 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /**
- * Runs the agent's writer of floors on a virtual node, while the swarm goes on between its steps.
+ * Runs the agent's {@link FloorWriter} on a virtual node. The swarm keeps running between the
+ * writer's steps.
  */
 public final class VirtualBase implements FloorWriter.Base, Archive {
   private static final int STEPS_A_CRASH = 400;
 
-  /** The process ended while it worked on a floor. */
+  /** Thrown if the node's process ends while it is writing a floor. */
   private static final class Ended extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
   final VirtualNode node;
 
-  /** Survives crashes and restores, like a folder that is backed up by itself. */
+  /**
+   * The archived entries. They survive crashes and restores, like a separately backed-up folder.
+   */
   final Set<Entry> archived = new LinkedHashSet<>();
 
   private final SplittableRandom random;

@@ -168,7 +168,7 @@ final class Machine {
   void kill() throws Exception {
     Path image = place.resolve("image");
     NodeId id = agent().name();
-    // On the node's thread, so that it cannot record the end of its scripts.
+    // On the driver thread, so that it cannot record the end of its scripts.
     Path unused =
         agent().withoutCalls(() -> agent().node().driver().query(node -> freeze(image)).join());
     stop();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** One seed: a fleet, what the operator has asked of it, and the checks. One thread. */
+/** One seed: a fleet, what the operator has asked of it, and the checks. Not thread-safe. */
 final class SeedTrial {
   final Story story;
   final Patience patience;
