@@ -8,15 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Tells from {@code /proc} whether a test has work to do at this moment. */
+/** Determines from {@code /proc} whether a test has work to do at this moment. */
 final class Activity {
   private static final Path PROC = Path.of("/proc");
 
   private Activity() {}
 
   /**
-   * Returns whether another thread of this process, or a thread of a process below it, runs, waits
-   * for a CPU or waits for a disk. Always false without {@code /proc}.
+   * Returns whether another thread of this process, or a thread of a descendant process, runs,
+   * waits for a CPU or waits for a disk. Always false without {@code /proc}.
    */
   static boolean isBusy() {
     Path caller;
@@ -44,7 +44,8 @@ final class Activity {
   }
 
   /**
-   * proc_pid_stat(5): the state follows the name in brackets; R is runnable, D waits for a disk.
+   * Returns whether a thread is busy. See proc_pid_stat(5): the state follows the name in brackets;
+   * R is runnable, D waits for a disk.
    */
   private static boolean isBusy(Path thread) {
     try {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Damages valid inputs at random and gives them to a parser, which must return a result or throw an
+ * Mutates valid inputs at random and gives them to a parser, which must return a result or throw an
  * exception that it declares for wrong input, without much CPU time or memory. CPU time is counted
  * in {@link ReferenceWork}, so the verdict is the same on a fast and on a slow machine.
  *
@@ -30,32 +30,41 @@ public final class Fuzzer {
   private static final long SEED =
       Long.getLong("echofield.fuzz.seed", Long.getLong("echofield.seed", 1));
 
-  /** Longer inputs are cut: real ones are bounded before they are parsed. */
+  /**
+   * Maximum length of an input. Longer ones are truncated, since real inputs are bounded before
+   * parsing.
+   */
   private static final int INPUT_BYTES_MAX = 65_536;
 
-  /** As an agent's threads have. */
+  /** Stack size of the parsing thread, the same as that of an agent's threads. */
   private static final long STACK_BYTES = 512L << 10;
 
   private static final int SHOWN_BYTES_MAX = 1_000;
   private static final long ALLOCATED_BYTES_MAX = 128L << 20;
 
-  /** Most CPU time of a case, in {@link ReferenceWork}: about a second. */
+  /** Maximum CPU time of a case, in {@link ReferenceWork}: about a second. */
   private static final int WORK_MAX = 200;
 
-  /** An expensive case is measured again: the first call also loads and interprets classes. */
+  /**
+   * Maximum number of times that an expensive case is measured. The first call also loads and
+   * interprets classes.
+   */
   private static final int MEASUREMENTS_MAX = 3;
 
-  /** A case is given up while it runs if it has cost this many times the limit. */
+  /** Multiple of the CPU limit at which a running case is treated as an endless loop. */
   private static final int ENDLESS_FACTOR = 30;
 
   private static final long WATCH_MILLIS = 200;
 
-  /** A case is given up as blocked after this many intervals in a row without CPU time: 2 min. */
+  /**
+   * Number of consecutive intervals without CPU time after which a case is treated as blocked: 2
+   * min.
+   */
   private static final int IDLE_INTERVALS_MAX = 600;
 
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-  /** What numbers, texts and lengths look like that nobody expects. */
+  /** Extreme numbers, strings and lengths that are inserted into inputs. */
   private static final List<String> EXTREMES =
       List.of(
           "-1",
@@ -85,13 +94,13 @@ public final class Fuzzer {
     this.samples = samples;
   }
 
-  /** Reads an input. */
+  /** A parser of binary input. */
   @FunctionalInterface
   public interface Parser {
     void read(byte[] input) throws Exception;
   }
 
-  /** Reads a text. */
+  /** A parser of text input. */
   @FunctionalInterface
   public interface TextParser {
     void read(String text) throws Exception;
@@ -101,7 +110,8 @@ public final class Fuzzer {
    * A parser to be tested.
    *
    * @param samples valid inputs
-   * @param refusal what it throws for wrong input; {@link NoRefusal} if it always returns
+   * @param refusal the exception that the parser throws for invalid input; {@link NoRefusal} if it
+   *     never throws
    */
   public record Target(
       String name, List<byte[]> samples, Class<? extends Exception> refusal, Parser parser) {
@@ -109,7 +119,7 @@ public final class Fuzzer {
       samples = List.copyOf(samples);
     }
 
-    /** A parser of texts. */
+    /** Returns a target for a text parser. */
     public static Target ofText(
         String name, List<String> samples, Class<? extends Exception> refusal, TextParser parser) {
       return new Target(
@@ -125,7 +135,7 @@ public final class Fuzzer {
     }
   }
 
-  /** Thrown by no parser: it answers whatever it is given. */
+  /** Placeholder exception type for parsers that must never throw. */
   public static final class NoRefusal extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -135,7 +145,8 @@ public final class Fuzzer {
   /**
    * Tests a parser.
    *
-   * @throws AssertionError if it breaks the rule; names the seed and the input
+   * @throws AssertionError if the parser throws an undeclared exception or exceeds a limit; the
+   *     message has the seed and the input
    */
   public static void test(Target target) {
     test(target, CASES);
@@ -146,7 +157,7 @@ public final class Fuzzer {
     test(target, cases, WORK_MAX);
   }
 
-  /** Tests a parser with another limit, in {@link ReferenceWork}. */
+  /** Tests a parser with a custom CPU limit, in {@link ReferenceWork}. */
   static void test(Target target, int cases, int workMax) {
     Trial trial = new Trial(target, workMax);
     FutureTask<Boolean> all = new FutureTask<>(() -> trial.checkAll(cases), true);
@@ -168,7 +179,7 @@ public final class Fuzzer {
     }
   }
 
-  /** The usual number of cases. */
+  /** Returns the default number of cases per parser. */
   public static int cases() {
     return CASES;
   }
@@ -179,15 +190,15 @@ public final class Fuzzer {
 
   /** The cases of one parser: one thread checks them, and another watches it. */
   private static final class Trial {
-    // fixed
+    // Set at construction.
     private final Target target;
     private final int workMax;
     private final long referenceNanos = ReferenceWork.usualNanos();
 
-    // written by the checking thread
+    // Written by the checking thread.
     private final AtomicReference<Call> current = new AtomicReference<>();
 
-    // of the watching thread
+    // Confined to the watchdog thread.
     private long seenNanos;
     private int idleIntervals;
 
@@ -253,7 +264,7 @@ public final class Fuzzer {
       }
     }
 
-    /** The seed gives the whole input again; a long one is shown in part. */
+    /** Builds the failure message. A long input is truncated, since the seed reproduces it. */
     private String fault(Call call, String what) {
       int size = call.input().length;
       byte[] part = Arrays.copyOf(call.input(), Math.min(size, SHOWN_BYTES_MAX));
@@ -302,7 +313,7 @@ public final class Fuzzer {
     return flipped;
   }
 
-  /** Often twice, sometimes very often. */
+  /** Repeats the bytes, usually up to three times and sometimes up to 2,000 times. */
   private byte[] repeated(byte[] part) {
     int times = random.nextInt(8) == 0 ? random.nextInt(2_000) : random.nextInt(4);
     byte[] all = new byte[part.length * times];
@@ -328,7 +339,7 @@ public final class Fuzzer {
     return Arrays.copyOfRange(bytes, place[0], place[1]);
   }
 
-  /** Begin and end of a word or number, or of a single byte between them. */
+  /** Returns the start and end of a random word or number, or of a single byte between them. */
   private int[] tokenPlace(byte[] bytes) {
     if (bytes.length == 0) {
       return new int[] {0, 0};

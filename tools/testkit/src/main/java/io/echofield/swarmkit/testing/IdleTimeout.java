@@ -9,26 +9,32 @@ import java.util.function.LongSupplier;
  * computes, waits for a CPU or waits for a disk.
  *
  * <p>A slow or loaded machine stretches the work, but not the timers of the product. So the idle
- * time of a story is the same on every machine, and a test that stays idle makes no progress. An
+ * time of a scenario is the same on every machine, and a test that stays idle makes no progress. An
  * endless loop is never idle: {@link #backstop} ends it. For one thread at a time.
  */
 public final class IdleTimeout {
-  /** How often {@link #hasExpired} takes a sample; one reads a file for each thread of the test. */
+  /**
+   * How often {@link #hasExpired} takes a sample; each sample reads a file for each thread of the
+   * test.
+   */
   static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
-  /** After a longer gap the caller itself was busy, or the machine was suspended. */
+  /**
+   * Maximum idle time credited per sample. A longer gap means that the caller was busy or the
+   * machine was suspended.
+   */
   private static final long SAMPLE_NANOS_MAX = Duration.ofSeconds(2).toNanos();
 
   private static final Duration BUSY_MAX = Duration.ofMinutes(10);
   private static final int SLOWDOWN_MAX = 5;
 
-  // fixed
+  // Set at construction.
   private final Duration idleMax;
   private final LongSupplier clockNanos;
   private final BooleanSupplier isBusy;
   private final long startNanos;
 
-  // as of the last sample
+  // State as of the last sample
   private long sampledNanos;
   private long idleNanos;
 
@@ -45,12 +51,12 @@ public final class IdleTimeout {
     this.sampledNanos = startNanos;
   }
 
-  /** Returns the wall-clock time after which a test is given up although it is busy. */
+  /** Returns the wall-clock time after which a test fails even if it is busy. */
   static Duration backstop(Duration idleMax) {
     return BUSY_MAX.plus(idleMax.multipliedBy(SLOWDOWN_MAX));
   }
 
-  /** Returns whether the time is over. Call it at least every 2 s. */
+  /** Returns whether the timeout has expired. Call it at least every 2 s. */
   public boolean hasExpired() {
     long now = clockNanos.getAsLong();
     if (now - sampledNanos >= SAMPLE_INTERVAL.toNanos()) {

@@ -20,97 +20,104 @@ public final class Needs {
 
   private Needs() {}
 
-  /** Only a JDK, bash and the base tools of any Linux. Runs in {@code mvn verify}, as any user. */
+  /**
+   * Needs only a JDK, bash and the base tools of any Linux. Runs in {@code mvn verify}, as any
+   * user.
+   */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("nothing")
   public @interface Nothing {}
 
-  /** Nothing to install, but more time than {@code mvn verify} has for one test. */
+  /** Needs no packages, but more time than {@code mvn verify} allows for one test. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("time")
   @Tag(SYSTEM)
   public @interface Time {}
 
-  /** Root: for mounts, namespaces, other users and system files. The check uses sudo for it. */
+  /**
+   * Needs root, for mounts, namespaces, other users and system files. The check uses sudo for it.
+   */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("root")
   @Tag(SYSTEM)
   public @interface Root {}
 
-  /** IPv6 on loopback, which many containers lack. */
+  /** Needs IPv6 on loopback, which many containers lack. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("ipv6")
   @Tag(SYSTEM)
   public @interface Ipv6 {}
 
-  /** systemd and its tools. */
+  /** Needs systemd and its tools. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("systemd")
   @Tag(SYSTEM)
   public @interface Systemd {}
 
-  /** Chromium and its driver. */
+  /** Needs Chromium and its driver. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("browser")
   @Tag(SYSTEM)
   public @interface Browser {}
 
-  /** A container engine for Testcontainers. */
+  /** Needs a container engine for Testcontainers. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("containers")
   @Tag(SYSTEM)
   public @interface Containers {}
 
-  /** The Mosquitto broker and its clients. */
+  /** Needs the Mosquitto broker and its clients. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("mosquitto")
   @Tag(SYSTEM)
   public @interface Mosquitto {}
 
-  /** The RabbitMQ broker. */
+  /** Needs the RabbitMQ broker. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("rabbitmq")
   @Tag(SYSTEM)
   public @interface RabbitMq {}
 
-  /** Node.js and npm. */
+  /** Needs Node.js and npm. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("nodejs")
   @Tag(SYSTEM)
   public @interface NodeJs {}
 
-  /** Python 3, with aiosmtpd and Jinja2. */
+  /** Needs Python 3, with aiosmtpd and Jinja2. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("python")
   @Tag(SYSTEM)
   public @interface Python {}
 
-  /** nginx, Prometheus, Tinyproxy and the Monitoring Plugins. */
+  /** Needs nginx, Prometheus, Tinyproxy and the Monitoring Plugins. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("servers")
   @Tag(SYSTEM)
   public @interface Servers {}
 
-  /** Programs that a small system lacks, such as git, curl, openssl, strace, man and mkfs. */
+  /** Needs programs that a small system lacks, such as git, curl, openssl, strace, man and mkfs. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("tools")
   @Tag(SYSTEM)
   public @interface Tools {}
 
-  /** An earlier release: its classes from the test resources, or a build from Git's history. */
+  /**
+   * Needs an earlier release: its classes from the test resources, or a build from Git's history.
+   */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("releases")

@@ -14,19 +14,22 @@ final class ReferenceWork {
   private static final String TEXT = "disk_free=1234 ".repeat(PAIRS);
   private static final Pattern PAIR = Pattern.compile("([a-z_]+)=([0-9]+)");
 
-  /** The first rounds run in the interpreter, so only the fastest is used. */
+  /**
+   * Number of measurements. Only the fastest is used, because the first ones run in the
+   * interpreter.
+   */
   private static final int ROUNDS = 10;
 
   private static final long USUAL_NANOS = measureNanos();
 
   private ReferenceWork() {}
 
-  /** Returns its CPU time as measured once in this process. */
+  /** Returns the CPU time of the reference work, as measured once in this process. */
   static long usualNanos() {
     return USUAL_NANOS;
   }
 
-  /** Measures its CPU time now. */
+  /** Measures the CPU time of the reference work now. */
   static long measureNanos() {
     return LongStream.generate(ReferenceWork::roundNanos).limit(ROUNDS).min().orElseThrow();
   }

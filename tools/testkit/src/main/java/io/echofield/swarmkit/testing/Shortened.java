@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that uses {@link Sizes#shortened}. It runs short in {@code tools/check}, and again
- * at its whole size in {@code tools/check --system}.
+ * Marks a test that uses {@link Sizes#shortened}. It runs at a reduced size in {@code tools/check},
+ * and again at its normal size in {@code tools/check --system}.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

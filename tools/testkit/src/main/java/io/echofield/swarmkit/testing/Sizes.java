@@ -9,15 +9,16 @@ import java.util.stream.LongStream;
 public final class Sizes {
   private Sizes() {}
 
-  /** Returns {@code -Dechofield.NAME} if it is set, else the usual or the full size. */
+  /** Returns {@code -Dechofield.NAME} if it is set, else the default or the full size. */
   public static int of(String name, int usual, int full) {
     int size = Boolean.getBoolean("echofield.full") ? full : usual;
     return Integer.getInteger("echofield." + name, size);
   }
 
   /**
-   * Returns a size for a {@link Shortened} test: {@code whole} with {@code -Dechofield.whole=true},
-   * which {@code --system} and {@code --long} set.
+   * Returns the size for a {@link Shortened} test: {@code whole} with {@code
+   * -Dechofield.whole=true}, which {@code --system} and {@code --long} set, otherwise {@code
+   * brief}.
    */
   public static int shortened(int brief, int whole) {
     return isWhole() ? whole : brief;

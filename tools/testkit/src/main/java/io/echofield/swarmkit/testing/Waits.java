@@ -17,7 +17,8 @@ import org.awaitility.core.StartEvaluationEvent;
 
 /**
  * Waits that end on their condition, or when the test makes no progress. Each {@code idleMax} is an
- * {@link IdleTimeout}: choose it by the timers that the story waits for, not by the work it does.
+ * {@link IdleTimeout}: choose it by the timers that the scenario waits for, not by the work it
+ * does.
  */
 public final class Waits {
   private static final Duration IDLE_MAX = Duration.ofSeconds(10);
@@ -35,7 +36,7 @@ public final class Waits {
     return await(what, IDLE_MAX);
   }
 
-  /** Begins a wait. */
+  /** Begins a wait that fails once the test has been idle for {@code idleMax}. */
   public static ConditionFactory await(Duration idleMax) {
     return limited(Awaitility.await(), idleMax);
   }
@@ -45,12 +46,12 @@ public final class Waits {
     return limited(Awaitility.await(what), idleMax);
   }
 
-  /** Returns whether the process ends. */
+  /** Waits for the process to exit; returns false on timeout. */
   public static boolean ends(Process process, Duration idleMax) throws InterruptedException {
     return happens(() -> process.waitFor(SAMPLE_MILLIS, MILLISECONDS), idleMax);
   }
 
-  /** Returns whether the latch reaches zero. */
+  /** Waits for the latch to reach zero; returns false on timeout. */
   public static boolean opens(CountDownLatch latch, Duration idleMax) throws InterruptedException {
     return happens(() -> latch.await(SAMPLE_MILLIS, MILLISECONDS), idleMax);
   }

@@ -1,5 +1,5 @@
 /**
- * What the tests of all modules share: tags, sizes, a fuzzer, and waits that do not depend on the
+ * Test utilities shared by all modules: tags, sizes, a fuzzer, and waits that do not depend on the
  * speed or load of the machine.
  */
 package io.echofield.swarmkit.testing;
