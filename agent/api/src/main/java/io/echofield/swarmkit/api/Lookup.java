@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Finds nodes by name or key, and tasks by the first digits of their ID. Called on the driver
  * thread.
  */
-public record Lookup(SwarmNode node) {
+public final class Lookup {
   private static final Pattern TASK_PREFIX = Pattern.compile("[0-9a-f]{4,32}");
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
 
@@ -33,6 +33,12 @@ public record Lookup(SwarmNode node) {
    * few more show how many match.
    */
   private static final int FOUND_MAX = 8;
+
+  private final SwarmNode node;
+
+  public Lookup(SwarmNode node) {
+    this.node = node;
+  }
 
   /**
    * Finds the task whose ID begins with these digits.

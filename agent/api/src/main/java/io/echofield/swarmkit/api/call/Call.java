@@ -15,16 +15,43 @@ import java.util.function.Function;
 /**
  * A call of the agent's API, with its handler. Its arguments are validated against the signature
  * first. This is the only declaration that a call needs.
- *
- * @param isBrief whether the call is short and never restarts the node, so that a restart can wait
- *     for it
- * @param dryRun if empty, a dry run only names what the call would change
  */
-public record Call(
-    CallSignature signature,
-    Function<Arguments, ApiAnswer> handler,
-    boolean isBrief,
-    Optional<DryRun> dryRun) {
+public final class Call {
+  private final CallSignature signature;
+  private final Function<Arguments, ApiAnswer> handler;
+  private final boolean isBrief;
+  private final Optional<DryRun> dryRun;
+
+  /**
+   * Creates an instance.
+   *
+   * @param isBrief whether the call is short and never restarts the node, so that a restart can
+   *     wait for it
+   * @param dryRun if empty, a dry run only names what the call would change
+   */
+  public Call(
+      CallSignature signature,
+      Function<Arguments, ApiAnswer> handler,
+      boolean isBrief,
+      Optional<DryRun> dryRun) {
+    this.signature = signature;
+    this.handler = handler;
+    this.isBrief = isBrief;
+    this.dryRun = dryRun;
+  }
+
+  public CallSignature signature() {
+    return signature;
+  }
+
+  public boolean isBrief() {
+    return isBrief;
+  }
+
+  public Optional<DryRun> dryRun() {
+    return dryRun;
+  }
+
   /** Handles a call. Never invoked on the driver thread. */
   public interface Handler {
     /**

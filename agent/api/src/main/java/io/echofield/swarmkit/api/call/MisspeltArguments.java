@@ -16,11 +16,8 @@ import java.util.function.BiConsumer;
 /**
  * Finds the arguments of {@code task.add} that must not be ignored: without them the task would run
  * on another node, at another time or with other parameters than its author meant.
- *
- * @param used the arguments that would be passed to the handler
  */
-record MisspeltArguments(
-    CallSignature form, Map<String, Object> given, Map<String, Object> used, NodeId self) {
+final class MisspeltArguments {
   /** The arguments that decide where, when and how a task runs. */
   private static final List<String> DECISIVE =
       List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive", "batch");
@@ -54,6 +51,24 @@ record MisspeltArguments(
    * words.
    */
   private static final int MISSPELT_CHARACTERS_MIN = 5;
+
+  private final CallSignature form;
+  private final Map<String, Object> given;
+  private final Map<String, Object> used;
+  private final NodeId self;
+
+  /**
+   * Creates an instance.
+   *
+   * @param used the arguments that would be passed to the handler
+   */
+  MisspeltArguments(
+      CallSignature form, Map<String, Object> given, Map<String, Object> used, NodeId self) {
+    this.form = form;
+    this.given = given;
+    this.used = used;
+    this.self = self;
+  }
 
   /**
    * Validates the arguments.

@@ -26,7 +26,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Handles {@code node.away} and {@code node.back}. Must not be called on the driver thread. */
-record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
+final class AbsenceCalls {
+  private final NodeClient client;
+  private final AgentInfo info;
+  private final AlertIndex alertIndex;
+
+  AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
+    this.client = client;
+    this.info = info;
+    this.alertIndex = alertIndex;
+  }
 
   ApiAnswer away(Arguments arguments) {
     Instant until = arguments.time("until");

@@ -14,20 +14,66 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A node's state at one moment, for one answer. Used on the driver thread.
- *
- * @param links the statuses of the running links
- * @param peers all other nodes, sorted by name
- */
-public record NodeSnapshot(
-    SwarmNode node,
-    AgentInfo info,
-    List<LinkStatus> links,
-    FleetHistory memory,
-    List<PeerView> peers,
-    NodeNames names,
-    long nowMillis) {
+/** A node's state at one moment, for one answer. Used on the driver thread. */
+public final class NodeSnapshot {
+  private final SwarmNode node;
+  private final AgentInfo info;
+  private final List<LinkStatus> links;
+  private final FleetHistory memory;
+  private final List<PeerView> peers;
+  private final NodeNames names;
+  private final long nowMillis;
+
+  /**
+   * Creates an instance.
+   *
+   * @param links the statuses of the running links
+   * @param peers all other nodes, sorted by name
+   */
+  public NodeSnapshot(
+      SwarmNode node,
+      AgentInfo info,
+      List<LinkStatus> links,
+      FleetHistory memory,
+      List<PeerView> peers,
+      NodeNames names,
+      long nowMillis) {
+    this.node = node;
+    this.info = info;
+    this.links = links;
+    this.memory = memory;
+    this.peers = peers;
+    this.names = names;
+    this.nowMillis = nowMillis;
+  }
+
+  public SwarmNode node() {
+    return node;
+  }
+
+  public AgentInfo info() {
+    return info;
+  }
+
+  public List<LinkStatus> links() {
+    return links;
+  }
+
+  public FleetHistory memory() {
+    return memory;
+  }
+
+  public List<PeerView> peers() {
+    return peers;
+  }
+
+  public NodeNames names() {
+    return names;
+  }
+
+  public long nowMillis() {
+    return nowMillis;
+  }
 
   /** Takes a snapshot and records state changes in the fleet history. */
   public static NodeSnapshot of(

@@ -9,12 +9,18 @@ import io.echofield.swarmkit.core.text.Reason;
 import java.util.Optional;
 
 /** Reads the pauses of peers from their reports and announcements. Called on the driver thread. */
-public record PeerPauses(AlertIndex alertIndex) {
+public final class PeerPauses {
   /**
    * Tolerance for matching a reported end of a pause to an announced one. Reports use whole minutes
    * and a different clock.
    */
   private static final long NEAR_MILLIS = 5 * 60_000;
+
+  private final AlertIndex alertIndex;
+
+  public PeerPauses(AlertIndex alertIndex) {
+    this.alertIndex = alertIndex;
+  }
 
   /** Returns the pause of a whole machine, during which it starts no task. */
   public Optional<Reason> ofMachine(PeerView view) {

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Determines which machines are expected to be away. Called on the driver thread. */
-public record Presence(AlertIndex alertIndex, long nowMillis) {
+public final class Presence {
   /** Silence after which a machine without an alert, such as a ship at sea, is considered away. */
   private static final long AWAY_MILLIS = 24 * 3_600_000L;
 
@@ -25,6 +25,14 @@ public record Presence(AlertIndex alertIndex, long nowMillis) {
    * shown.
    */
   private static final int NAMED_MAX = 3;
+
+  private final AlertIndex alertIndex;
+  private final long nowMillis;
+
+  public Presence(AlertIndex alertIndex, long nowMillis) {
+    this.alertIndex = alertIndex;
+    this.nowMillis = nowMillis;
+  }
 
   /**
    * The part of a machine's row that says whether it is expected to be away.

@@ -24,7 +24,13 @@ import java.util.function.Function;
  * Reads and writes the records of this node's ledger. Thread-safe, but must not be called on the
  * driver thread.
  */
-public record Records(NodeClient client) {
+public final class Records {
+  private final NodeClient client;
+
+  public Records(NodeClient client) {
+    this.client = client;
+  }
+
   /**
    * Returns the newest record of each subject; if each member has its own, the newest of each
    * member. They are sorted by subject, then by the name of the author.

@@ -21,9 +21,19 @@ import java.util.regex.Pattern;
  * Answers {@code task.actions}: what a node can do, with an example to copy for each action. Called
  * on the driver thread.
  */
-record ActionDocuments(SwarmNode node, KnownActions own, OrderCommands commands) {
+final class ActionDocuments {
   /** Text that needs no quotes in a shell. */
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
+
+  private final SwarmNode node;
+  private final KnownActions own;
+  private final OrderCommands commands;
+
+  ActionDocuments(SwarmNode node, KnownActions own, OrderCommands commands) {
+    this.node = node;
+    this.own = own;
+    this.commands = commands;
+  }
 
   ActionList of(Author author) {
     boolean self = author.equals(node.self());

@@ -14,7 +14,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Entries of the ledger as JSON documents. Called on the driver thread. */
-public record EntryDocuments(SwarmNode node, NodeNames names) {
+public final class EntryDocuments {
+  private final SwarmNode node;
+  private final NodeNames names;
+
+  public EntryDocuments(SwarmNode node, NodeNames names) {
+    this.node = node;
+    this.names = names;
+  }
 
   /** Answers {@code task.history} with a page of at most {@code limit} entries. */
   TaskHistory history(TaskKey key, List<StoredEntry> page, int limit, boolean isArchived) {

@@ -25,8 +25,17 @@ import java.util.function.Function;
  * comes from the ledger. In both, the head of a group stands for the whole group, except in its
  * history.
  */
-record NamedTasks(
-    NodeClient client, TaskSources sources, Function<SwarmNode, TaskDocuments> documents) {
+final class NamedTasks {
+  private final NodeClient client;
+  private final TaskSources sources;
+  private final Function<SwarmNode, TaskDocuments> documents;
+
+  NamedTasks(NodeClient client, TaskSources sources, Function<SwarmNode, TaskDocuments> documents) {
+    this.client = client;
+    this.sources = sources;
+    this.documents = documents;
+  }
+
   /** A reference to a task. {@code archived} holds its entries if it is in the archive. */
   private record Found(String id, Optional<List<StoredEntry>> archived) {
     TaskView task(SwarmNode node) {

@@ -25,8 +25,20 @@ import java.util.TreeMap;
  * Describes a task of a rule: why the rule fired, each attempt with its outcome, and the next step.
  * Called on the driver thread.
  */
-record RepairTimeline(SwarmNode node, TaskView task, RepairNote note, Optional<Episode> episode) {
+final class RepairTimeline {
   private static final int ENTRIES_MAX = 1_100;
+
+  private final SwarmNode node;
+  private final TaskView task;
+  private final RepairNote note;
+  private final Optional<Episode> episode;
+
+  RepairTimeline(SwarmNode node, TaskView task, RepairNote note, Optional<Episode> episode) {
+    this.node = node;
+    this.task = task;
+    this.note = note;
+    this.episode = episode;
+  }
 
   /** Returns the timeline of a task, or empty if no rule created it. */
   static Optional<RepairTimeline> of(SwarmNode node, TaskView task) {

@@ -36,9 +36,17 @@ import java.util.TreeSet;
  * Checks before a task is added whether its node can run it, as far as this node knows. Missing
  * information is not an error: other nodes may run another version. Called on the driver thread.
  */
-public record TaskCheck(SwarmNode node, KnownActions own) {
+public final class TaskCheck {
   private static final String ALL = "echofield task actions";
   private static final String ANYWAY = "or add it anyway with --unchecked";
+
+  private final SwarmNode node;
+  private final KnownActions own;
+
+  public TaskCheck(SwarmNode node, KnownActions own) {
+    this.node = node;
+    this.own = own;
+  }
 
   /**
    * The result of a check.

@@ -26,13 +26,25 @@ import java.util.stream.Stream;
  * filter it is user-facing, and has one row for each group. Any other list has the single tasks of
  * the ledger that fit the filter.
  */
-record TaskListing(
-    NodeClient client,
-    NodeId self,
-    TaskSources sources,
-    Function<SwarmNode, TaskDocuments> documents) {
+final class TaskListing {
   /** Maximum number of tasks per page of a list, and of entries per page of a history. */
   private static final int PAGE_MAX = 1_000;
+
+  private final NodeClient client;
+  private final NodeId self;
+  private final TaskSources sources;
+  private final Function<SwarmNode, TaskDocuments> documents;
+
+  TaskListing(
+      NodeClient client,
+      NodeId self,
+      TaskSources sources,
+      Function<SwarmNode, TaskDocuments> documents) {
+    this.client = client;
+    this.self = self;
+    this.sources = sources;
+    this.documents = documents;
+  }
 
   static int limit(Arguments arguments) {
     return (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);

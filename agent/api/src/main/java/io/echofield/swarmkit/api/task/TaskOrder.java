@@ -9,9 +9,17 @@ import java.util.Optional;
  * Resolves dependencies between tasks, and finds tasks that will never start. Called on the driver
  * thread.
  */
-record TaskOrder(SwarmNode node, long nowMillis) {
+final class TaskOrder {
   /** Maximum length of a dependency chain that is searched for a blocking task. */
   private static final int ROW_MAX = 64;
+
+  private final SwarmNode node;
+  private final long nowMillis;
+
+  TaskOrder(SwarmNode node, long nowMillis) {
+    this.node = node;
+    this.nowMillis = nowMillis;
+  }
 
   /** Returns whether the task's time ran out before it was done, so that no node starts it. */
   boolean expired(TaskView task) {

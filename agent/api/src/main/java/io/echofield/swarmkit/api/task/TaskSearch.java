@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds tasks by {@link SearchTerms}. Thread-safe, but must not be called on the driver thread. */
-record TaskSearch(NodeClient client) {
+final class TaskSearch {
   /**
    * Maximum number of tasks that one call reads, which takes under a second of CPU time. The next
    * call continues from there.
@@ -23,6 +23,12 @@ record TaskSearch(NodeClient client) {
 
   /** Number of rows sorted in one step, which occupies the driver thread for a few milliseconds. */
   private static final int PAGE_TASKS = 1_000;
+
+  private final NodeClient client;
+
+  TaskSearch(NodeClient client) {
+    this.client = client;
+  }
 
   /** Returns the sort keys of the matching tasks, in list order. */
   ListPage<TaskSortKey> find(String text, TaskFilter filter, Optional<TaskSortKey> after, int max) {
