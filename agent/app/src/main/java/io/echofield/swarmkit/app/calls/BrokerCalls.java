@@ -28,7 +28,12 @@ import java.util.Optional;
 /**
  * Handles API calls about the embedded broker's certificate and its accounts for other programs.
  */
-record BrokerCalls(NodeHost agent) {
+final class BrokerCalls {
+  private final NodeHost agent;
+
+  BrokerCalls(NodeHost agent) {
+    this.agent = agent;
+  }
 
   Map<String, Object> addAccount(Arguments arguments) throws AgentException, IOException {
     AgentNode node = agent.node();

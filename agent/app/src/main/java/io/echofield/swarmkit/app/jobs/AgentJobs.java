@@ -10,7 +10,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The job state that an agent keeps across restarts of its node. */
-public record AgentJobs(RunningScripts scripts, StartHold hold, RunningOutputs outputs) {
+public final class AgentJobs {
+  private final RunningScripts scripts;
+  private final StartHold hold;
+  private final RunningOutputs outputs;
+
+  public AgentJobs(RunningScripts scripts, StartHold hold, RunningOutputs outputs) {
+    this.scripts = scripts;
+    this.hold = hold;
+    this.outputs = outputs;
+  }
+
+  public RunningScripts scripts() {
+    return scripts;
+  }
+
+  public StartHold hold() {
+    return hold;
+  }
+
+  public RunningOutputs outputs() {
+    return outputs;
+  }
+
   public AgentJobs() {
     this(new RunningScripts(), new StartHold(), new RunningOutputs());
   }

@@ -26,10 +26,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Decodes a captured frame or a bundle to text, using a member's keys or the recovery file. */
-public record CaptureDecoder(
-    SwarmId swarm,
-    Function<Bytes, Decoded<String>> frames,
-    Function<BundleHead, Optional<Bytes>> keys) {
+public final class CaptureDecoder {
+  private final SwarmId swarm;
+  private final Function<Bytes, Decoded<String>> frames;
+  private final Function<BundleHead, Optional<Bytes>> keys;
+
+  public CaptureDecoder(
+      SwarmId swarm,
+      Function<Bytes, Decoded<String>> frames,
+      Function<BundleHead, Optional<Bytes>> keys) {
+    this.swarm = swarm;
+    this.frames = frames;
+    this.keys = keys;
+  }
 
   static CaptureDecoder of(StoredKeys member) {
     Identity identity = member.identity();

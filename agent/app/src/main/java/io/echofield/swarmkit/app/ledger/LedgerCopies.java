@@ -24,7 +24,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes a ledger into files: snapshots, and exports that are carried to other nodes. */
-public record LedgerCopies(LedgerFiles files, Path folder, Identity identity, Progress progress) {
+public final class LedgerCopies {
+  private final LedgerFiles files;
+  private final Path folder;
+  private final Identity identity;
+  private final Progress progress;
+
+  public LedgerCopies(LedgerFiles files, Path folder, Identity identity, Progress progress) {
+    this.files = files;
+    this.folder = folder;
+    this.identity = identity;
+    this.progress = progress;
+  }
 
   /** A snapshot that was written. */
   public record Snapshot(Path file, long entries, long bytes) {}

@@ -11,9 +11,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads the files of a ledger, even while an agent is using them. */
-record LedgerFiles(Path folder, EntryWire codec) {
+final class LedgerFiles {
   /** Maximum number of read attempts. An attempt fails if the agent merges files during it. */
   private static final int LOOKS_MAX = 5;
+
+  private final Path folder;
+  private final EntryWire codec;
+
+  LedgerFiles(Path folder, EntryWire codec) {
+    this.folder = folder;
+    this.codec = codec;
+  }
 
   /** Reads from the files of a ledger. */
   interface Look<T> {

@@ -38,8 +38,18 @@ import java.util.function.Function;
  * signed by its author. It contains no local state: no counters, and no keys except its own wrapped
  * encryption key.
  */
-record SnapshotFile(Path file, Identity identity, Progress progress) {
+final class SnapshotFile {
   private static final int PAGE_ENTRIES = 512;
+
+  private final Path file;
+  private final Identity identity;
+  private final Progress progress;
+
+  SnapshotFile(Path file, Identity identity, Progress progress) {
+    this.file = file;
+    this.identity = identity;
+    this.progress = progress;
+  }
 
   /** Returns whether a file begins like a snapshot, or is empty and so may be replaced too. */
   static boolean isOne(Path file) throws IOException {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>Every file begins with a table that has the position, length and CRC-32 of each of its parts.
  * Thread-safe.
  */
-record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
+final class TaskFileFolder implements TaskFiles {
   private static final Logger LOG = LoggerFactory.getLogger(TaskFileFolder.class);
   private static final int TABLE_ROW_BYTES = 3 * Integer.BYTES;
 
@@ -38,6 +38,14 @@ record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
   /** Maximum size of a part. A node with this heap size cannot have written a larger one. */
   private static final long READ_BYTES_MAX =
       Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 3);
+
+  private final Path memoryFile;
+  private final Path folder;
+
+  TaskFileFolder(Path memoryFile, Path folder) {
+    this.memoryFile = memoryFile;
+    this.folder = folder;
+  }
 
   @Override
   public Optional<ByteBuffer> memory() {

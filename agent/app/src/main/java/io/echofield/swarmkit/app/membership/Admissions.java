@@ -8,7 +8,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** This node's invitations for machines, and accounts of other programs in its broker. */
-public record Admissions(Invitations invitations, ToolAccounts tools) {
+public final class Admissions {
+  private final Invitations invitations;
+  private final ToolAccounts tools;
+
+  public Admissions(Invitations invitations, ToolAccounts tools) {
+    this.invitations = invitations;
+    this.tools = tools;
+  }
+
+  public Invitations invitations() {
+    return invitations;
+  }
+
+  public ToolAccounts tools() {
+    return tools;
+  }
+
   /**
    * Reads the invitations and accounts from the keys folder.
    *

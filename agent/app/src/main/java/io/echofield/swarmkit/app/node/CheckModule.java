@@ -12,7 +12,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Binds this machine's health checks by name. */
-record CheckModule(Settings settings) implements Module {
+final class CheckModule implements Module {
+  private final Settings settings;
+
+  CheckModule(Settings settings) {
+    this.settings = settings;
+  }
 
   @Override
   public void configure(Binder binder) {

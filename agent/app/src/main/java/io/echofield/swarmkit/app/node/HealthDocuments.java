@@ -11,7 +11,14 @@ import java.util.Optional;
 /**
  * Renders the JSON health documents of this node and, on a gateway, of relayed nodes. Thread-safe.
  */
-record HealthDocuments(NodeId self, String version) implements HealthText {
+final class HealthDocuments implements HealthText {
+  private final NodeId self;
+  private final String version;
+
+  HealthDocuments(NodeId self, String version) {
+    this.self = self;
+    this.version = version;
+  }
 
   @Override
   public Bytes render(long session, Optional<HealthReport> report) {

@@ -21,9 +21,31 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The parts of one node, composed with Guice. */
-record NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector injector) {
+final class NodeComposition {
   static final Key<Set<ExecutionHook>> HOOKS = new Key<>() {};
   static final Key<Set<Feature>> FEATURES = new Key<>() {};
+
+  private final LinkModule links;
+  private final RemedyModule.Memory memory;
+  private final Injector injector;
+
+  NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector injector) {
+    this.links = links;
+    this.memory = memory;
+    this.injector = injector;
+  }
+
+  LinkModule links() {
+    return links;
+  }
+
+  RemedyModule.Memory memory() {
+    return memory;
+  }
+
+  Injector injector() {
+    return injector;
+  }
 
   /**
    * Creates the components of a live node.

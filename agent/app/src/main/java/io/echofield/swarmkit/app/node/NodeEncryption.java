@@ -16,7 +16,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Exposes a node's keys, authority and links to the feature that switches encryption on. */
-record NodeEncryption(AgentNode node) implements EncryptionSwitch {
+final class NodeEncryption implements EncryptionSwitch {
+  private final AgentNode node;
+
+  NodeEncryption(AgentNode node) {
+    this.node = node;
+  }
+
   @Override
   public boolean isOn() {
     return node.identity().keys().get().encrypted();

@@ -20,8 +20,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The context through which features access their node. */
-record NodeFeatureContext(AgentNode node, SettingValues values, Timers timers)
-    implements FeatureContext {
+final class NodeFeatureContext implements FeatureContext {
+  private final AgentNode node;
+  private final SettingValues values;
+  private final Timers timers;
+
+  NodeFeatureContext(AgentNode node, SettingValues values, Timers timers) {
+    this.node = node;
+    this.values = values;
+    this.timers = timers;
+  }
+
   /**
    * Returns the values of all feature settings. Some come from the public settings records, which
    * an embedding program may have built itself.

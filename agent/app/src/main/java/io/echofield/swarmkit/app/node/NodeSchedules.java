@@ -9,7 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Supplies a node's currently configured schedules to the schedules feature. */
-record NodeSchedules(AgentNode node) implements ScheduleSource {
+final class NodeSchedules implements ScheduleSource {
+  private final AgentNode node;
+
+  NodeSchedules(AgentNode node) {
+    this.node = node;
+  }
+
   @Override
   public List<ScheduledAction> schedules() {
     return node.settings().features().get(SchedulesModule.SCHEDULES);

@@ -12,7 +12,13 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.stream.Stream;
 
 /** Supplies the task API with information from a node's features and membership. */
-record NodeTaskSources(AgentNode node) implements TaskSources {
+final class NodeTaskSources implements TaskSources {
+  private final AgentNode node;
+
+  NodeTaskSources(AgentNode node) {
+    this.node = node;
+  }
+
   @Override
   public TaskArchive archive() {
     return node.features().only(TaskArchive.class);

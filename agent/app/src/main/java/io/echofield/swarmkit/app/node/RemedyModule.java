@@ -64,7 +64,19 @@ final class RemedyModule extends AbstractModule {
   private final RootActions rootActions;
 
   /** State that a node has collected about its machine. It survives a change of settings. */
-  record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy, AgentJobs jobs) {
+  static final class Memory {
+    private final Interfaces interfaces;
+    private final Mounts mounts;
+    private final MachineBusy busy;
+    private final AgentJobs jobs;
+
+    Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy, AgentJobs jobs) {
+      this.interfaces = interfaces;
+      this.mounts = mounts;
+      this.busy = busy;
+      this.jobs = jobs;
+    }
+
     Memory(Settings settings, AgentJobs jobs) {
       this(
           new Interfaces(),
@@ -77,7 +89,7 @@ final class RemedyModule extends AbstractModule {
   RemedyModule(Settings settings, Memory memory) {
     this.settings = settings;
     this.memory = memory;
-    this.rootActions = new RootActions(settings, memory.mounts());
+    this.rootActions = new RootActions(settings, memory.mounts);
   }
 
   @Override
@@ -97,11 +109,11 @@ final class RemedyModule extends AbstractModule {
     handlers.addBinding(CollectDiagnosticsHandler.NAME).toInstance(diagnostics);
     handlers
         .addBinding(CleanDirectoryHandler.NAME)
-        .toInstance(new CleanDirectoryHandler(data, home, clock, memory.mounts()));
+        .toInstance(new CleanDirectoryHandler(data, home, clock, memory.mounts));
     Path root = Path.of("/");
     handlers
         .addBinding(RestartHandler.NAME)
-        .toInstance(new RestartHandler(new Services(), memory.interfaces()));
+        .toInstance(new RestartHandler(new Services(), memory.interfaces));
     handlers.addBinding(ProgramHandler.NAME).toInstance(new ProgramHandler());
     handlers.addBinding(PowerHandler.REBOOT).toInstance(PowerHandler.reboot(root));
     handlers.addBinding(PowerHandler.POWEROFF).toInstance(PowerHandler.poweroff(root));
@@ -133,7 +145,7 @@ final class RemedyModule extends AbstractModule {
   private List<Reading> remember(long deadlineNanos) throws CheckException {
     for (Action action : settings.remediation().actions()) {
       try {
-        memory.interfaces().remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
+        memory.interfaces.remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
       } catch (IOException e) {
         throw new CheckException("cannot read routes: " + e.getMessage(), e);
       } catch (InterruptedException e) {
@@ -142,7 +154,7 @@ final class RemedyModule extends AbstractModule {
       }
       Optional.ofNullable(action.fixed().get("path"))
           .map(Path::of)
-          .ifPresent(memory.mounts()::remember);
+          .ifPresent(memory.mounts::remember);
     }
     return List.of();
   }
@@ -212,8 +224,7 @@ final class RemedyModule extends AbstractModule {
           }
         };
     Jobs jobs =
-        new HostJobs(
-            checks, catalog, all, memory.jobs().scripts(), settings.healthIntervalMillis());
+        new HostJobs(checks, catalog, all, memory.jobs.scripts(), settings.healthIntervalMillis());
     for (ExecutionHook hook : hooks) {
       jobs = hook.jobs(jobs);
     }
@@ -244,7 +255,7 @@ final class RemedyModule extends AbstractModule {
   }
 
   private RemediationHandler script(Job.RunRemedy job, KeptOutput output) {
-    RunningOutputs running = memory.jobs().outputs();
+    RunningOutputs running = memory.jobs.outputs();
     Optional<Path> input = CommandInputs.file(settings.dataDir(), job.task(), job.parameters());
     return (parameters, dryRun, deadlineNanos) -> {
       try {
@@ -274,7 +285,7 @@ final class RemedyModule extends AbstractModule {
     return (parameters, dryRun, deadlineNanos) -> {
       String result = reboot.run(parameters, dryRun, deadlineNanos);
       if (!dryRun) {
-        memory.busy().reboots();
+        memory.busy.reboots();
       }
       return result;
     };
@@ -288,7 +299,7 @@ final class RemedyModule extends AbstractModule {
         settings.remediation().fromMembers(),
         paused,
         false,
-        memory.jobs().on(memory.busy()));
+        memory.jobs.on(memory.busy));
   }
 
   private String summary() {

@@ -26,7 +26,13 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /** Parses shared settings with the configuration file parser, and applies them to a node. */
-record SharedConfiguration(AgentNode node) implements NodeConfiguration {
+final class SharedConfiguration implements NodeConfiguration {
+  private final AgentNode node;
+
+  SharedConfiguration(AgentNode node) {
+    this.node = node;
+  }
+
   @Override
   public SortedMap<String, String> labels() {
     return node.settings().labels();

@@ -19,13 +19,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** Calls {@link RootProcess} through its systemd socket, or through sudo if there is no socket. */
-record RootCall(boolean hasSocket) {
+final class RootCall {
   /** The root process's socket. Only the service's user may write to it. */
   private static final Path SOCKET = Path.of("/run/echofield-root.sock");
 
   private static final int ANSWER_BYTES_MAX = 4_096;
   private static final List<String> SUDO = List.of("/usr/bin/sudo", "-n");
   private static final List<String> COMMAND = List.of("/usr/bin/echofield", RootSetup.COMMAND);
+
+  private final boolean hasSocket;
+
+  RootCall(boolean hasSocket) {
+    this.hasSocket = hasSocket;
+  }
 
   /** Returns a client that uses the socket or sudo; empty if this process may use neither. */
   static Optional<RootCall> find(long deadlineNanos) {

@@ -36,10 +36,8 @@ import java.util.stream.Stream;
  * <p>An agent runs one job in each lane at a time, so there is one file for the latest of each. Its
  * first line names the {@link Attempt} and the action, its second is the {@link RootAnswer}. The
  * root process locks the file while it works, and never reads it.
- *
- * @param root the file system root, which contains {@code var} and {@code run}
  */
-public record RootResults(Path root) {
+public final class RootResults {
   /** The result folders. The second is the fallback while the disk is full. */
   private static final List<String> FOLDERS =
       List.of("var/lib/echofield-results", "run/echofield-results");
@@ -47,8 +45,29 @@ public record RootResults(Path root) {
   private static final int BYTES_MAX = 8_192;
   private static final String TEXT = ".txt";
 
+  private final Path root;
+
+  /**
+   * Creates an instance.
+   *
+   * @param root the file system root, which contains {@code var} and {@code run}
+   */
+  public RootResults(Path root) {
+    this.root = root;
+  }
+
   /** The locked result file of a running action. */
-  record Pending(FileChannel file) implements Closeable {
+  static final class Pending implements Closeable {
+    private final FileChannel file;
+
+    Pending(FileChannel file) {
+      this.file = file;
+    }
+
+    FileChannel file() {
+      return file;
+    }
+
     void end(RootAnswer answer) throws IOException {
       append(file, answer.line());
     }
@@ -109,7 +128,7 @@ public record RootResults(Path root) {
   void store(String kind, String title, String text, UserPrincipal reader) throws IOException {
     List<Path> files = files(kind + TEXT);
     try (Pending file = begin(files, title, reader)) {
-      append(file.file(), text);
+      append(file.file, text);
     }
   }
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * Counts how often each action ran as root, in a folder that only root can change. The agent
  * enforces the same rate limits, but it may be compromised.
  */
-public record RootUsageCounter(Path folder, InstantSource clock) {
+public final class RootUsageCounter {
   /** The folder of the usage counts, relative to the file system root. */
   public static final String FOLDER = "var/lib/echofield-root";
 
@@ -34,6 +34,14 @@ public record RootUsageCounter(Path folder, InstantSource clock) {
    * Maximum number of timestamps kept per action, which is more than any limit needs within a day.
    */
   private static final int KEPT_MAX = 1_000;
+
+  private final Path folder;
+  private final InstantSource clock;
+
+  public RootUsageCounter(Path folder, InstantSource clock) {
+    this.folder = folder;
+    this.clock = clock;
+  }
 
   /**
    * Records a use on disk before the action starts, so that reboots are counted too.

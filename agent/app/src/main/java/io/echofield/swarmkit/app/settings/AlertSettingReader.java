@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Reads the alert destinations. Most addresses are secrets, so error messages never quote them. */
-record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths) {
+final class AlertSettingReader {
   private static final List<String> KINDS =
       List.of("webhook", "topic", "program", Destination.MAIL);
   private static final List<String> OF_WEBHOOKS = List.of("template", "method", "headers");
@@ -41,6 +41,14 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
   /** Headers that the HTTP client manages and that users cannot set. */
   private static final List<String> OWN_HEADERS =
       List.of("connection", "content-length", "expect", "host", "transfer-encoding", "upgrade");
+
+  private final Section notices;
+  private final Function<String, Decoded<Path>> paths;
+
+  AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths) {
+    this.notices = notices;
+    this.paths = paths;
+  }
 
   /** Reads {@code notices.to}, one destination or a list of them, and {@code notices.alive}. */
   static void read(Section notices, Function<String, Decoded<Path>> paths, Layer layer) {

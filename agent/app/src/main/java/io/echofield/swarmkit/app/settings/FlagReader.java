@@ -21,7 +21,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads settings from command-line options. */
-public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults faults, Layer layer) {
+public final class FlagReader {
+  private final AgentFlags flags;
+  private final Surroundings surroundings;
+  private final Faults faults;
+  private final Layer layer;
+
+  public FlagReader(AgentFlags flags, Surroundings surroundings, Faults faults, Layer layer) {
+    this.flags = flags;
+    this.surroundings = surroundings;
+    this.faults = faults;
+    this.layer = layer;
+  }
 
   public static Layer read(AgentFlags flags, Surroundings surroundings, Faults faults) {
     FlagReader reader = new FlagReader(flags, surroundings, faults, new Layer());

@@ -21,7 +21,14 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Resolves how a node reaches others and is reached: its links, broker, hub and proxy. */
-record NetworkResolver(SettingChoices from, Surroundings surroundings) {
+final class NetworkResolver {
+  private final SettingChoices from;
+  private final Surroundings surroundings;
+
+  NetworkResolver(SettingChoices from, Surroundings surroundings) {
+    this.from = from;
+    this.surroundings = surroundings;
+  }
 
   BrokerSetting broker() {
     boolean enabled = from.choose(SettingKey.BROKER_ENABLED);

@@ -22,8 +22,18 @@ import java.util.Optional;
  * Finds the node's name and its data folder: if only one of them is given, the other is derived
  * from it.
  */
-record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> notices) {
+final class NodeAndFolder {
   private static final String FOLDER_VARIABLE = "ECHOFIELD_DATA";
+
+  private final Surroundings surroundings;
+  private final Faults faults;
+  private final List<String> notices;
+
+  NodeAndFolder(Surroundings surroundings, Faults faults, List<String> notices) {
+    this.surroundings = surroundings;
+    this.faults = faults;
+    this.notices = notices;
+  }
 
   /** The node's name and data folder, each with its origin. */
   record Found(SourcedValue<NodeId> node, SourcedValue<Path> folder) {}

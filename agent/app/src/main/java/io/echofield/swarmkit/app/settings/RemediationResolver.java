@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Resolves what a node may do: its actions, rules and limits, and what it accepts from others. */
-record RemediationResolver(SettingChoices from) {
+final class RemediationResolver {
   /** The default rule: if the disk is nearly full, clean this node's temporary folder. */
   static final Rule RULE =
       new Rule(
@@ -39,6 +39,12 @@ record RemediationResolver(SettingChoices from) {
           10_000,
           Hold.USUAL.cycles(),
           new ActionName(ActionCatalog.CLEAN_OWN_TEMP));
+
+  private final SettingChoices from;
+
+  RemediationResolver(SettingChoices from) {
+    this.from = from;
+  }
 
   RemediationSetting remediation(Path dataDir, String topicRoot) {
     FromMembers fromMembers = from.choose(SettingKey.FROM_MEMBERS);

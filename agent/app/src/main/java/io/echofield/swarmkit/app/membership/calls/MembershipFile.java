@@ -47,11 +47,17 @@ import java.util.stream.Stream;
  * to hold all of it in RAM. If the pages are missing, the new member gets the roster from its first
  * link or imported file.
  */
-public record MembershipFile(NodeHost agent) {
+public final class MembershipFile {
   /**
    * Number of roster entries per page. A page of the largest entries still fits in one API call.
    */
   private static final int PAGE_ENTRIES = 1_024;
+
+  private final NodeHost agent;
+
+  public MembershipFile(NodeHost agent) {
+    this.agent = agent;
+  }
 
   /**
    * Generates a key, durably adds it as a member with this name, and returns the membership text

@@ -35,7 +35,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates a closed swarm with this node as its only member. */
-public record SwarmCreation(NodeHost agent) {
+public final class SwarmCreation {
+  private final NodeHost agent;
+
+  public SwarmCreation(NodeHost agent) {
+    this.agent = agent;
+  }
 
   /** Returns {@link SwarmCreated}, or only its plan for a dry run. */
   public Record create(Arguments arguments) throws AgentException, KeyException {

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Creates and withdraws invitations to this node's closed swarm. */
-public record SwarmInvite(NodeHost agent) {
+public final class SwarmInvite {
   /**
    * Maximum number of hub addresses in an invitation code. Each includes a full key, which is long.
    */
@@ -36,6 +36,12 @@ public record SwarmInvite(NodeHost agent) {
 
   /** Number of hex digits of an invitation ID that are shown to users. */
   private static final int ID_DIGITS = 8;
+
+  private final NodeHost agent;
+
+  public SwarmInvite(NodeHost agent) {
+    this.agent = agent;
+  }
 
   /** Returns {@link Invited} or {@link Invited.Offline}. */
   public Record invite(Arguments arguments) throws AgentException, KeyException {

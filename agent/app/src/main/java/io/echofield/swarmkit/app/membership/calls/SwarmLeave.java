@@ -25,7 +25,12 @@ import java.util.function.Predicate;
  * Lets a node leave its closed swarm, either for an open one or to join another. The last member
  * thereby dissolves the swarm.
  */
-public record SwarmLeave(NodeHost agent) {
+public final class SwarmLeave {
+  private final NodeHost agent;
+
+  public SwarmLeave(NodeHost agent) {
+    this.agent = agent;
+  }
 
   /** Moves the node to an open swarm. With {@code dry_run}, only describes the effect. */
   public SwarmLeft leave(Arguments arguments) throws AgentException, KeyException {

@@ -48,12 +48,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Lists, removes and replaces the members of this node's closed swarm. */
-public record SwarmMembership(NodeHost agent) {
+public final class SwarmMembership {
   /** Maximum number of members listed in an error message. */
   private static final int NAMES_SHOWN_MAX = 20;
 
   private static final long LOG_MILLIS_MAX = 30_000;
   private static final long POLL_MILLIS = 100;
+
+  private final NodeHost agent;
+
+  public SwarmMembership(NodeHost agent) {
+    this.agent = agent;
+  }
 
   public MemberList members(Arguments unused) throws AgentException {
     AgentNode node = agent.node();

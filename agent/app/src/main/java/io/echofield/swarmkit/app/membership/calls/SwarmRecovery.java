@@ -44,7 +44,12 @@ import java.util.stream.Stream;
 /**
  * Lets a member or a new machine take over the authority of a closed swarm, using a recovery file.
  */
-public record SwarmRecovery(NodeHost agent) {
+public final class SwarmRecovery {
+  private final NodeHost agent;
+
+  public SwarmRecovery(NodeHost agent) {
+    this.agent = agent;
+  }
 
   /**
    * Returns the text of the recovery file. After saving it, the caller calls again with {@code

@@ -10,9 +10,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
 
 /** Creates and checks the signed requests of members that cannot read the swarm's frames. */
-public record KeyRequests(SwarmId swarm, Signer self, Verifier verifier) {
+public final class KeyRequests {
   private static final Bytes DOMAIN =
       Bytes.copyOf("echofield key request v1\0".getBytes(StandardCharsets.US_ASCII));
+
+  private final SwarmId swarm;
+  private final Signer self;
+  private final Verifier verifier;
+
+  public KeyRequests(SwarmId swarm, Signer self, Verifier verifier) {
+    this.swarm = swarm;
+    this.self = self;
+    this.verifier = verifier;
+  }
 
   /** Creates this node's request, which names the version and size of its roster. */
   public KeyRequest make(int rosterVersion, int rosterItems, RandomGenerator random) {

@@ -22,12 +22,23 @@ import java.util.random.RandomGenerator;
  *
  * <p>The authority is an author like any other; its log has roster items only. This class writes
  * nothing to disk: see {@link NewSwarm}.
- *
- * @param random a {@link java.security.SecureRandom} outside tests
- * @param codecs creates the entry codec for a swarm ID
  */
-public record SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec> codecs) {
+public final class SwarmGenesis {
   private static final int FIRST_VERSION = 1;
+
+  private final RandomGenerator random;
+  private final Function<SwarmId, EntryCodec> codecs;
+
+  /**
+   * Creates an instance.
+   *
+   * @param random a {@link java.security.SecureRandom} outside tests
+   * @param codecs creates the entry codec for a swarm ID
+   */
+  public SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec> codecs) {
+    this.random = random;
+    this.codecs = codecs;
+  }
 
   /**
    * Creates a swarm whose roster, version 1, has these members.

@@ -18,7 +18,16 @@ import java.util.function.Function;
  * Changes the roster on a running node that has the authority's key, one change at a time.
  * Thread-safe, but must not be called on the driver thread.
  */
-public record RosterWriter(NodeDriver driver, RosterComposer composer, SwarmKeys keys) {
+public final class RosterWriter {
+  private final NodeDriver driver;
+  private final RosterComposer composer;
+  private final SwarmKeys keys;
+
+  public RosterWriter(NodeDriver driver, RosterComposer composer, SwarmKeys keys) {
+    this.driver = driver;
+    this.composer = composer;
+    this.keys = keys;
+  }
 
   private record Start(RosterComposer.Base base, RosterChange change) {}
 

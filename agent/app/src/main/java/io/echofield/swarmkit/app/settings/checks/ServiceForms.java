@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads a service check and its liveness probe. */
-record ServiceForms(Function<String, Decoded<Path>> paths) {
+final class ServiceForms {
   private static final long SPAN_MILLIS_MIN = 1_000;
 
   /**
@@ -33,6 +33,12 @@ record ServiceForms(Function<String, Decoded<Path>> paths) {
   private static final String ANY = "%2A";
 
   private static final Pattern WITHIN = Pattern.compile("(?s)(.+?)(?<!\\s)\\s++within\\s++(.+)");
+
+  private final Function<String, Decoded<Path>> paths;
+
+  ServiceForms(Function<String, Decoded<Path>> paths) {
+    this.paths = paths;
+  }
 
   /** Reads the short form: a liveness probe for the service with the same name as the check. */
   Optional<NamedCheck.Subject> brief(Section section, Yaml.Entry entry) {

@@ -15,7 +15,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** The dry-run settings of rules and actions. */
-public record DryRunSettings(Settings settings) implements DryRuns {
+public final class DryRunSettings implements DryRuns {
+  private final Settings settings;
+
+  public DryRunSettings(Settings settings) {
+    this.settings = settings;
+  }
 
   @Override
   public Optional<RemedyMode> mode(String rule) {

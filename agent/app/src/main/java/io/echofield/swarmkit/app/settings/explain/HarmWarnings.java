@@ -27,14 +27,8 @@ import java.util.stream.Stream;
 /**
  * Finds rules that are valid but do harm. It reports only what is certain: a warning about a good
  * rule teaches people to ignore all of them.
- *
- * @param actions finds an action by its name
  */
-record HarmWarnings(
-    Settings settings,
-    HealthyReadings healthy,
-    Function<ActionName, Optional<Action>> actions,
-    PrecautionPolicy policy) {
+final class HarmWarnings {
   private static final long DAY = 86_400_000;
 
   /**
@@ -55,6 +49,27 @@ record HarmWarnings(
    * treated as a reboot loop.
    */
   private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART.get(0));
+
+  private final Settings settings;
+  private final HealthyReadings healthy;
+  private final Function<ActionName, Optional<Action>> actions;
+  private final PrecautionPolicy policy;
+
+  /**
+   * Creates an instance.
+   *
+   * @param actions finds an action by its name
+   */
+  HarmWarnings(
+      Settings settings,
+      HealthyReadings healthy,
+      Function<ActionName, Optional<Action>> actions,
+      PrecautionPolicy policy) {
+    this.settings = settings;
+    this.healthy = healthy;
+    this.actions = actions;
+    this.policy = policy;
+  }
 
   /** Returns one line for each problem, the worst last. */
   List<String> of(Rule rule) {

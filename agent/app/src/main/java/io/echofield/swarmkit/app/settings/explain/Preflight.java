@@ -38,13 +38,26 @@ import java.util.stream.Stream;
 /**
  * Finds what would stop an agent, a link, a check or a repair on this machine although the settings
  * are correct: the configuration may have been written for another machine.
- *
- * @param isUnprotected tests whether a folder is on a file system without Unix permissions
- * @param sys the mount point of sysfs, normally {@code /sys}
  */
-public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services, Path sys) {
+public final class Preflight {
   /** Maximum number of sensor names in a message. A board may have dozens of sensors. */
   private static final int NAMES_MAX = 12;
+
+  private final Predicate<Path> isUnprotected;
+  private final ServicePreflight services;
+  private final Path sys;
+
+  /**
+   * Creates an instance.
+   *
+   * @param isUnprotected tests whether a folder is on a file system without Unix permissions
+   * @param sys the mount point of sysfs, normally {@code /sys}
+   */
+  public Preflight(Predicate<Path> isUnprotected, ServicePreflight services, Path sys) {
+    this.isUnprotected = isUnprotected;
+    this.services = services;
+    this.sys = sys;
+  }
 
   /**
    * Returns the checks for this machine. They may create and delete a file to test the file system.

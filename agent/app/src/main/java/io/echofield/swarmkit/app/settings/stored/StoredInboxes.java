@@ -14,7 +14,13 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /** Stores the list of inbox folders in the node's {@link StoredSettings}. */
-public record StoredInboxes(Supplier<Settings> settings) implements InboxStore {
+public final class StoredInboxes implements InboxStore {
+  private final Supplier<Settings> settings;
+
+  public StoredInboxes(Supplier<Settings> settings) {
+    this.settings = settings;
+  }
+
   @Override
   public SortedMap<LinkName, Path> all() {
     return RefusalMapper.inCall(() -> StoredSettings.read(folders()).inboxes(settings.get()));
