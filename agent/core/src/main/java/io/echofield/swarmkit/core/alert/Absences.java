@@ -10,12 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/**
- * Groups missing machines by cause: a broken link, or going silent at about the same time.
- *
- * @param broken whether a link has been down for longer than a brief interruption
- */
-public record Absences(LastLinks links, Predicate<LinkName> broken) {
+/** Groups missing machines by cause: a broken link, or going silent at about the same time. */
+public final class Absences {
   /** Machines that go silent within this time of each other are assumed to share a cause. */
   public static final long TOGETHER_MILLIS = 60_000;
 
@@ -24,6 +20,19 @@ public record Absences(LastLinks links, Predicate<LinkName> broken) {
    * may be lost.
    */
   static final long TOGETHER_RADIO_MILLIS = 30 * 60_000;
+
+  private final LastLinks links;
+  private final Predicate<LinkName> broken;
+
+  /**
+   * Creates an instance.
+   *
+   * @param broken whether a link has been down for longer than a brief interruption
+   */
+  public Absences(LastLinks links, Predicate<LinkName> broken) {
+    this.links = links;
+    this.broken = broken;
+  }
 
   /**
    * Machines that are missing for one reason.

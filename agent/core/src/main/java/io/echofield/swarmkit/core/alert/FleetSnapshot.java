@@ -13,21 +13,60 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The state of all machines during one poll for alerts.
- *
- * @param views all machines, by ID
- * @param troubles the alert conditions of each machine
- * @param paused machines in maintenance; they raise no alerts meanwhile
- */
-record FleetSnapshot(
-    SwarmNode node,
-    Now now,
-    SortedMap<Author, PeerView> views,
-    SortedMap<Author, List<AlertCondition>> troubles,
-    List<Author> paused,
-    ReturnTracker returns,
-    CriticalReadings readings) {
+/** The state of all machines during one poll for alerts. */
+final class FleetSnapshot {
+  private final SwarmNode node;
+  private final Now now;
+  private final SortedMap<Author, PeerView> views;
+  private final SortedMap<Author, List<AlertCondition>> troubles;
+  private final List<Author> paused;
+  private final ReturnTracker returns;
+  private final CriticalReadings readings;
+
+  /**
+   * Creates an instance.
+   *
+   * @param views all machines, by ID
+   * @param troubles the alert conditions of each machine
+   * @param paused machines in maintenance; they raise no alerts meanwhile
+   */
+  FleetSnapshot(
+      SwarmNode node,
+      Now now,
+      SortedMap<Author, PeerView> views,
+      SortedMap<Author, List<AlertCondition>> troubles,
+      List<Author> paused,
+      ReturnTracker returns,
+      CriticalReadings readings) {
+    this.node = node;
+    this.now = now;
+    this.views = views;
+    this.troubles = troubles;
+    this.paused = paused;
+    this.returns = returns;
+    this.readings = readings;
+  }
+
+  SwarmNode node() {
+    return node;
+  }
+
+  Now now() {
+    return now;
+  }
+
+  SortedMap<Author, PeerView> views() {
+    return views;
+  }
+
+  SortedMap<Author, List<AlertCondition>> troubles() {
+    return troubles;
+  }
+
+  List<Author> paused() {
+    return paused;
+  }
+
   static FleetSnapshot of(
       SwarmNode node,
       Now now,

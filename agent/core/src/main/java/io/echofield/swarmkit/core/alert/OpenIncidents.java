@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** Finds the reminders and all-clears that are due for reported incidents. */
-record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis) {
+final class OpenIncidents {
   /** An open incident gets a reminder after this time. */
   static final long AGAIN_MILLIS = 24 * 3_600_000L;
 
@@ -17,6 +17,16 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
 
   /** Number of incidents per day at which a machine is considered to be flapping. */
   static final int OFTEN = 4;
+
+  private final AlertIndex alertIndex;
+  private final SendDelay patience;
+  private final long usualMillis;
+
+  OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis) {
+    this.alertIndex = alertIndex;
+    this.patience = patience;
+    this.usualMillis = usualMillis;
+  }
 
   void look(FleetSnapshot fleet, List<DueAlert> alerts, SortedMap<String, Command> records) {
     for (Incident each : List.copyOf(alertIndex.incidents())) {

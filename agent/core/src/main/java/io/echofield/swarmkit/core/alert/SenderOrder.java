@@ -12,12 +12,20 @@ import java.util.Optional;
  * Decides which node sends an alert. All nodes compute the same sender order for an incident; a
  * node sends only if no record from an earlier sender arrives in time.
  */
-record SenderOrder(AlertIndex alertIndex, LastLinks links) {
+final class SenderOrder {
   /** How long a node waits for the record of each sender before it. */
   static final long TURN_MILLIS = 2 * 60_000;
 
   /** {@link #TURN_MILLIS} for a sender that is reachable only by radio. */
   static final long TURN_RADIO_MILLIS = 10 * 60_000;
+
+  private final AlertIndex alertIndex;
+  private final LastLinks links;
+
+  SenderOrder(AlertIndex alertIndex, LastLinks links) {
+    this.alertIndex = alertIndex;
+    this.links = links;
+  }
 
   /**
    * Returns how long this node waits for others; 0 if it is the first.

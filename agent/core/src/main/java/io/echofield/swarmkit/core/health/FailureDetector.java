@@ -13,19 +13,8 @@ import java.util.function.Function;
  * <p>Users want to see early that a peer went silent, so {@link #view} shows it as suspect after
  * about a minute. The node's own decisions, such as whose turn it is to claim a task, use {@link
  * #isPresent}, which is true as long as the peer's last report is valid.
- *
- * @param peers the known peers; all three maps are shared with the health board
- * @param live the peers that were reachable since this process started
- * @param retained how long each peer's retained message stays fresh, if that differs from the
- *     default
  */
-record FailureDetector(
-    long maxAgeMillis,
-    long beaconMillis,
-    Map<Author, KnownPeer> peers,
-    Map<Author, BeaconInterval> live,
-    Map<Author, Long> retained,
-    Function<Peer, String> labels) {
+final class FailureDetector {
   /** A message that the transport retained is fresh for this many beacon intervals. */
   private static final int FRESH_BEACONS = 6;
 
@@ -37,6 +26,36 @@ record FailureDetector(
 
   private static final int MEMBERS_MAX = 8;
   private static final int READINGS_MAX = 3;
+
+  private final long maxAgeMillis;
+  private final long beaconMillis;
+  private final Map<Author, KnownPeer> peers;
+  private final Map<Author, BeaconInterval> live;
+  private final Map<Author, Long> retained;
+  private final Function<Peer, String> labels;
+
+  /**
+   * Creates an instance.
+   *
+   * @param peers the known peers; all three maps are shared with the health board
+   * @param live the peers that were reachable since this process started
+   * @param retained how long each peer's retained message stays fresh, if that differs from the
+   *     default
+   */
+  FailureDetector(
+      long maxAgeMillis,
+      long beaconMillis,
+      Map<Author, KnownPeer> peers,
+      Map<Author, BeaconInterval> live,
+      Map<Author, Long> retained,
+      Function<Peer, String> labels) {
+    this.maxAgeMillis = maxAgeMillis;
+    this.beaconMillis = beaconMillis;
+    this.peers = peers;
+    this.live = live;
+    this.retained = retained;
+    this.labels = labels;
+  }
 
   /** Returns the state for display, with its reason. */
   PeerView view(KnownPeer known, long now) {

@@ -15,7 +15,12 @@ import java.util.Optional;
  * register by (version, ID); the steps are a map from (term, author) to the highest phase, in the
  * highest generation that was reopened; the cancel is a latch for each generation.
  */
-public record TaskFold(SwarmHash hash) {
+public final class TaskFold {
+  private final SwarmHash hash;
+
+  public TaskFold(SwarmHash hash) {
+    this.hash = hash;
+  }
 
   /**
    * Returns the task state, or empty while its create entry is unknown. All entries must share one

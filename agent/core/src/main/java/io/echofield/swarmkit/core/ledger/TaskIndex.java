@@ -50,20 +50,37 @@ public final class TaskIndex {
 
   private record FirstPage(TaskFilter filter, int max) {}
 
-  /**
-   * The parts of the ledger from which the index computes tasks.
-   *
-   * @param views returns the state of a task from its live entries
-   * @param arrivals returns the number of the last arrival
-   * @param liveSum returns the {@link TaskRows#liveSum} that all tasks must have
-   */
-  record Source(
-      LedgerReader reader,
-      BiFunction<TaskKey, List<StoredEntry>, Optional<TaskView>> views,
-      TaskFold fold,
-      Predicate<Author> revoked,
-      LongSupplier arrivals,
-      LongSupplier liveSum) {}
+  /** The parts of the ledger from which the index computes tasks. */
+  static final class Source {
+    private final LedgerReader reader;
+    private final BiFunction<TaskKey, List<StoredEntry>, Optional<TaskView>> views;
+    private final TaskFold fold;
+    private final Predicate<Author> revoked;
+    private final LongSupplier arrivals;
+    private final LongSupplier liveSum;
+
+    /**
+     * Creates an instance.
+     *
+     * @param views returns the state of a task from its live entries
+     * @param arrivals returns the number of the last arrival
+     * @param liveSum returns the {@link TaskRows#liveSum} that all tasks must have
+     */
+    Source(
+        LedgerReader reader,
+        BiFunction<TaskKey, List<StoredEntry>, Optional<TaskView>> views,
+        TaskFold fold,
+        Predicate<Author> revoked,
+        LongSupplier arrivals,
+        LongSupplier liveSum) {
+      this.reader = reader;
+      this.views = views;
+      this.fold = fold;
+      this.revoked = revoked;
+      this.arrivals = arrivals;
+      this.liveSum = liveSum;
+    }
+  }
 
   // Set at construction.
   private final Source source;
@@ -147,7 +164,7 @@ public final class TaskIndex {
     firstPages.clear();
     filed.clear();
     buckets.forEach(TaskBucket::forgetAll);
-    unreadTo = source.arrivals().getAsLong();
+    unreadTo = source.arrivals.getAsLong();
     recentAfter = Math.max(0, unreadTo - RECENT_ENTRIES);
     missedAfter = missedTo;
   }
@@ -158,7 +175,7 @@ public final class TaskIndex {
     if (!bucket.changed().contains(key)) {
       return;
     }
-    List<StoredEntry> live = source.reader().live(key);
+    List<StoredEntry> live = source.reader.live(key);
     unfile(key, live);
     put(key, live);
     bucket.changed().remove(key);
@@ -170,12 +187,7 @@ public final class TaskIndex {
     firstPages.clear();
     unfiled++;
     bucket(key)
-        .put(
-            key,
-            live,
-            source.views().apply(key, live),
-            source.fold(),
-            source.arrivals().getAsLong());
+        .put(key, live, source.views.apply(key, live), source.fold, source.arrivals.getAsLong());
   }
 
   private void fileIfDue() {
@@ -215,7 +227,7 @@ public final class TaskIndex {
 
   /** Returns the number of oldest entries whose tasks are still to be computed; mostly 0. */
   public long unreadEntries() {
-    return begun ? unreadTo : source.arrivals().getAsLong();
+    return begun ? unreadTo : source.arrivals.getAsLong();
   }
 
   /**
@@ -266,11 +278,11 @@ public final class TaskIndex {
   /** Marks the tasks of the next missed entries as changed; returns the cost. */
   private int readMissed() {
     int entries = (int) Math.min(PAGE_ENTRIES, missedTo - missedAfter);
-    List<StoredEntry> page = source.reader().arrivals(missedAfter, entries);
+    List<StoredEntry> page = source.reader.arrivals(missedAfter, entries);
     missedAfter += entries;
     page.forEach(stored -> stored.entry().key().ifPresent(this::forget));
     // An entry of a revoked author may change which others are accepted.
-    if (page.stream().anyMatch(stored -> source.revoked().test(stored.entry().author()))) {
+    if (page.stream().anyMatch(stored -> source.revoked.test(stored.entry().author()))) {
       restart();
     }
     return 1 + entries / 16;
@@ -281,7 +293,7 @@ public final class TaskIndex {
     long after = Math.max(0, unreadTo - PAGE_ENTRIES);
     Map<Long, StoredEntry> page = new LinkedHashMap<>();
     Set<TaskKey> keys = new LinkedHashSet<>();
-    for (StoredEntry stored : source.reader().arrivals(after, (int) (unreadTo - after))) {
+    for (StoredEntry stored : source.reader.arrivals(after, (int) (unreadTo - after))) {
       if (stored.arrival() > unreadTo) {
         break;
       }
@@ -290,7 +302,7 @@ public final class TaskIndex {
     }
     for (TaskKey key : keys) {
       if (bucket(key).rows().find(key) < 0) {
-        List<StoredEntry> live = source.reader().live(key, page);
+        List<StoredEntry> live = source.reader.live(key, page);
         long created = TaskRows.createArrival(live);
         if (created == 0 || (created > after && created <= unreadTo)) {
           put(key, live);
@@ -310,7 +322,7 @@ public final class TaskIndex {
     long high = atMost;
     while (low < high) {
       long middle = (low + high) >>> 1;
-      List<StoredEntry> next = source.reader().arrivals(middle, 1);
+      List<StoredEntry> next = source.reader.arrivals(middle, 1);
       if (!next.isEmpty() && next.get(0).arrival() <= high) {
         low = next.get(0).arrival();
       } else {
@@ -327,7 +339,7 @@ public final class TaskIndex {
   private boolean holds() {
     long sum = buckets.stream().mapToLong(bucket -> bucket.rows().liveSum()).sum();
     recalled = false;
-    if (sum + filed.liveSum() != source.liveSum().getAsLong()) {
+    if (sum + filed.liveSum() != source.liveSum.getAsLong()) {
       restart();
       return false;
     }
@@ -390,7 +402,7 @@ public final class TaskIndex {
   public Optional<TaskSortKey> place(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
-    long arrivals = source.arrivals().getAsLong();
+    long arrivals = source.arrivals.getAsLong();
     Optional<TaskSortKey> place =
         row < 0 ? filed.place(key, arrivals) : Optional.of(TaskSortKey.of(rows, row, arrivals));
     restartIfDamaged();
@@ -416,9 +428,9 @@ public final class TaskIndex {
     if (after.isPresent() || max > FIRST_PAGE_TASKS_MAX) {
       return search(filter, SearchTerms.NONE, after, max);
     }
-    if (firstPages.size() > FIRST_PAGES_MAX || firstPagesArrival != source.arrivals().getAsLong()) {
+    if (firstPages.size() > FIRST_PAGES_MAX || firstPagesArrival != source.arrivals.getAsLong()) {
       firstPages.clear();
-      firstPagesArrival = source.arrivals().getAsLong();
+      firstPagesArrival = source.arrivals.getAsLong();
     }
     FirstPage which = new FirstPage(filter, max);
     List<TaskSortKey> page = firstPages.get(which);
@@ -452,7 +464,7 @@ public final class TaskIndex {
   }
 
   private TaskSortKey start() {
-    return TaskSortKey.start(source.arrivals().getAsLong());
+    return TaskSortKey.start(source.arrivals.getAsLong());
   }
 
   /** Marks a record as outdated, which excludes it from {@link #records} until it is recomputed. */
@@ -489,7 +501,7 @@ public final class TaskIndex {
 
   /** Writes what is computed so far, for {@link #recall} in a later process. */
   void save(ByteBuffer to) {
-    to.putLong(missedAfter < missedTo ? missedAfter : source.arrivals().getAsLong());
+    to.putLong(missedAfter < missedTo ? missedAfter : source.arrivals.getAsLong());
     to.putLong(unreadEntries())
         .putLong(begun ? recentAfter : Math.max(0, unreadEntries() - RECENT_ENTRIES));
     to.put((byte) (value.isPresent() ? 1 : 0));
@@ -514,7 +526,7 @@ public final class TaskIndex {
     byte[] hash = new byte[HASH_BYTES];
     from.get(hash);
     buckets.replaceAll(any -> TaskBucket.load(from));
-    missedTo = source.arrivals().getAsLong();
+    missedTo = source.arrivals.getAsLong();
     if (!filed.load(from) || !valid || missedTo - included > missedMax) {
       restart();
       return 0;
@@ -589,10 +601,10 @@ public final class TaskIndex {
    * only those of unsettled tasks.
    */
   public List<TaskKey> mayBeUnsettled(Optional<TaskKey> after, int max) {
-    return !isSmall() && listNext() ? unsettled(after, max) : source.reader().tasks(after, max);
+    return !isSmall() && listNext() ? unsettled(after, max) : source.reader.tasks(after, max);
   }
 
   private boolean isSmall() {
-    return source.arrivals().getAsLong() <= Ledger.SMALL_ENTRIES_MAX;
+    return source.arrivals.getAsLong() <= Ledger.SMALL_ENTRIES_MAX;
   }
 }

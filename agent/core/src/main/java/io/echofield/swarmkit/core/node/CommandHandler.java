@@ -32,14 +32,28 @@ import java.util.function.Supplier;
  * Executes the commands that operators and programs send to this node, or refuses them with a
  * reason.
  */
-record CommandHandler(
-    NodeContext node,
-    LedgerWriter writer,
-    PeerTracker peers,
-    HealthReporter reporter,
-    Function<Author, String> names,
-    Consumer<Command.Goodbye> leave)
-    implements Command.Visitor {
+final class CommandHandler implements Command.Visitor {
+  private final NodeContext node;
+  private final LedgerWriter writer;
+  private final PeerTracker peers;
+  private final HealthReporter reporter;
+  private final Function<Author, String> names;
+  private final Consumer<Command.Goodbye> leave;
+
+  CommandHandler(
+      NodeContext node,
+      LedgerWriter writer,
+      PeerTracker peers,
+      HealthReporter reporter,
+      Function<Author, String> names,
+      Consumer<Command.Goodbye> leave) {
+    this.node = node;
+    this.writer = writer;
+    this.peers = peers;
+    this.reporter = reporter;
+    this.names = names;
+    this.leave = leave;
+  }
 
   @Override
   public Reply.Result addTask(Command.AddTask add) {

@@ -16,9 +16,17 @@ import java.util.List;
  * Reports that this node's rules are about to repair its worst readings. The ledger shows a repair
  * only once its rule has fired, and peers do not know the rules. Not thread-safe.
  */
-public record DueRepairs(NodeContext node, RepairRecorder repairs) {
+public final class DueRepairs {
   /** Name of the reading that announces an imminent repair. Its value is 1 and its state is OK. */
   public static final String READING = "repair_due";
+
+  private final NodeContext node;
+  private final RepairRecorder repairs;
+
+  public DueRepairs(NodeContext node, RepairRecorder repairs) {
+    this.node = node;
+    this.repairs = repairs;
+  }
 
   /**
    * Returns whether a report announces the repair of one of its readings.

@@ -14,7 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Passes each event to the parts of the node that it concerns. Not thread-safe. */
-record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
+final class EventHandler implements Event.Visitor {
+  private final NodeCore core;
+  private final NodeContext node;
+
+  EventHandler(NodeCore core, NodeContext node) {
+    this.core = core;
+    this.node = node;
+  }
 
   @Override
   public void tick(Event.Tick tick) {

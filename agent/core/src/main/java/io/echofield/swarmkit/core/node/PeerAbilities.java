@@ -10,7 +10,15 @@ import java.util.Optional;
  * or missing, so use a {@code MemberPoll} before any step that would lock out an earlier release.
  * Confined to the driver thread.
  */
-public record PeerAbilities(SwarmNode node, Author machine) {
+public final class PeerAbilities {
+  private final SwarmNode node;
+  private final Author machine;
+
+  public PeerAbilities(SwarmNode node, Author machine) {
+    this.node = node;
+    this.machine = machine;
+  }
+
   /** Returns the machine's software version; empty if unknown. */
   public String version() {
     return machine.equals(node.self())

@@ -21,12 +21,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Encodes and sends the messages of the sync engine, and fills in the node's part of beacons.
- *
- * @param core may still be under construction: it is used only when the engine sends something
- */
-record SyncSender(NodeCore core) implements SyncHost {
+/** Encodes and sends the messages of the sync engine, and fills in the node's part of beacons. */
+final class SyncSender implements SyncHost {
+  private final NodeCore core;
+
+  /**
+   * Creates an instance.
+   *
+   * @param core may still be under construction: it is used only when the engine sends something
+   */
+  SyncSender(NodeCore core) {
+    this.core = core;
+  }
 
   @Override
   public Message.Beacon beacon(

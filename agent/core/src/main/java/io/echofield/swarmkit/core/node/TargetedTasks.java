@@ -24,13 +24,24 @@ import java.util.Optional;
  * <p>If a task is RUNNING, but not in this process, its attempt failed with an unknown outcome.
  * Stateless, and confined to the driver thread.
  */
-record TargetedTasks(
-    NodeContext node, ExecutionGate gate, RepairRecorder repairs, BacklogGate backlog) {
+final class TargetedTasks {
   /**
    * How long a new task may arrive ahead of a roster update before any beacon announces that
    * update.
    */
   private static final long OVERTAKE_MILLIS = 3_000;
+
+  private final NodeContext node;
+  private final ExecutionGate gate;
+  private final RepairRecorder repairs;
+  private final BacklogGate backlog;
+
+  TargetedTasks(NodeContext node, ExecutionGate gate, RepairRecorder repairs, BacklogGate backlog) {
+    this.node = node;
+    this.gate = gate;
+    this.repairs = repairs;
+    this.backlog = backlog;
+  }
 
   /**
    * Decides the next step of a task that is unsettled, accepted and waits for no other task.

@@ -25,9 +25,17 @@ import java.util.stream.Collectors;
  * them: entries that a restored image wrote at old sequence numbers, and tasks that were reopened
  * too late (O-7). Nothing that this class writes starts an action. Not thread-safe.
  */
-record UndeliveredEntries(NodeContext node, LedgerWriter writer) {
+final class UndeliveredEntries {
   /** Action name of the record of a task that may never have reached any peer. */
   static final ActionName ACTION = new ActionName("swarm-undelivered");
+
+  private final NodeContext node;
+  private final LedgerWriter writer;
+
+  UndeliveredEntries(NodeContext node, LedgerWriter writer) {
+    this.node = node;
+    this.writer = writer;
+  }
 
   /**
    * Examines a task's history, and returns the writes to run after its pruned entries have been

@@ -8,7 +8,16 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 
 /** Finds the tasks that this node claimed or started in an earlier session. */
-record EarlierClaims(Author self, Ledger ledger, long arrivalsAtStart) {
+final class EarlierClaims {
+  private final Author self;
+  private final Ledger ledger;
+  private final long arrivalsAtStart;
+
+  EarlierClaims(Author self, Ledger ledger, long arrivalsAtStart) {
+    this.self = self;
+    this.ledger = ledger;
+    this.arrivalsAtStart = arrivalsAtStart;
+  }
 
   /** Whether the store held a step of this node in the task's term when the process started. */
   boolean has(TaskView task) {

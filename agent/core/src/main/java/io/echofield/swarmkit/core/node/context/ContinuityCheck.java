@@ -9,13 +9,25 @@ import io.echofield.swarmkit.core.node.event.Write;
 import java.util.Optional;
 
 /** Compares a store with the continuity record beside it. Has no side effects. */
-public record ContinuityCheck(
-    Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
+public final class ContinuityCheck {
   /**
    * Number of session numbers skipped after a restore. It exceeds the sessions between a backup and
    * its restore, and still encodes in two bytes.
    */
   private static final long SKIPPED_SESSIONS = 1_000;
+
+  private final Author self;
+  private final Restored restored;
+  private final ContinuityFound found;
+  private final long nowWallMillis;
+
+  public ContinuityCheck(
+      Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
+    this.self = self;
+    this.restored = restored;
+    this.found = found;
+    this.nowWallMillis = nowWallMillis;
+  }
 
   /** Returns why the store may not be what this node wrote last; empty if its log may continue. */
   public Optional<ContinuityBreak> judge() {

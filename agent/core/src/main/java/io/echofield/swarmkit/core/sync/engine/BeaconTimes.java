@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.sync.pace.BeaconPace;
  * <p>On a metered link each message costs money, on both sides of it: on the link itself, and in
  * the feed that one node sends for members with such links.
  */
-record BeaconTimes(LinkSession link) {
+final class BeaconTimes {
   /** Shortest time between two beacons after changes. */
   static final long CHANGE_MILLIS = 1_000;
 
@@ -68,6 +68,12 @@ record BeaconTimes(LinkSession link) {
    * receive each other's documents, so the cost is quadratic.
    */
   private static final int LEDGER_DOCUMENT_PEERS_MAX = 3;
+
+  private final LinkSession link;
+
+  BeaconTimes(LinkSession link) {
+    this.link = link;
+  }
 
   private SyncSettings settings() {
     return link.context.settings();

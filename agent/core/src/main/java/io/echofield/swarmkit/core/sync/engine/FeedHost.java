@@ -10,7 +10,13 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import java.util.List;
 
 /** Sends everything of one session on {@link Channel#FEED} of its link. Stores no cursor. */
-record FeedHost(SyncHost host) implements SyncHost {
+final class FeedHost implements SyncHost {
+  private final SyncHost host;
+
+  FeedHost(SyncHost host) {
+    this.host = host;
+  }
+
   @Override
   public Message.Beacon beacon(
       LinkName link, Message.Stamp stamp, Digests digests, BeaconForm form, int leasesMax) {

@@ -13,7 +13,14 @@ import java.util.function.Predicate;
  * Reports which members are reachable on which link, and the timeouts of each link. Not
  * thread-safe.
  */
-public record Reachability(SessionTable links, SyncSettings settings) {
+public final class Reachability {
+  private final SessionTable links;
+  private final SyncSettings settings;
+
+  public Reachability(SessionTable links, SyncSettings settings) {
+    this.links = links;
+    this.settings = settings;
+  }
 
   public boolean isAnyLinkUp() {
     return links.up().findAny().isPresent();

@@ -14,17 +14,76 @@ import io.echofield.swarmkit.core.sync.peers.ConfirmedEntries;
 import java.util.random.RandomGenerator;
 
 /** The collaborators that all links of a node share. Not thread-safe. */
-public record SyncContext(
-    Author self,
-    SwarmHash hash,
-    Ledger ledger,
-    HeadsIndex heads,
-    FrameCodec codec,
-    RandomGenerator random,
-    SyncSettings settings,
-    SyncHost host,
-    Sessions sessions,
-    ConfirmedEntries confirmed) {
+public final class SyncContext {
+  private final Author self;
+  private final SwarmHash hash;
+  private final Ledger ledger;
+  private final HeadsIndex heads;
+  private final FrameCodec codec;
+  private final RandomGenerator random;
+  private final SyncSettings settings;
+  private final SyncHost host;
+  private final Sessions sessions;
+  private final ConfirmedEntries confirmed;
+
+  public SyncContext(
+      Author self,
+      SwarmHash hash,
+      Ledger ledger,
+      HeadsIndex heads,
+      FrameCodec codec,
+      RandomGenerator random,
+      SyncSettings settings,
+      SyncHost host,
+      Sessions sessions,
+      ConfirmedEntries confirmed) {
+    this.self = self;
+    this.hash = hash;
+    this.ledger = ledger;
+    this.heads = heads;
+    this.codec = codec;
+    this.random = random;
+    this.settings = settings;
+    this.host = host;
+    this.sessions = sessions;
+    this.confirmed = confirmed;
+  }
+
+  public Author self() {
+    return self;
+  }
+
+  public Ledger ledger() {
+    return ledger;
+  }
+
+  public HeadsIndex heads() {
+    return heads;
+  }
+
+  public FrameCodec codec() {
+    return codec;
+  }
+
+  public RandomGenerator random() {
+    return random;
+  }
+
+  public SyncSettings settings() {
+    return settings;
+  }
+
+  public SyncHost host() {
+    return host;
+  }
+
+  public Sessions sessions() {
+    return sessions;
+  }
+
+  public ConfirmedEntries confirmed() {
+    return confirmed;
+  }
 
   /** Returns a copy with a different host. */
   SyncContext with(SyncHost other) {

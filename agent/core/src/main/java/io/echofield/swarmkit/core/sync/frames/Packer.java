@@ -11,9 +11,17 @@ import java.util.List;
  * Packs entries into as few frames as fit the link: runs of one log as DELTA, other entries as
  * ENTRIES, and entries larger than a frame as fragments. Has no side effects.
  */
-public record Packer(FrameCodec codec, int frameBytesMax) {
+public final class Packer {
   /** Shortest run for a DELTA frame; a shorter one is smaller in a shared ENTRIES frame. */
   private static final int RUN_MIN = 3;
+
+  private final FrameCodec codec;
+  private final int frameBytesMax;
+
+  public Packer(FrameCodec codec, int frameBytesMax) {
+    this.codec = codec;
+    this.frameBytesMax = frameBytesMax;
+  }
 
   /** Frames that belong together, with their entries. */
   public record Unit(List<Message> frames, List<Entry> entries) {}
