@@ -17,12 +17,22 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Handles the API calls that list and test the alert destinations. */
-record AlertCalls(
-    FeatureContext node,
-    AlertDispatcher dispatcher,
-    Supplier<Optional<HeartbeatService>> heartbeat) {
+final class AlertCalls {
   private static final String TEST_TEXT =
       "This is a test. Messages about silent machines arrive here.";
+
+  private final FeatureContext node;
+  private final AlertDispatcher dispatcher;
+  private final Supplier<Optional<HeartbeatService>> heartbeat;
+
+  AlertCalls(
+      FeatureContext node,
+      AlertDispatcher dispatcher,
+      Supplier<Optional<HeartbeatService>> heartbeat) {
+    this.node = node;
+    this.dispatcher = dispatcher;
+    this.heartbeat = heartbeat;
+  }
 
   /** Handles {@code notices.list}. */
   Map<String, Object> list(Arguments arguments) {

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats alerts about machines: the main fact first, and the incident's number last. */
-record IncidentTexts(AlertTimes times) {
+final class IncidentTexts {
   private static final int NAMED_MAX = 4;
 
   /** Length limit for the machine names in a summary, leaving room for the surrounding text. */
@@ -41,6 +41,12 @@ record IncidentTexts(AlertTimes times) {
    * never cut.
    */
   private static final int TEXT_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 6;
+
+  private final AlertTimes times;
+
+  IncidentTexts(AlertTimes times) {
+    this.times = times;
+  }
 
   /** Returns the text, without the incident's number. */
   String of(DueAlert alert, Instant now) {

@@ -22,11 +22,17 @@ import org.slf4j.LoggerFactory;
  * Announces to the swarm that this machine restarts, or that a rule switches it off: its shutdown
  * notice alone would mean that the shutdown was planned.
  */
-record PowerAnnouncer(FeatureContext context) implements ExecutionHook {
+final class PowerAnnouncer implements ExecutionHook {
   private static final Logger LOG = LoggerFactory.getLogger(PowerAnnouncer.class);
 
   /** Timeout of each request to the node. An unwritable ledger must not prevent the shutdown. */
   private static final long ANSWER_MILLIS_MAX = 5_000;
+
+  private final FeatureContext context;
+
+  PowerAnnouncer(FeatureContext context) {
+    this.context = context;
+  }
 
   /**
    * Wraps the handler of a reboot or power-off action so that it announces itself. Returns other

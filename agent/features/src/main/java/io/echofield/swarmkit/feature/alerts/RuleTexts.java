@@ -12,12 +12,20 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Formats the alerts of rules. Has no side effects. */
-record RuleTexts(String sender, AlertTimes times) {
+final class RuleTexts {
   /** Delay after which an alert's text includes the time of the event. */
   private static final Duration SOON = Duration.ofMinutes(5);
 
   /** Maximum length of a summary, leaving room for the count of omitted texts. */
   private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 15;
+
+  private final String sender;
+  private final AlertTimes times;
+
+  RuleTexts(String sender, AlertTimes times) {
+    this.sender = sender;
+    this.times = times;
+  }
 
   /**
    * Returns the message for one alert, or the summary of several.

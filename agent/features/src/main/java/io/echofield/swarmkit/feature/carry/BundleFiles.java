@@ -17,8 +17,7 @@ import java.util.function.IntFunction;
  * Writes ledger entries to bundle files, and starts a new file whenever one reaches {@code
  * volumeBytesMax}. Not thread-safe.
  */
-public record BundleFiles(
-    BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
+public final class BundleFiles {
   /** The folder in which inboxes exchange files. */
   public static final String FOLDER = MediumFinder.FOLDER;
 
@@ -27,6 +26,19 @@ public record BundleFiles(
 
   /** Minimum volume size; the file's trailer must fit. */
   public static final long VOLUME_BYTES_MIN = 1L << 20;
+
+  private final BundleAuthor maker;
+  private final LedgerSource stock;
+  private final long volumeBytesMax;
+  private final Progress progress;
+
+  public BundleFiles(
+      BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
+    this.maker = maker;
+    this.stock = stock;
+    this.volumeBytesMax = volumeBytesMax;
+    this.progress = progress;
+  }
 
   /** The files that were written, all of them safely on the medium. */
   public record Written(List<Path> files, long entries, long bytes) {}

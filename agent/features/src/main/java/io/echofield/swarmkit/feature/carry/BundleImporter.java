@@ -36,8 +36,18 @@ import java.util.concurrent.atomic.AtomicLong;
  * look-up, so a repeated import resumes where it stopped. {@code link} is the link of the medium
  * that holds the files, if any. Not thread-safe.
  */
-public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress progress) {
+public final class BundleImporter {
   private static final int BUFFER_BYTES = 1 << 16;
+
+  private final AgentCalls node;
+  private final Optional<LinkName> link;
+  private final Progress progress;
+
+  public BundleImporter(AgentCalls node, Optional<LinkName> link, Progress progress) {
+    this.node = node;
+    this.link = link;
+    this.progress = progress;
+  }
 
   /**
    * A bundle file whose header is valid.

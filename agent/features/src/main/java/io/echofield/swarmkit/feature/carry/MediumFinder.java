@@ -14,12 +14,20 @@ import java.util.Optional;
  * Finds removable media at a path. A mount point without a mounted medium is a folder of another
  * disk, which must not be mistaken for the medium.
  */
-record MediumFinder(Path place, Path proc) {
+final class MediumFinder {
   /** The folder of the swarm's files on a medium. */
   static final String FOLDER = "echofield";
 
   /** Maximum number of media used under one path. */
   static final int MEDIA_MAX = 16;
+
+  private final Path place;
+  private final Path proc;
+
+  MediumFinder(Path place, Path proc) {
+    this.place = place;
+    this.proc = proc;
+  }
 
   /**
    * A mounted medium.

@@ -10,7 +10,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads the ledger of a running node page by page, between its other work. */
-record RunningLedgerSource(NodeDriver driver) implements LedgerSource {
+final class RunningLedgerSource implements LedgerSource {
+  private final NodeDriver driver;
+
+  RunningLedgerSource(NodeDriver driver) {
+    this.driver = driver;
+  }
 
   @Override
   public List<LogState> logs() throws IOException {

@@ -17,7 +17,16 @@ import java.util.List;
 import java.util.Map;
 
 /** Handles the API calls for removable media and for an immediate sync. */
-record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
+final class SyncCalls {
+  private final FeatureContext node;
+  private final InboxStore store;
+  private final Inboxes inboxes;
+
+  SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
+    this.node = node;
+    this.store = store;
+    this.inboxes = inboxes;
+  }
 
   /**
    * Stores a folder where USB drives are mounted, and watches it from now on. A folder that is

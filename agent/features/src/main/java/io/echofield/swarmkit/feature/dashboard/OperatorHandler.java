@@ -15,13 +15,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles {@code POST /act/CALL}: logs browsers in and out, and makes their calls. */
-record OperatorHandler(BrowserLogins logins, Supplier<ReaderKey> key, OperatorRequests calls) {
+final class OperatorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(OperatorHandler.class);
 
   static final String PATH = "/act/";
 
   private static final int BODY_BYTES_MAX = 65_536;
   private static final String LOG_IN = "echofield open --operator";
+
+  private final BrowserLogins logins;
+  private final Supplier<ReaderKey> key;
+  private final OperatorRequests calls;
+
+  OperatorHandler(BrowserLogins logins, Supplier<ReaderKey> key, OperatorRequests calls) {
+    this.logins = logins;
+    this.key = key;
+    this.calls = calls;
+  }
 
   Optional<BrowserLogins.Login> loginOf(HttpExchange exchange) {
     return BrowserSecrets.sent(exchange).flatMap(logins::of);

@@ -16,8 +16,19 @@ import java.util.Set;
  * Checks a new roll (a task run in batches) against this node's unfinished rolls with the same
  * action and parameters. Must not be called on the driver thread.
  */
-record EarlierRolls(
-    FeatureContext context, NodeClient client, GroupHooks hooks, GroupRunner runner) {
+final class EarlierRolls {
+  private final FeatureContext context;
+  private final NodeClient client;
+  private final GroupHooks hooks;
+  private final GroupRunner runner;
+
+  EarlierRolls(FeatureContext context, NodeClient client, GroupHooks hooks, GroupRunner runner) {
+    this.context = context;
+    this.client = client;
+    this.hooks = hooks;
+    this.runner = runner;
+  }
+
   /**
    * Returns the rolls that the new plan replaces: those waiting only for absent machines that the
    * plan also covers. Otherwise nightly rolls would pile up while a machine is away.

@@ -17,7 +17,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Writes the entries of groups. Must not be called on the driver thread. */
-record GroupWriter(NodeClient client) {
+final class GroupWriter {
+  private final NodeClient client;
+
+  GroupWriter(NodeClient client) {
+    this.client = client;
+  }
 
   void note(GroupReader group, GroupNote note) {
     client.write(new Command.AddNote(group.key(), note.text()));

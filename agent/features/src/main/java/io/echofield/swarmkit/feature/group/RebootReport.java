@@ -31,11 +31,17 @@ import java.util.Optional;
  * Confirms in a reboot task that this machine is back, if the task requests it. A file records the
  * attempt and the boot in which it ran, so a restart of the agent alone reports nothing.
  */
-record RebootReport(FeatureContext context) implements ExecutionHook {
+final class RebootReport implements ExecutionHook {
   /** Begins the note of a machine that is back. Released nodes compare it. */
   private static final String BACK = "back after the reboot, attempt ";
 
   private static final int FILE_BYTES_MAX = 256;
+
+  private final FeatureContext context;
+
+  RebootReport(FeatureContext context) {
+    this.context = context;
+  }
 
   static boolean isWanted(ActionName action, Map<String, String> parameters) {
     return action.text().equals(Orders.REBOOT) && isWanted(parameters);

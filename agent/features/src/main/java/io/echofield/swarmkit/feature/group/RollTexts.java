@@ -24,7 +24,14 @@ import java.util.stream.Stream;
  * operator has accepted since. The leader checks before each batch. Each machine checks again
  * before it runs its task, which may have waited. Must not be called on the driver thread.
  */
-record RollTexts(FeatureContext context, ScriptTexts scripts) implements ExecutionHook {
+final class RollTexts implements ExecutionHook {
+  private final FeatureContext context;
+  private final ScriptTexts scripts;
+
+  RollTexts(FeatureContext context, ScriptTexts scripts) {
+    this.context = context;
+    this.scripts = scripts;
+  }
 
   /** Returns why the next batch must not begin; empty if it may. */
   Optional<String> untried(GroupReader group, List<GroupMember> next) {

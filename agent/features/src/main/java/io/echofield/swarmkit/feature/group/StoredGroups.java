@@ -12,7 +12,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the groups of the ledger and of the archive for retention. */
-record StoredGroups(FeatureContext node) implements Groups {
+final class StoredGroups implements Groups {
+  private final FeatureContext node;
+
+  StoredGroups(FeatureContext node) {
+    this.node = node;
+  }
+
   @Override
   public List<List<TaskKey>> all() {
     return readers(node.client()).map(GroupReader::tasks).toList();

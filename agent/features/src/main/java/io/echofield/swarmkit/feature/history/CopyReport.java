@@ -13,12 +13,22 @@ import java.util.concurrent.TimeUnit;
  * Describes when a peer was away, and which parts of its history this node lacks. {@code name} is
  * the peer's name, and {@code command} is the command that fetches the period over a metered link.
  */
-public record CopyReport(HistoryCopy copy, String name, String command) {
+public final class CopyReport {
   /** Transfer size of one day of summaries with about 30 readings; see HistorySliceTest. */
   static final long DAY_BYTES = 37_000;
 
   /** Minimum length of a gap that is reported. The latest minute is nearly always missing. */
   private static final long MISSING_MILLIS_MIN = TimeUnit.MINUTES.toMillis(1);
+
+  private final HistoryCopy copy;
+  private final String name;
+  private final String command;
+
+  public CopyReport(HistoryCopy copy, String name, String command) {
+    this.copy = copy;
+    this.name = name;
+    this.command = command;
+  }
 
   /**
    * Adds to a document whether anything of a period is {@code known}, and the lists {@code away}

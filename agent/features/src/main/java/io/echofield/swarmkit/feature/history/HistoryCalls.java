@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 
 /** Answers calls about the past health of this node and of others. */
-record HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange exchange) {
+final class HistoryCalls {
   private static final long YEAR_SECONDS = TimeUnit.DAYS.toSeconds(366);
   private static final int POINTS_MAX = 1_000;
 
@@ -31,6 +31,16 @@ record HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange 
    * busy.
    */
   private static final long GAP_MILLIS_MIN = TimeUnit.MINUTES.toMillis(3);
+
+  private final FeatureContext node;
+  private final HealthHistory history;
+  private final HistoryExchange exchange;
+
+  HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange exchange) {
+    this.node = node;
+    this.history = history;
+    this.exchange = exchange;
+  }
 
   /**
    * Handles {@code health.history}. {@code paid} allows fetching a peer's history over metered

@@ -16,8 +16,20 @@ import java.util.TreeSet;
  * current problems are ongoing. A gap between cycles longer than {@code gapMillis} is reported as
  * an absence.
  */
-public record HistoryReport(SampleStore history, boolean live, long nowMillis, long gapMillis) {
+public final class HistoryReport {
   private static final int PERIODS_MAX = 200;
+
+  private final SampleStore history;
+  private final boolean live;
+  private final long nowMillis;
+  private final long gapMillis;
+
+  public HistoryReport(SampleStore history, boolean live, long nowMillis, long gapMillis) {
+    this.history = history;
+    this.live = live;
+    this.nowMillis = nowMillis;
+    this.gapMillis = gapMillis;
+  }
 
   /** Adds the problems within a period to a document, newest first. */
   public void periods(long spanMillis, Map<String, Object> document) throws IOException {

@@ -12,12 +12,28 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** Fetches a peer's health history for a user. */
-record PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean heard) {
+final class PeerHistoryView {
   /**
    * Minimum wait, so that even a caller that does not want to wait learns that there is no route to
    * the peer.
    */
   private static final long WAIT_MILLIS_MIN = 200;
+
+  private final HistoryExchange exchange;
+  private final Author author;
+  private final String name;
+  private final boolean heard;
+
+  PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean heard) {
+    this.exchange = exchange;
+    this.author = author;
+    this.name = name;
+    this.heard = heard;
+  }
+
+  String name() {
+    return name;
+  }
 
   /**
    * Finds a node by its name or key; empty if that is this node, or none is named.

@@ -8,7 +8,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Runs jobs, and also adds each finished health cycle to the history. */
-public record RecordedJobs(Jobs jobs, HealthHistory history) implements Jobs {
+public final class RecordedJobs implements Jobs {
+  private final Jobs jobs;
+  private final HealthHistory history;
+
+  public RecordedJobs(Jobs jobs, HealthHistory history) {
+    this.jobs = jobs;
+    this.history = history;
+  }
+
   @Override
   public void start(Job job, Consumer<Function<Now, Event>> ended) {
     jobs.start(job, event -> ended.accept(now -> recorded(event.apply(now))));

@@ -15,8 +15,16 @@ import java.util.TreeMap;
  * trigger no rule or alert, and the reading {@code NAME_pause} tells all nodes why. An empty name
  * stands for the whole node.
  */
-record PausableCheck(Optional<String> name, HealthCheck check, Pauses pauses)
-    implements HealthCheck {
+final class PausableCheck implements HealthCheck {
+  private final Optional<String> name;
+  private final HealthCheck check;
+  private final Pauses pauses;
+
+  PausableCheck(Optional<String> name, HealthCheck check, Pauses pauses) {
+    this.name = name;
+    this.check = check;
+    this.pauses = pauses;
+  }
 
   /** Returns a check that only reports whether the whole node is paused. */
   static HealthCheck ofNode(Pauses pauses) {

@@ -27,7 +27,16 @@ import java.util.TreeSet;
 /**
  * Pauses and resumes the actions of this node, of other machines, or of all members of its swarm.
  */
-record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
+final class PauseCalls {
+  private final FeatureContext node;
+  private final PauseTargets targets;
+  private final Pauses pauses;
+
+  PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
+    this.node = node;
+    this.targets = targets;
+    this.pauses = pauses;
+  }
 
   /**
    * Pauses or resumes the swarm by a signed roster entry, which reaches all members over any link.

@@ -5,7 +5,13 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import java.util.Optional;
 
 /** Keeps paused checks from running, and actions from starting while the node is paused. */
-public record PauseHook(Pauses pauses) implements ExecutionHook {
+public final class PauseHook implements ExecutionHook {
+  private final Pauses pauses;
+
+  public PauseHook(Pauses pauses) {
+    this.pauses = pauses;
+  }
+
   @Override
   public HealthCheck check(String name, HealthCheck check) {
     return new PausableCheck(Optional.of(name), check, pauses);

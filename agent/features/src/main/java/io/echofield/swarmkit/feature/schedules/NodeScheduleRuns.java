@@ -22,9 +22,17 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 
 /** Runs schedules through the node's core, which applies the same rules to them as to tasks. */
-record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements ScheduleRuns {
+final class NodeScheduleRuns implements ScheduleRuns {
   private static final List<String> RESTARTS =
       List.of(RestartHandler.NAME, PowerHandler.REBOOT, PowerHandler.POWEROFF);
+
+  private final FeatureContext node;
+  private final ScheduleSource source;
+
+  NodeScheduleRuns(FeatureContext node, ScheduleSource source) {
+    this.node = node;
+    this.source = source;
+  }
 
   @Override
   public Boot currentBoot() {

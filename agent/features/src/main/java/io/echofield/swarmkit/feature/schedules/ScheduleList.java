@@ -25,11 +25,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Handles {@value #CALL}: this machine's schedules, and those in the health reports of others. */
-record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
+final class ScheduleList {
   static final String CALL = "schedule.list";
 
   /** A reading that every node with a link reports. If it is missing, the report was truncated. */
   private static final String LINKS = "links";
+
+  private final FeatureContext node;
+  private final List<ScheduleStatus> own;
+
+  ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
+    this.node = node;
+    this.own = own;
+  }
 
   /** Lists the schedules of all machines, or only of the one whose name or key is {@code only}. */
   Map<String, Object> of(Optional<String> only) {

@@ -16,7 +16,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds in this node's ledger which text of a shared script other machines get. */
-record NewestScripts(FeatureContext context) implements ScriptTexts {
+final class NewestScripts implements ScriptTexts {
+  private final FeatureContext context;
+
+  NewestScripts(FeatureContext context) {
+    this.context = context;
+  }
+
   @Override
   public Map<Author, Set<String>> of(ActionName script, List<Author> machines) {
     NodeClient client = context.client();

@@ -9,7 +9,21 @@ import java.nio.file.Files;
 import java.util.Optional;
 
 /** Determines where the receiving node stores each kind of transfer. Not thread-safe. */
-record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
+final class Destinations {
+  private final AcceptedFolders folders;
+  private final Spool spool;
+  private final OutputTexts texts;
+
+  Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
+    this.folders = folders;
+    this.spool = spool;
+    this.texts = texts;
+  }
+
+  Spool spool() {
+    return spool;
+  }
+
   /** Returns where a put would store its file now. */
   String pathOf(Transfer put) {
     String path = put.text(Transfer.PATH);

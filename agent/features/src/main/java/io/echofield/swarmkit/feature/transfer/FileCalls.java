@@ -38,9 +38,17 @@ import java.util.stream.Stream;
  * Handles the API calls with which commands upload files and read fetched ones. The agent never
  * opens a caller's path, because the two may have different permissions.
  */
-record FileCalls(FeatureContext node, TransferParts parts) {
+final class FileCalls {
   private static final int READ_BYTES = 512 * 1_024;
   private static final int ID_DIGITS = 32;
+
+  private final FeatureContext node;
+  private final TransferParts parts;
+
+  FileCalls(FeatureContext node, TransferParts parts) {
+    this.node = node;
+    this.parts = parts;
+  }
 
   FileUpload upload(Arguments arguments) throws IOException {
     if (!arguments.text("id").matches("[0-9a-f-]{8,36}")) {

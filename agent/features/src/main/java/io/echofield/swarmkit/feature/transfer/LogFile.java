@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** Reads the last lines of a log file that the owner has named. */
-record LogFile(AcceptedFolders folders) {
+final class LogFile {
   static final String CUT = "[... older lines are left out: a log has at most 1 MB ...]\n";
 
   private static final int BYTES_MAX = Program.LONG_OUTPUT_BYTES_MAX;
@@ -30,6 +30,12 @@ record LogFile(AcceptedFolders folders) {
    * .gz}.
    */
   private static final String ROTATED = "(\\.[01]|-[0-9][0-9-]{7,18})(\\.gz)?";
+
+  private final AcceptedFolders folders;
+
+  LogFile(AcceptedFolders folders) {
+    this.folders = folders;
+  }
 
   /**
    * Returns the last lines of a log. If the file has too few, lines of the latest rotated file are

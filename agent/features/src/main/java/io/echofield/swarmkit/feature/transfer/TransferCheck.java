@@ -21,7 +21,15 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Handles {@code file.check}: what people should know before they add a transfer. */
-record TransferCheck(FeatureContext node, TransferParts parts) {
+final class TransferCheck {
+  private final FeatureContext node;
+  private final TransferParts parts;
+
+  TransferCheck(FeatureContext node, TransferParts parts) {
+    this.node = node;
+    this.parts = parts;
+  }
+
   FileCheck answer(Arguments arguments) {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(

@@ -20,9 +20,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Describes transfers and their progress. */
-record TransferList(FeatureContext node, TransferParts parts) {
+final class TransferList {
   /** Maximum number of tasks listed per kind: open ones first, then the newest. */
   private static final int TASKS_MAX = 250;
+
+  private final FeatureContext node;
+  private final TransferParts parts;
+
+  TransferList(FeatureContext node, TransferParts parts) {
+    this.node = node;
+    this.parts = parts;
+  }
 
   /** Returns the transfers, the newest first. */
   List<TransferRow> all() {

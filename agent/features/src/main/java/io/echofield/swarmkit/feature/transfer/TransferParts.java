@@ -13,17 +13,73 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Creates and connects the components of the transfer feature. */
-record TransferParts(
-    AcceptedFolders folders,
-    Spool spool,
-    OutputTexts texts,
-    ProgressBoard board,
-    TransferRouter router,
-    Sender sender,
-    TransferRunner runner,
-    LiveSender liveSender,
-    LiveWatches watches,
-    PieceExchange pieces) {
+final class TransferParts {
+  private final AcceptedFolders folders;
+  private final Spool spool;
+  private final OutputTexts texts;
+  private final ProgressBoard board;
+  private final TransferRouter router;
+  private final Sender sender;
+  private final TransferRunner runner;
+  private final LiveSender liveSender;
+  private final LiveWatches watches;
+  private final PieceExchange pieces;
+
+  TransferParts(
+      AcceptedFolders folders,
+      Spool spool,
+      OutputTexts texts,
+      ProgressBoard board,
+      TransferRouter router,
+      Sender sender,
+      TransferRunner runner,
+      LiveSender liveSender,
+      LiveWatches watches,
+      PieceExchange pieces) {
+    this.folders = folders;
+    this.spool = spool;
+    this.texts = texts;
+    this.board = board;
+    this.router = router;
+    this.sender = sender;
+    this.runner = runner;
+    this.liveSender = liveSender;
+    this.watches = watches;
+    this.pieces = pieces;
+  }
+
+  AcceptedFolders folders() {
+    return folders;
+  }
+
+  Spool spool() {
+    return spool;
+  }
+
+  OutputTexts texts() {
+    return texts;
+  }
+
+  ProgressBoard board() {
+    return board;
+  }
+
+  TransferRouter router() {
+    return router;
+  }
+
+  TransferRunner runner() {
+    return runner;
+  }
+
+  LiveWatches watches() {
+    return watches;
+  }
+
+  PieceExchange pieces() {
+    return pieces;
+  }
+
   static TransferParts of(
       FeatureContext node,
       TransferWire wire,
