@@ -15,7 +15,14 @@ import java.util.SortedMap;
  * gives 1 (degraded), and 2 gives 0 (critical). Any other exit code fails the check. Performance
  * data becomes readings named {@code NAME_LABEL}.
  */
-record PluginCheck(String name, List<String> command) implements DetailedCheck {
+final class PluginCheck implements DetailedCheck {
+  private final String name;
+  private final List<String> command;
+
+  PluginCheck(String name, List<String> command) {
+    this.name = name;
+    this.command = command;
+  }
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {

@@ -14,9 +14,17 @@ import java.util.function.Function;
 /**
  * Sends alerts to a server. If the address is stored in a file, it is read again for each alert.
  */
-record AddressSender(
-    Destination destination, Function<Address, DeliveryService> services, ClientProxies proxies)
-    implements AlertSender {
+final class AddressSender implements AlertSender {
+  private final Destination destination;
+  private final Function<Address, DeliveryService> services;
+  private final ClientProxies proxies;
+
+  AddressSender(
+      Destination destination, Function<Address, DeliveryService> services, ClientProxies proxies) {
+    this.destination = destination;
+    this.services = services;
+    this.proxies = proxies;
+  }
 
   @Override
   public String name() {

@@ -70,7 +70,13 @@ public final class HostSenders implements AlertSenders {
   }
 
   /** Sanitises the strings of every alert before passing it to the delegate. */
-  private record CleaningSender(AlertSender sender) implements AlertSender {
+  private static final class CleaningSender implements AlertSender {
+    private final AlertSender sender;
+
+    CleaningSender(AlertSender sender) {
+      this.sender = sender;
+    }
+
     @Override
     public String name() {
       return sender.name();

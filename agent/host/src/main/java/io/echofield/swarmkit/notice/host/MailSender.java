@@ -25,12 +25,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/**
- * Submits mails to a mail server.
- *
- * @param receiver the only recipient, or empty for all recipients in the address
- */
-record MailSender(Tls tls, String receiver) implements DeliveryService {
+/** Submits mails to a mail server. */
+final class MailSender implements DeliveryService {
   private static final int WORDS_CHARACTERS_MAX = 240;
 
   /** Matches a reply that rejects the HELO name. Postfix and others send it only after RCPT. */
@@ -40,6 +36,19 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
   /** Matches a line break in an SMTP reply, with the status codes that each line repeats. */
   private static final Pattern NEXT_LINE =
       Pattern.compile("\\R[0-9]{3}[ -]([245]\\.[0-9]+\\.[0-9]+ )?");
+
+  private final Tls tls;
+  private final String receiver;
+
+  /**
+   * Creates an instance.
+   *
+   * @param receiver the only recipient, or empty for all recipients in the address
+   */
+  MailSender(Tls tls, String receiver) {
+    this.tls = tls;
+    this.receiver = receiver;
+  }
 
   /** How one connection ended. */
   private record Attempt(SmtpDialogue dialogue, Optional<MessagingException> failure) {}

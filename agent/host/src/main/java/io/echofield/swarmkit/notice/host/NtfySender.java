@@ -12,13 +12,19 @@ import java.util.TreeMap;
  * Publishes alerts to ntfy as JSON, which supports all characters; headers would need an encoding.
  * Source: docs.ntfy.sh/publish, "Publish as JSON".
  */
-record NtfySender(WebClient web) implements DeliveryService {
+final class NtfySender implements DeliveryService {
   /**
    * Priority of urgent alerts. At 4 and above, phones show the notification on top of other apps.
    */
   private static final int URGENT = 4;
 
   private static final int USUAL = 3;
+
+  private final WebClient web;
+
+  NtfySender(WebClient web) {
+    this.web = web;
+  }
 
   @Override
   public String send(Address to, Alert alert) throws DeliveryException {

@@ -10,18 +10,33 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * Runs a program that reads the alert from its standard input.
- *
- * @param input formats an alert for the program's standard input
- */
-record ProgramSender(String name, String command, Function<Alert, String> input)
-    implements AlertSender {
+/** Runs a program that reads the alert from its standard input. */
+final class ProgramSender implements AlertSender {
   /**
    * Maximum run time of the program. A mailer may wait this long for its server. Source: RFC 5321,
    * 4.5.3.2.6.
    */
   private static final long RUN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+
+  private final String name;
+  private final String command;
+  private final Function<Alert, String> input;
+
+  /**
+   * Creates an instance.
+   *
+   * @param input formats an alert for the program's standard input
+   */
+  ProgramSender(String name, String command, Function<Alert, String> input) {
+    this.name = name;
+    this.command = command;
+    this.input = input;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
 
   @Override
   public String send(Alert alert, long deadlineNanos) throws DeliveryException {

@@ -10,7 +10,12 @@ import java.util.Map;
  * Sends alerts through a Telegram bot. Without a {@code parse_mode} Telegram shows the text as it
  * is.
  */
-record TelegramSender(WebClient web) implements DeliveryService {
+final class TelegramSender implements DeliveryService {
+  private final WebClient web;
+
+  TelegramSender(WebClient web) {
+    this.web = web;
+  }
 
   @Override
   public String send(Address to, Alert alert) throws DeliveryException {

@@ -11,13 +11,22 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Sends alerts to a webhook, in the format that its template defines.
- *
- * @param form supplies the HTTP method, headers and template
- */
-record WebhookSender(WebClient web, Destination form) implements DeliveryService {
+/** Sends alerts to a webhook, in the format that its template defines. */
+final class WebhookSender implements DeliveryService {
   private static final String TYPE = "Content-Type";
+
+  private final WebClient web;
+  private final Destination form;
+
+  /**
+   * Creates an instance.
+   *
+   * @param form supplies the HTTP method, headers and template
+   */
+  WebhookSender(WebClient web, Destination form) {
+    this.web = web;
+    this.form = form;
+  }
 
   @Override
   public String send(Address to, Alert alert) throws DeliveryException {

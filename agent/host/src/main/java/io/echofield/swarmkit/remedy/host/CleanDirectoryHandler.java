@@ -41,13 +41,8 @@ import java.util.SortedMap;
  * <p>It fails if no file was old enough or no space became free, and names the cause of the full
  * disk. That tells a rule that cleaning does not help. In the node's own {@code tmp}, nothing to
  * delete is a success.
- *
- * @param dataFolder the node's data folder, never cleaned except for its {@code tmp}
- * @param home the home folder of the node's user, never cleaned
- * @param mounts detects folders whose disk is no longer mounted
  */
-public record CleanDirectoryHandler(Path dataFolder, Path home, InstantSource clock, Mounts mounts)
-    implements RemediationHandler {
+public final class CleanDirectoryHandler implements RemediationHandler {
   public static final String NAME = "clean-directory";
 
   /** Maximum number of files deleted in one run. The result reports if more remain. */
@@ -60,6 +55,25 @@ public record CleanDirectoryHandler(Path dataFolder, Path home, InstantSource cl
 
   /** Budget of file accesses for deleting files in order of age. */
   private static final int ORDER_LOOKS = 100_000;
+
+  private final Path dataFolder;
+  private final Path home;
+  private final InstantSource clock;
+  private final Mounts mounts;
+
+  /**
+   * Creates an instance.
+   *
+   * @param dataFolder the node's data folder, never cleaned except for its {@code tmp}
+   * @param home the home folder of the node's user, never cleaned
+   * @param mounts detects folders whose disk is no longer mounted
+   */
+  public CleanDirectoryHandler(Path dataFolder, Path home, InstantSource clock, Mounts mounts) {
+    this.dataFolder = dataFolder;
+    this.home = home;
+    this.clock = clock;
+    this.mounts = mounts;
+  }
 
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)

@@ -29,12 +29,8 @@ import java.util.stream.Collectors;
  *
  * <p>Leaves out everything that may be secret: configuration, keys, environment and command lines.
  * Keeps the newest {@value #FILES_MAX} files.
- *
- * @param written receives each new report
  */
-public record CollectDiagnosticsHandler(
-    Path dataFolder, InstantSource clock, Supplier<String> nodeSummary, Consumer<Path> written)
-    implements RemediationHandler {
+public final class CollectDiagnosticsHandler implements RemediationHandler {
   public static final String NAME = "collect-diagnostics";
   public static final String FOLDER = "diagnostics";
 
@@ -49,6 +45,24 @@ public record CollectDiagnosticsHandler(
   private static final long MEGABYTE = 1_000_000;
   private static final int BUSIEST_MAX = 8;
   private static final int MOUNTS_MAX = 100;
+
+  private final Path dataFolder;
+  private final InstantSource clock;
+  private final Supplier<String> nodeSummary;
+  private final Consumer<Path> written;
+
+  /**
+   * Creates an instance.
+   *
+   * @param written receives each new report
+   */
+  public CollectDiagnosticsHandler(
+      Path dataFolder, InstantSource clock, Supplier<String> nodeSummary, Consumer<Path> written) {
+    this.dataFolder = dataFolder;
+    this.clock = clock;
+    this.nodeSummary = nodeSummary;
+    this.written = written;
+  }
 
   /**
    * Creates a handler without a report listener. {@code nodeSummary} describes the node's state in

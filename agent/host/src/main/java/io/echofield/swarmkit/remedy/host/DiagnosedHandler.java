@@ -8,11 +8,20 @@ import java.util.TreeMap;
 /**
  * Records the state of the machine before another handler acts, because a restart removes the
  * traces of the cause.
- *
- * @param diagnostics called without parameters; the action continues if it fails
  */
-public record DiagnosedHandler(RemediationHandler handler, RemediationHandler diagnostics)
-    implements RemediationHandler {
+public final class DiagnosedHandler implements RemediationHandler {
+  private final RemediationHandler handler;
+  private final RemediationHandler diagnostics;
+
+  /**
+   * Creates an instance.
+   *
+   * @param diagnostics called without parameters; the action continues if it fails
+   */
+  public DiagnosedHandler(RemediationHandler handler, RemediationHandler diagnostics) {
+    this.handler = handler;
+    this.diagnostics = diagnostics;
+  }
 
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)

@@ -23,11 +23,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Finds out why a disk is still full after one of its folders was cleaned. */
-record FullDiskDiagnosis(Path folder, long deadlineNanos) {
+final class FullDiskDiagnosis {
   private static final long LOOK_MILLIS = 2_000;
   private static final long DAY_SECONDS = TimeUnit.DAYS.toSeconds(1);
   private static final int FILES_MAX = 20_000;
   private static final int DEPTH_MAX = 8;
+
+  private final Path folder;
+  private final long deadlineNanos;
+
+  FullDiskDiagnosis(Path folder, long deadlineNanos) {
+    this.folder = folder;
+    this.deadlineNanos = deadlineNanos;
+  }
 
   /** A process that keeps deleted files open. */
   record Holder(long bytes, long pid, String process) {

@@ -28,9 +28,7 @@ import org.slf4j.LoggerFactory;
  * topic ({@code topic}) and to a program like sendmail ({@code mail}). Alerts that cannot be
  * delivered now are queued.
  */
-public record NotifyHandler(
-    Path dataFolder, InstantSource clock, String node, AlertSink desk, String action)
-    implements RemediationHandler {
+public final class NotifyHandler implements RemediationHandler {
   public static final String NAME = "notify";
   public static final String FILE = "notifications.log";
 
@@ -43,6 +41,21 @@ public record NotifyHandler(
   private static final Logger LOG = LoggerFactory.getLogger(NotifyHandler.class);
   private static final int TEXT_BYTES_MAX = 512;
   private static final List<String> WAYS = List.of("webhook", "topic", "mail");
+
+  private final Path dataFolder;
+  private final InstantSource clock;
+  private final String node;
+  private final AlertSink desk;
+  private final String action;
+
+  public NotifyHandler(
+      Path dataFolder, InstantSource clock, String node, AlertSink desk, String action) {
+    this.dataFolder = dataFolder;
+    this.clock = clock;
+    this.node = node;
+    this.desk = desk;
+    this.action = action;
+  }
 
   /**
    * @param node the name of this node, which identifies the alert's origin

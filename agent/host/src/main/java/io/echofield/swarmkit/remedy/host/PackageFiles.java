@@ -18,8 +18,14 @@ import java.util.Map;
  * <p>On other systems it finds none. There, {@link ProtectedData} still protects the package
  * database, and {@link CleanableFolder} the folders in which packages keep their programs.
  */
-record PackageFiles(Path lists) {
+final class PackageFiles {
   private static final String ENDING = ".list";
+
+  private final Path lists;
+
+  PackageFiles(Path lists) {
+    this.lists = lists;
+  }
 
   /** Uses the packages of this machine. */
   PackageFiles() {

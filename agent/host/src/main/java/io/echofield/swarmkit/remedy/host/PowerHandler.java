@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Reboots or powers off the machine, with the first standard program that exists, or with the one
  * in the {@code program} parameter.
  */
-public record PowerHandler(Path root, String word) implements RemediationHandler {
+public final class PowerHandler implements RemediationHandler {
   public static final String REBOOT = "reboot";
   public static final String POWEROFF = "poweroff";
 
@@ -24,6 +24,14 @@ public record PowerHandler(Path root, String word) implements RemediationHandler
    * failure.
    */
   private static final long SYNC_SECONDS_MAX = 10;
+
+  private final Path root;
+  private final String word;
+
+  public PowerHandler(Path root, String word) {
+    this.root = root;
+    this.word = word;
+  }
 
   /**
    * Returns a handler that reboots.

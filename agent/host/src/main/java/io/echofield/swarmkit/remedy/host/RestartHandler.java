@@ -13,9 +13,18 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** Restarts a service or a network interface of this machine (parameter "service"). */
-public record RestartHandler(Services services, Interfaces interfaces, Consumer<String> before)
-    implements RemediationHandler {
+public final class RestartHandler implements RemediationHandler {
   public static final String NAME = "restart";
+
+  private final Services services;
+  private final Interfaces interfaces;
+  private final Consumer<String> before;
+
+  public RestartHandler(Services services, Interfaces interfaces, Consumer<String> before) {
+    this.services = services;
+    this.interfaces = interfaces;
+    this.before = before;
+  }
 
   public RestartHandler(Services services, Interfaces interfaces) {
     this(services, interfaces, name -> {});
