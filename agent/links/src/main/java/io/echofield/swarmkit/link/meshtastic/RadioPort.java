@@ -10,15 +10,50 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.UnknownHostException;
 
-/**
- * An open connection to a radio.
- *
- * @param name the device path or network address
- * @param option the option that selects this radio in the {@code meshtastic} command
- * @param closing closes the connection, which also aborts a blocked read or write
- */
-record RadioPort(String name, String option, InputStream in, OutputStream out, Closeable closing) {
+/** An open connection to a radio. */
+final class RadioPort {
   private static final int CONNECT_MILLIS = 5_000;
+
+  private final String name;
+  private final String option;
+  private final InputStream in;
+  private final OutputStream out;
+  private final Closeable closing;
+
+  /**
+   * Creates an instance.
+   *
+   * @param name the device path or network address
+   * @param option the option that selects this radio in the {@code meshtastic} command
+   * @param closing closes the connection, which also aborts a blocked read or write
+   */
+  RadioPort(String name, String option, InputStream in, OutputStream out, Closeable closing) {
+    this.name = name;
+    this.option = option;
+    this.in = in;
+    this.out = out;
+    this.closing = closing;
+  }
+
+  String name() {
+    return name;
+  }
+
+  String option() {
+    return option;
+  }
+
+  InputStream in() {
+    return in;
+  }
+
+  OutputStream out() {
+    return out;
+  }
+
+  Closeable closing() {
+    return closing;
+  }
 
   static RadioPort open(RadioAddress address) throws IOException, InterruptedException {
     if (address instanceof RadioAddress.Network network) {

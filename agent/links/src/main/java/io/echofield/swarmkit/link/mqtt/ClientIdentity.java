@@ -5,8 +5,15 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Account;
 import java.util.Optional;
 
 /** Client ID and account of a connection that is not a link, so it has no will. */
-record ClientIdentity(MqttLinkSettings settings, String clientId)
-    implements ConnectNegotiator.Guest {
+final class ClientIdentity implements ConnectNegotiator.Guest {
+  private final MqttLinkSettings settings;
+  private final String clientId;
+
+  ClientIdentity(MqttLinkSettings settings, String clientId) {
+    this.settings = settings;
+    this.clientId = clientId;
+  }
+
   @Override
   public Hello hello(DisabledFeatures made, boolean slowLine) {
     return new Hello(

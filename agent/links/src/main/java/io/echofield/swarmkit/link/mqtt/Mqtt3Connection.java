@@ -187,7 +187,13 @@ final class Mqtt3Connection implements BrokerConnection {
     }
   }
 
-  private record Ack(IntConsumer answer) implements IMqttActionListener {
+  private static final class Ack implements IMqttActionListener {
+    private final IntConsumer answer;
+
+    Ack(IntConsumer answer) {
+      this.answer = answer;
+    }
+
     @Override
     public void onSuccess(IMqttToken token) {
       int[] codes = token.getGrantedQos(); // The array is empty for a publish.
@@ -201,7 +207,15 @@ final class Mqtt3Connection implements BrokerConnection {
   }
 
   /** Forwards Paho's events to the listener, and does nothing else (rule 6). */
-  private record Callback(Listener listener, DialledSocket socket) implements MqttCallback {
+  private static final class Callback implements MqttCallback {
+    private final Listener listener;
+    private final DialledSocket socket;
+
+    Callback(Listener listener, DialledSocket socket) {
+      this.listener = listener;
+      this.socket = socket;
+    }
+
     @Override
     public void connectionLost(Throwable cause) {
       boolean known = cause instanceof MqttException;

@@ -270,7 +270,13 @@ final class Mqtt5Connection implements BrokerConnection {
    * Forwards the reason code of an acknowledgement. Rule 5: Paho reports a denied publish as a
    * success; only the reason code shows it.
    */
-  private record Ack(IntConsumer answer) implements MqttActionListener {
+  private static final class Ack implements MqttActionListener {
+    private final IntConsumer answer;
+
+    Ack(IntConsumer answer) {
+      this.answer = answer;
+    }
+
     @Override
     public void onSuccess(IMqttToken token) {
       int[] codes = token.getReasonCodes();
@@ -284,7 +290,15 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   /** Forwards Paho's events to the listener, and does nothing else (rule 6). */
-  private record Callback(Listener listener, DialledSocket socket) implements MqttCallback {
+  private static final class Callback implements MqttCallback {
+    private final Listener listener;
+    private final DialledSocket socket;
+
+    Callback(Listener listener, DialledSocket socket) {
+      this.listener = listener;
+      this.socket = socket;
+    }
+
     @Override
     public void messageArrived(String topic, MqttMessage message) {
       listener.arrived(topic, socket.restore(message.getPayload()), message.isRetained());

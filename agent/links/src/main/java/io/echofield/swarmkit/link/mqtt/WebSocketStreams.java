@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * that the link has connected, so addresses, TLS, time limits and packet sizes stay under the
  * link's control. It does not buffer frames: their content is read from the socket as it arrives.
  */
-record WebSocketStreams(InputStream input, OutputStream output) {
+final class WebSocketStreams {
   /** Maximum size of the server's handshake response. */
   private static final int ANSWER_BYTES_MAX = 8_192;
 
@@ -41,6 +41,22 @@ record WebSocketStreams(InputStream input, OutputStream output) {
   private static final int PING = 9;
   private static final int PONG = 10;
   private static final int CONTROL_BYTES_MAX = 125;
+
+  private final InputStream input;
+  private final OutputStream output;
+
+  WebSocketStreams(InputStream input, OutputStream output) {
+    this.input = input;
+    this.output = output;
+  }
+
+  InputStream input() {
+    return input;
+  }
+
+  OutputStream output() {
+    return output;
+  }
 
   /**
    * What to request from the server.
