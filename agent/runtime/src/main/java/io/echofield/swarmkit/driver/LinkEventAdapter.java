@@ -18,18 +18,31 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/**
- * Turns the events of a link into items of the inbox. Thread-safe.
- *
- * @param linksUp the links that are up; confined to the driver thread
- */
-record LinkEventAdapter(
-    Link link,
-    Inbox inbox,
-    Enrolment enrolment,
-    SortedMap<LinkName, LinkLimits> linksUp,
-    FrameInterceptor interceptor)
-    implements LinkEvents {
+/** Turns the events of a link into items of the inbox. Thread-safe. */
+final class LinkEventAdapter implements LinkEvents {
+  private final Link link;
+  private final Inbox inbox;
+  private final Enrolment enrolment;
+  private final SortedMap<LinkName, LinkLimits> linksUp;
+  private final FrameInterceptor interceptor;
+
+  /**
+   * Creates an instance.
+   *
+   * @param linksUp the links that are up; confined to the driver thread
+   */
+  LinkEventAdapter(
+      Link link,
+      Inbox inbox,
+      Enrolment enrolment,
+      SortedMap<LinkName, LinkLimits> linksUp,
+      FrameInterceptor interceptor) {
+    this.link = link;
+    this.inbox = inbox;
+    this.enrolment = enrolment;
+    this.linksUp = linksUp;
+    this.interceptor = interceptor;
+  }
 
   @Override
   public void up() {

@@ -20,7 +20,12 @@ import io.echofield.swarmkit.wire.v1.Spec;
  * Sets the body field of a new entry. Ranges are not checked here: the composer decodes its result.
  * A number that does not fit its field causes an {@link IllegalArgumentException}.
  */
-record BodyToProto(Entry.Builder entry) implements Body.Visitor<Entry.Builder> {
+final class BodyToProto implements Body.Visitor<Entry.Builder> {
+  private final Entry.Builder entry;
+
+  BodyToProto(Entry.Builder entry) {
+    this.entry = entry;
+  }
 
   @Override
   public Entry.Builder create(Body.Create create) {

@@ -19,13 +19,27 @@ import java.util.function.LongConsumer;
  *
  * <p>The creator signs a bundle at several checkpoints, each covering everything before it. The
  * valid part of a truncated or damaged file is therefore authentic. Not thread-safe.
- *
- * @param makerKey the creator's public key; empty in an open swarm, where signatures prove nothing
- *     and all undamaged content is accepted
- * @param progress receives the number of bytes read
  */
-public record BundleCheck(
-    SwarmHash hash, Verifier verifier, Optional<Bytes> makerKey, LongConsumer progress) {
+public final class BundleCheck {
+  private final SwarmHash hash;
+  private final Verifier verifier;
+  private final Optional<Bytes> makerKey;
+  private final LongConsumer progress;
+
+  /**
+   * Creates an instance.
+   *
+   * @param makerKey the creator's public key; empty in an open swarm, where signatures prove
+   *     nothing and all undamaged content is accepted
+   * @param progress receives the number of bytes read
+   */
+  public BundleCheck(
+      SwarmHash hash, Verifier verifier, Optional<Bytes> makerKey, LongConsumer progress) {
+    this.hash = hash;
+    this.verifier = verifier;
+    this.makerKey = makerKey;
+    this.progress = progress;
+  }
 
   /**
    * The valid part of a file.

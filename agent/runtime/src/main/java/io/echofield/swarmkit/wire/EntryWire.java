@@ -19,9 +19,15 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
  * refuses a form that another reader could understand differently, and any field or body that this
  * version does not know. Immutable.
  */
-public record EntryWire(SwarmHash hash) implements EntryCodec {
+public final class EntryWire implements EntryCodec {
   private static final byte SIGNATURE_TAG = 0x7a;
   private static final byte SIGNATURE_BYTES = 64;
+
+  private final SwarmHash hash;
+
+  public EntryWire(SwarmHash hash) {
+    this.hash = hash;
+  }
 
   @Override
   public Entry compose(Draft draft, Signer signer) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes health history messages and the frames that carry them. Immutable. */
-public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verifier verifier) {
+public final class HistoryWire {
   /** Maximum size of a message, including its signature. */
   public static final int MESSAGE_BYTES_MAX = 32_768;
 
@@ -29,6 +29,18 @@ public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verif
 
   private static final int PUBLIC_KEY_BYTES = 32;
   private static final long SECONDS_MAX = 1L << 40;
+
+  private final SwarmHash hash;
+  private final FrameWire frames;
+  private final Signer signer;
+  private final Verifier verifier;
+
+  public HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verifier verifier) {
+    this.hash = hash;
+    this.frames = frames;
+    this.signer = signer;
+    this.verifier = verifier;
+  }
 
   /** A part of a message, as {@code sender} sent it on a link. */
   public record Part(Author sender, Author next, int hops, int total, int offset, Bytes bytes) {}

@@ -17,10 +17,18 @@ import io.echofield.swarmkit.wire.v1.Want;
 /**
  * Converts a message to the kind and bytes of its frame body. A number that does not fit causes an
  * {@link IllegalArgumentException}. Has no side effects.
- *
- * @param compressing whether entries are compressed where that is shorter
  */
-record MessageToProto(boolean compressing) implements Message.Visitor<FrameBodies.Body> {
+final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
+  private final boolean compressing;
+
+  /**
+   * Creates an instance.
+   *
+   * @param compressing whether entries are compressed where that is shorter
+   */
+  MessageToProto(boolean compressing) {
+    this.compressing = compressing;
+  }
 
   @Override
   public FrameBodies.Body beacon(Message.Beacon beacon) {

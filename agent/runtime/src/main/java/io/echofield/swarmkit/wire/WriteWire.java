@@ -16,7 +16,12 @@ import java.util.List;
  * <p>The order is preserved. One invalid write invalidates the whole record, because batches are
  * atomic. Immutable.
  */
-public record WriteWire(EntryCodec entries) {
+public final class WriteWire {
+  private final EntryCodec entries;
+
+  public WriteWire(EntryCodec entries) {
+    this.entries = entries;
+  }
 
   public Bytes encode(List<Write> writes) {
     Batch.Builder batch = Batch.newBuilder();

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Lets Java's HTTP client use {@link Proxies}. Thread-safe. */
-public record ClientProxies(Proxies proxies) {
+public final class ClientProxies {
   /** HTTP status with which a proxy requests authentication. */
   public static final int LOGIN_WANTED = 407;
 
@@ -30,6 +30,12 @@ public record ClientProxies(Proxies proxies) {
    * wording.
    */
   private static final Pattern REFUSED = Pattern.compile("Tunnel failed, got: ([0-9]{3})");
+
+  private final Proxies proxies;
+
+  public ClientProxies(Proxies proxies) {
+    this.proxies = proxies;
+  }
 
   static {
     // Unless this property is empty, the JDK, unlike curl, sends no proxy password for HTTPS.

@@ -21,10 +21,8 @@ import java.util.stream.Stream;
  * <p>Earlier releases gave scripts the service account's home. Their files there are moved once and
  * replaced by symbolic links. Files that must stay there, or are added later, get a symbolic link
  * in the scripts' home.
- *
- * @param account the home directory of the service account, which contains the data folder
  */
-public record ScriptHome(Path account) {
+public final class ScriptHome {
   private static final String OF_SERVICE = "/var/lib/echofield";
   private static final int DATA_DEPTH_MAX = 3;
   private static final List<String> OF_DATA = List.of("keys", "store");
@@ -38,6 +36,17 @@ public record ScriptHome(Path account) {
   /** The files that {@code echofield-container} keeps in the account's home. */
   private static final List<String> OF_CONTAINER =
       List.of("config-path", "config.yaml", "data-path", "join-options", "joined", "name", "tmp");
+
+  private final Path account;
+
+  /**
+   * Creates an instance.
+   *
+   * @param account the home directory of the service account, which contains the data folder
+   */
+  public ScriptHome(Path account) {
+    this.account = account;
+  }
 
   /**
    * Returns the scripts' home if this is the environment of the installed service or the container;

@@ -12,10 +12,8 @@ import java.util.stream.Stream;
  *
  * <p>Recognises these idioms from published scripts: {@code echo $! >FILE}, {@code >|}, {@code >>},
  * {@code tee}, {@code $$} before an {@code exec}, {@code kill $(cat FILE)}, {@code pkill -F}.
- *
- * @param text the script without comments, quotes and backslashes, its variables replaced
  */
-record PidFileParser(Map<String, String> variables, String comments, String text) {
+final class PidFileParser {
   private static final String FILE = "([^\\s;|&()<>`]+)";
   private static final String INTO = "\\s*(?:>>?\\|?|\\|\\s*(?:sudo\\s+)?tee\\s(?:\\s*-a\\s)?)\\s*";
 
@@ -44,6 +42,21 @@ record PidFileParser(Map<String, String> variables, String comments, String text
 
   private static final Pattern NAMED_SO =
       Pattern.compile("(?i)(?:.*[^a-z])?pid(?:file)?(?:[^a-z/][^/]*)?");
+
+  private final Map<String, String> variables;
+  private final String comments;
+  private final String text;
+
+  /**
+   * Creates an instance.
+   *
+   * @param text the script without comments, quotes and backslashes, its variables replaced
+   */
+  PidFileParser(Map<String, String> variables, String comments, String text) {
+    this.variables = variables;
+    this.comments = comments;
+    this.text = text;
+  }
 
   /** Returns absolute paths, the most likely first. */
   List<String> find() {

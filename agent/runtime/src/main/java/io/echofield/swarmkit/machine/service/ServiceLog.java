@@ -11,12 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Reads the log of a service: from the journal, or from the engine of its container.
- *
- * @param root the directory that contains run and usr
- */
-public record ServiceLog(Path root) {
+/** Reads the log of a service: from the journal, or from the engine of its container. */
+public final class ServiceLog {
   /** Maximum number of log lines: as many as {@link Program#LONG_OUTPUT_BYTES_MAX} can hold. */
   public static final int LINES_MAX = 100_000;
 
@@ -31,6 +27,17 @@ public record ServiceLog(Path root) {
    */
   private static final Pattern ENTRY_TIME =
       Pattern.compile("(?m)^([0-9-]{10}T[0-9:]{8}[+-][0-9]{2}):?([0-9]{2}) ");
+
+  private final Path root;
+
+  /**
+   * Creates an instance.
+   *
+   * @param root the directory that contains run and usr
+   */
+  public ServiceLog(Path root) {
+    this.root = root;
+  }
 
   /**
    * Returns the last lines of a service's log.
