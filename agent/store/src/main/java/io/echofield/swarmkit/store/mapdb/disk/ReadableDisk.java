@@ -52,7 +52,15 @@ public final class ReadableDisk extends ForwardingDisk {
   }
 
   /** A file on a read-only disk; {@code file} is empty if it is missing. */
-  private record ReadOnlyFile(Path path, Optional<DiskFile> file) implements DiskFile {
+  private static final class ReadOnlyFile implements DiskFile {
+    private final Path path;
+    private final Optional<DiskFile> file;
+
+    ReadOnlyFile(Path path, Optional<DiskFile> file) {
+      this.path = path;
+      this.file = file;
+    }
+
     @Override
     public long length() throws IOException {
       return file.isPresent() ? file.get().length() : 0;

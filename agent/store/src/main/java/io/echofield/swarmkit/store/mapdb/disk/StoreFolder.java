@@ -13,8 +13,24 @@ import java.nio.file.attribute.BasicFileAttributes;
 /**
  * The layout of a store's folder, and the operations on small files that must survive a power cut.
  */
-public record StoreFolder(Path root, Disk disk) {
+public final class StoreFolder {
   public static final String TEMPORARY = ".tmp";
+
+  private final Path root;
+  private final Disk disk;
+
+  public StoreFolder(Path root, Disk disk) {
+    this.root = root;
+    this.disk = disk;
+  }
+
+  public Path root() {
+    return root;
+  }
+
+  public Disk disk() {
+    return disk;
+  }
 
   public Path format() {
     return root.resolve("format");

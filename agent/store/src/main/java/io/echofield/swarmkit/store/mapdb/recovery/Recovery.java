@@ -41,15 +41,50 @@ public final class Recovery {
     this.chain = new RunChain(folder, entries, scrubber, notices);
   }
 
-  /**
-   * A ledger and the journal that continues it.
-   *
-   * @param format the folder's format version
-   * @param flushed the last batch that is in a run, or missing
-   * @param holes the missing batch ranges, for which the ledger has not been repaired yet
-   */
-  public record Recovered(
-      int format, Tables tables, Journal journal, long flushed, List<BatchRange> holes) {}
+  /** A ledger and the journal that continues it. */
+  public static final class Recovered {
+    private final int format;
+    private final Tables tables;
+    private final Journal journal;
+    private final long flushed;
+    private final List<BatchRange> holes;
+
+    /**
+     * Creates an instance.
+     *
+     * @param format the folder's format version
+     * @param flushed the last batch that is in a run, or missing
+     * @param holes the missing batch ranges, for which the ledger has not been repaired yet
+     */
+    public Recovered(
+        int format, Tables tables, Journal journal, long flushed, List<BatchRange> holes) {
+      this.format = format;
+      this.tables = tables;
+      this.journal = journal;
+      this.flushed = flushed;
+      this.holes = holes;
+    }
+
+    public int format() {
+      return format;
+    }
+
+    public Tables tables() {
+      return tables;
+    }
+
+    public Journal journal() {
+      return journal;
+    }
+
+    public long flushed() {
+      return flushed;
+    }
+
+    public List<BatchRange> holes() {
+      return holes;
+    }
+  }
 
   public Recovered recover() throws IOException, StoreException {
     boolean begun = FormatFile.isSet(folder);

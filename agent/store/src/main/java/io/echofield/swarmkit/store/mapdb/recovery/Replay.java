@@ -13,9 +13,19 @@ import io.echofield.swarmkit.wire.WriteWire;
 import java.util.List;
 
 /** Applies batches of the journal to the tables. Not thread-safe. */
-public record Replay(
-    StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes)
-    implements SegmentReader.Sink {
+public final class Replay implements SegmentReader.Sink {
+  private final StoreFolder folder;
+  private final WriteWire batches;
+  private final Tables tables;
+  private final WriteBatch.Mistakes mistakes;
+
+  public Replay(
+      StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes) {
+    this.folder = folder;
+    this.batches = batches;
+    this.tables = tables;
+    this.mistakes = mistakes;
+  }
 
   @Override
   public void batch(long number, byte[] payload) throws StoreException {

@@ -7,7 +7,18 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /** Writes a memtable as a run in the background. */
-public record Flush(BatchRange span, CompletableFuture<Void> built) {
+public final class Flush {
+  private final BatchRange span;
+  private final CompletableFuture<Void> built;
+
+  public Flush(BatchRange span, CompletableFuture<Void> built) {
+    this.span = span;
+    this.built = built;
+  }
+
+  public BatchRange span() {
+    return span;
+  }
 
   /** Starts writing; the memtable must not change from now on. */
   public static Flush begin(RunFiles files, BatchRange span, Memtable memtable, Executor executor) {

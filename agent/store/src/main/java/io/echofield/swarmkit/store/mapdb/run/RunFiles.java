@@ -12,12 +12,22 @@ import java.util.List;
  * FIRST-LAST.seal} with checksums. The seal is written last and deleted first, so a run with a seal
  * is complete.
  */
-public record RunFiles(StoreFolder folder) {
+public final class RunFiles {
   /** Part of the names of quarantined files. */
   public static final String QUARANTINED = ".corrupt-";
 
   private static final String DATA = ".db";
   private static final String SEAL = ".seal";
+
+  private final StoreFolder folder;
+
+  public RunFiles(StoreFolder folder) {
+    this.folder = folder;
+  }
+
+  public StoreFolder folder() {
+    return folder;
+  }
 
   public Disk disk() {
     return folder.disk();

@@ -15,10 +15,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads the ledger from the tables, each time under the store's guard. */
-public record MapDbLedger(Guard guard) implements LedgerReader {
+public final class MapDbLedger implements LedgerReader {
   private static final int KEY_HEX_DIGITS = 2 * TaskKey.BYTES;
   private static final Bytes FIRST = Bytes.copyOf(new byte[TaskKey.BYTES]);
   private static final Bytes LAST = Bytes.ofHex("f".repeat(2 * TaskKey.BYTES));
+
+  private final Guard guard;
+
+  public MapDbLedger(Guard guard) {
+    this.guard = guard;
+  }
 
   /** Runs a look-up while the store is open, and converts failures of MapDB to I/O failures. */
   public interface Guard {

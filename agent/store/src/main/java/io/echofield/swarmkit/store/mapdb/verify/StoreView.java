@@ -42,21 +42,46 @@ import java.util.function.Function;
 /**
  * A read-only view of a store as it is now. It changes nothing and takes no lock, so an agent may
  * be writing meanwhile. Damaged parts are reported as faults and left out. Not thread-safe.
- *
- * @param faults the faults of the files, in the order of the files
- * @param lastBatch the last readable batch, 0 if there is none
  */
-public record StoreView(
-    StoreFolder folder, Tables tables, WriteWire batches, List<StoreFault> faults, long lastBatch)
-    implements AutoCloseable {
+public final class StoreView implements AutoCloseable {
   /**
    * Maximum number of attempts to open a view. An attempt fails if the agent deletes a merged run
    * meanwhile.
    */
   private static final int TRIES_MAX = 5;
 
-  public StoreView {
+  private final StoreFolder folder;
+  private final Tables tables;
+  private final WriteWire batches;
+  private final List<StoreFault> faults;
+  private final long lastBatch;
+
+  /**
+   * Creates an instance.
+   *
+   * @param faults the faults of the files, in the order of the files
+   * @param lastBatch the last readable batch, 0 if there is none
+   */
+  public StoreView(
+      StoreFolder folder,
+      Tables tables,
+      WriteWire batches,
+      List<StoreFault> faults,
+      long lastBatch) {
     faults = Collections.unmodifiableList(faults);
+    this.folder = folder;
+    this.tables = tables;
+    this.batches = batches;
+    this.faults = faults;
+    this.lastBatch = lastBatch;
+  }
+
+  public List<StoreFault> faults() {
+    return faults;
+  }
+
+  public long lastBatch() {
+    return lastBatch;
   }
 
   /**
