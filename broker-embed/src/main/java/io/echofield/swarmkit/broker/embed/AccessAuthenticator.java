@@ -26,8 +26,16 @@ import java.util.Optional;
 /**
  * Passes each CONNECT to {@link AccessPolicy} and stores the admitted account in the connection.
  */
-record AccessAuthenticator(AccessPolicy policy, Logins logins) implements SimpleAuthenticator {
+final class AccessAuthenticator implements SimpleAuthenticator {
   private static final String ACCOUNT = "swarmkit.account";
+
+  private final AccessPolicy policy;
+  private final Logins logins;
+
+  AccessAuthenticator(AccessPolicy policy, Logins logins) {
+    this.policy = policy;
+    this.logins = logins;
+  }
 
   /** Returns the account of a connection; empty if none was admitted. */
   static Optional<Account> accountOf(ConnectionInformation connection) {

@@ -12,7 +12,12 @@ import com.hivemq.extension.sdk.api.packets.subscribe.SubackReasonCode;
 import io.echofield.swarmkit.core.id.Bytes;
 
 /** Checks each publish, will and subscription of an admitted client with {@link AccessPolicy}. */
-record AccessAuthorizer(AccessPolicy policy) implements PublishAuthorizer, SubscriptionAuthorizer {
+final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorizer {
+  private final AccessPolicy policy;
+
+  AccessAuthorizer(AccessPolicy policy) {
+    this.policy = policy;
+  }
 
   @Override
   public void authorizePublish(PublishAuthorizerInput input, PublishAuthorizerOutput output) {

@@ -17,11 +17,39 @@ import java.lang.reflect.Method;
  * Internal components of a running broker that its extension API does not expose. They may change
  * between HiveMQ versions.
  */
-record BrokerInternals(
-    LocalTopicTree subscriptions,
-    ConnectionPersistence connections,
-    RetainedMessagePersistence retained,
-    ChannelGroup channels) {
+final class BrokerInternals {
+  private final LocalTopicTree subscriptions;
+  private final ConnectionPersistence connections;
+  private final RetainedMessagePersistence retained;
+  private final ChannelGroup channels;
+
+  BrokerInternals(
+      LocalTopicTree subscriptions,
+      ConnectionPersistence connections,
+      RetainedMessagePersistence retained,
+      ChannelGroup channels) {
+    this.subscriptions = subscriptions;
+    this.connections = connections;
+    this.retained = retained;
+    this.channels = channels;
+  }
+
+  LocalTopicTree subscriptions() {
+    return subscriptions;
+  }
+
+  ConnectionPersistence connections() {
+    return connections;
+  }
+
+  RetainedMessagePersistence retained() {
+    return retained;
+  }
+
+  ChannelGroup channels() {
+    return channels;
+  }
+
   /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads} if Java allows. */
   static BrokerInternals of(EmbeddedHiveMQ started) throws BrokerException {
     try {

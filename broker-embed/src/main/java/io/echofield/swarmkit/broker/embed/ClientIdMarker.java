@@ -6,8 +6,14 @@ import com.hivemq.extension.sdk.api.interceptor.connect.parameter.ConnectInbound
 import com.hivemq.extension.sdk.api.packets.connect.ConnectPacket;
 
 /** Gives each client that is not a node an ID that no node can have, see {@link ClientIds}. */
-record ClientIdMarker(AccessPolicy policy, ListenerProbe probe)
-    implements ConnectInboundInterceptor {
+final class ClientIdMarker implements ConnectInboundInterceptor {
+  private final AccessPolicy policy;
+  private final ListenerProbe probe;
+
+  ClientIdMarker(AccessPolicy policy, ListenerProbe probe) {
+    this.policy = policy;
+    this.probe = probe;
+  }
 
   @Override
   public void onConnect(ConnectInboundInput input, ConnectInboundOutput output) {

@@ -28,18 +28,32 @@ import org.slf4j.LoggerFactory;
  * matters: a client's will, which may be retained, is published unless its connection is closed
  * first with the option to suppress it.
  */
-record Eviction(
-    AccessPolicy policy,
-    Logins logins,
-    ClientService clients,
-    RetainedMessageStore retained,
-    LongSupplier uptimeSeconds) {
+final class Eviction {
   /** Time limit for one call to the broker; measured: 2 to 17 ms. */
   private static final long CALL_SECONDS_MAX = 10;
 
   private static final long POLL_MILLIS = 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(Eviction.class);
+
+  private final AccessPolicy policy;
+  private final Logins logins;
+  private final ClientService clients;
+  private final RetainedMessageStore retained;
+  private final LongSupplier uptimeSeconds;
+
+  Eviction(
+      AccessPolicy policy,
+      Logins logins,
+      ClientService clients,
+      RetainedMessageStore retained,
+      LongSupplier uptimeSeconds) {
+    this.policy = policy;
+    this.logins = logins;
+    this.clients = clients;
+    this.retained = retained;
+    this.uptimeSeconds = uptimeSeconds;
+  }
 
   /**
    * Blocks until everything is removed. Never throws: logs failures, and the next call tries again.
