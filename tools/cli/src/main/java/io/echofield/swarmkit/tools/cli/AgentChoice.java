@@ -143,7 +143,7 @@ public final class AgentChoice {
    * Returns the command that starts the node behind {@code calls}; empty if it is already running.
    */
   public static Optional<String> startCommand(AgentCalls calls) {
-    return calls instanceof OfflineCalls stored ? Optional.of(stored.start()) : Optional.empty();
+    return calls instanceof OfflineCalls stored ? Optional.of(stored.start) : Optional.empty();
   }
 
   /** Returns the options with which the user chose the node, to be appended to a command. */
@@ -273,7 +273,13 @@ public final class AgentChoice {
   }
 
   /** Rejects all calls to a service that is stopping and has already removed its token copy. */
-  private record Stopping(NodeId node) implements AgentCalls {
+  private static final class Stopping implements AgentCalls {
+    private final NodeId node;
+
+    Stopping(NodeId node) {
+      this.node = node;
+    }
+
     @Override
     public ApiAnswer call(String name, Map<String, Object> arguments) {
       return ApiAnswer.error(Exit.UNAVAILABLE, node + " is stopping", "try again");
@@ -522,12 +528,23 @@ public final class AgentChoice {
     }
   }
 
-  /**
-   * Serves calls for a stopped node from a store that this process opened.
-   *
-   * @param start the command that starts the node
-   */
-  private record OfflineCalls(AgentCalls calls, Agent stored, String start) implements AgentCalls {
+  /** Serves calls for a stopped node from a store that this process opened. */
+  private static final class OfflineCalls implements AgentCalls {
+    private final AgentCalls calls;
+    private final Agent stored;
+    private final String start;
+
+    /**
+     * Creates an instance.
+     *
+     * @param start the command that starts the node
+     */
+    OfflineCalls(AgentCalls calls, Agent stored, String start) {
+      this.calls = calls;
+      this.stored = stored;
+      this.start = start;
+    }
+
     @Override
     public ApiAnswer call(String command, Map<String, Object> arguments) {
       ApiAnswer answer = calls.call(command, arguments);

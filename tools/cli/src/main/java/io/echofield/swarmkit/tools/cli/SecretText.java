@@ -42,12 +42,28 @@ public final class SecretText {
    */
   public static String file(Globals globals, String name, String what) {
     try (Secret secret = open(globals, name, what, BYTES_MAX)) {
-      return secret.text();
+      return secret.text;
     }
   }
 
   /** A secret and the unread rest of its file, which holds any roster pages after a membership. */
-  public record Secret(String text, InputStream rest) implements AutoCloseable {
+  public static final class Secret implements AutoCloseable {
+    private final String text;
+    private final InputStream rest;
+
+    public Secret(String text, InputStream rest) {
+      this.text = text;
+      this.rest = rest;
+    }
+
+    public String text() {
+      return text;
+    }
+
+    public InputStream rest() {
+      return rest;
+    }
+
     Secret(String text) {
       this(text, InputStream.nullInputStream());
     }
@@ -103,17 +119,17 @@ public final class SecretText {
               ? open(globals, word, "code", MEMBERSHIP_BYTES_MAX)
               : new Secret(word);
     }
-    if (MembershipText.isOne(secret.text())) {
+    if (MembershipText.isOne(secret.text)) {
       return secret;
     }
     secret.close();
-    if (!hasConsent && OPTIONS.matcher(secret.text()).find()) {
+    if (!hasConsent && OPTIONS.matcher(secret.text).find()) {
       throw new Failure(
           Exit.USAGE,
           "--accept and --label must be command-line options, not part of the code",
           "add them after echofield join, or give the code alone");
     }
-    String code = bare(secret.text());
+    String code = bare(secret.text);
     if (code.isEmpty()) {
       throw new Failure(
           Exit.USAGE,

@@ -18,11 +18,8 @@ import java.util.Optional;
  * its request ID, so the agent adds only one task.
  *
  * <p>Each successful call still creates its own task.
- *
- * @param dataDir distinguishes the node from others
  */
-record TasksAddedOnce(AgentCalls calls, Path dataDir, UnansweredTasks unanswered)
-    implements AgentCalls {
+final class TasksAddedOnce implements AgentCalls {
   private static final String CALL = "task.add";
   private static final int ID_BYTES = 16;
 
@@ -30,6 +27,21 @@ record TasksAddedOnce(AgentCalls calls, Path dataDir, UnansweredTasks unanswered
       "repeat the command within "
           + UnansweredTasks.AGE_MAX.toMinutes()
           + " minutes: an up-to-date agent will not add a duplicate task";
+
+  private final AgentCalls calls;
+  private final Path dataDir;
+  private final UnansweredTasks unanswered;
+
+  /**
+   * Creates an instance.
+   *
+   * @param dataDir distinguishes the node from others
+   */
+  TasksAddedOnce(AgentCalls calls, Path dataDir, UnansweredTasks unanswered) {
+    this.calls = calls;
+    this.dataDir = dataDir;
+    this.unanswered = unanswered;
+  }
 
   @Override
   public ApiAnswer call(String verb, Map<String, Object> arguments) {

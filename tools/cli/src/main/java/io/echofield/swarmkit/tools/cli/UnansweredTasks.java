@@ -22,7 +22,7 @@ import java.util.Optional;
  * modification time is when the command ended. Only one process can delete it, so only one command
  * repeats the request. If the folder is unusable, nothing is recorded.
  */
-record UnansweredTasks(Path folder) {
+final class UnansweredTasks {
   /**
    * Maximum age at which an identical command counts as a retry. Long enough for a user to retry,
    * but shorter than the common 5-minute timer, whose runs are separate tasks.
@@ -34,6 +34,12 @@ record UnansweredTasks(Path folder) {
 
   private static final int HASH_DIGITS = 32;
   private static final int ID_DIGITS = 32;
+
+  private final Path folder;
+
+  UnansweredTasks(Path folder) {
+    this.folder = folder;
+  }
 
   /**
    * A request that got no answer.

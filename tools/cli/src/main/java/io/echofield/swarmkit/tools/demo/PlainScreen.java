@@ -3,13 +3,22 @@ package io.echofield.swarmkit.tools.demo;
 import io.echofield.swarmkit.tools.show.FittedText;
 import java.io.PrintStream;
 
-/**
- * Prints line after line: for a file, a pipe, or a terminal that cannot redraw.
- *
- * @param columns maximum width of a line
- */
-public record PlainScreen(PrintStream out, int columns) implements Screen {
+/** Prints line after line: for a file, a pipe, or a terminal that cannot redraw. */
+public final class PlainScreen implements Screen {
   private static final String INDENT = "  ";
+
+  private final PrintStream out;
+  private final int columns;
+
+  /**
+   * Creates an instance.
+   *
+   * @param columns maximum width of a line
+   */
+  public PlainScreen(PrintStream out, int columns) {
+    this.out = out;
+    this.columns = columns;
+  }
 
   @Override
   public void say(FittedText sentence) {

@@ -11,7 +11,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
 /** A file for the report that a long run writes at its end. */
-public record ReportFile(Path file) {
+public final class ReportFile {
+  private final Path file;
+
+  public ReportFile(Path file) {
+    this.file = file;
+  }
+
   /**
    * Checks before a long run that the report can be written at its end. Leaves the file as it was.
    */

@@ -10,11 +10,8 @@ import java.util.Map;
 /**
  * The demo as a web page: the tasks of each node, and what happened so far. One document without
  * external files, in the style of the dashboard.
- *
- * @param links the dashboard URL of each node, by name
- * @param live whether browsers show the page while the demo runs
  */
-record StoryPage(Map<String, String> links, boolean live) {
+final class StoryPage {
   /** The dashboard's style sheets. */
   private static final List<String> STYLES =
       List.of("/io/echofield/swarmkit/page/base.css", "/io/echofield/swarmkit/page/sizes.css");
@@ -49,6 +46,20 @@ record StoryPage(Map<String, String> links, boolean live) {
       }, 500);
       </script>
       """;
+
+  private final Map<String, String> links;
+  private final boolean live;
+
+  /**
+   * Creates an instance.
+   *
+   * @param links the dashboard URL of each node, by name
+   * @param live whether browsers show the page while the demo runs
+   */
+  StoryPage(Map<String, String> links, boolean live) {
+    this.links = links;
+    this.live = live;
+  }
 
   String html(DemoReport report, String cutNode) {
     List<DemoSnapshot> photos = report.photos();

@@ -12,16 +12,25 @@ import java.util.regex.Pattern;
 /**
  * Reads the OOM kill count of a cgroup, v1 or v2. The count is lost with the cgroup, which a
  * restart usually replaces.
- *
- * @param root the file system root, which contains {@code proc} and {@code sys}
  */
-record GroupKills(Path root) {
+final class GroupKills {
   private static final Pattern UNIFIED = Pattern.compile("(?m)^0::/(.*)$");
   private static final Pattern MEMORY =
       Pattern.compile("(?m)^[0-9]+:(?:[^:]*,)?memory(?:,[^:]*)?:/(.*)$");
   private static final Pattern KILLS = Pattern.compile("(?m)^oom_kill ([0-9]{1,18})$");
   private static final Pattern LINE =
       Pattern.compile("(?m)^group_kills ([0-9]{1,18}) ([0-9]+) (/.*)$");
+
+  private final Path root;
+
+  /**
+   * Creates an instance.
+   *
+   * @param root the file system root, which contains {@code proc} and {@code sys}
+   */
+  GroupKills(Path root) {
+    this.root = root;
+  }
 
   /** An OOM kill count. The inode distinguishes a cgroup from a later one with the same name. */
   private record Count(long kills, String inode, Path file) {}

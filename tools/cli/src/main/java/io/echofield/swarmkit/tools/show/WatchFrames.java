@@ -16,7 +16,7 @@ import java.util.List;
  *
  * <p>No frame exceeds the terminal. Machines without a problem are omitted first.
  */
-public record WatchFrames(Colours colours) {
+public final class WatchFrames {
   /** Terminal width below which shorter texts are used. */
   private static final int NARROW_COLUMNS = 60;
 
@@ -27,6 +27,12 @@ public record WatchFrames(Colours colours) {
 
   /** Terminal height up to which the row of machine symbols is omitted. */
   private static final int LOW_LINES = 7;
+
+  private final Colours colours;
+
+  public WatchFrames(Colours colours) {
+    this.colours = colours;
+  }
 
   /** The view below the headline. */
   public enum View {

@@ -32,10 +32,22 @@ import java.util.Optional;
  *
  * <p>In a folder, an unusable file does not keep the others from being imported.
  */
-record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean inFolder) {
+final class FileImport {
   /** Uses a long timeout, because committing new entries takes seconds on a slow, busy SD card. */
   private static final AgentRequirement EFFORT =
       new AgentRequirement(Duration.ofSeconds(60), false);
+
+  private final Globals globals;
+  private final AgentCalls agent;
+  private final boolean imports;
+  private final boolean inFolder;
+
+  FileImport(Globals globals, AgentCalls agent, boolean imports, boolean inFolder) {
+    this.globals = globals;
+    this.agent = agent;
+    this.imports = imports;
+    this.inFolder = inFolder;
+  }
 
   /**
    * The result for one file.

@@ -12,11 +12,19 @@ import java.util.concurrent.TimeUnit;
  * <p>{@link #close} restores the terminal. Ctrl-Z is off until then: otherwise the shell would
  * continue on a terminal that does not echo.
  */
-record KeyReader(InputStream in, Optional<String> before) implements AutoCloseable {
+final class KeyReader implements AutoCloseable {
   static final int NONE = -1;
 
   /** Longest wait for a key, in tenths of a second. */
   private static final int WAIT_TENTHS = 2;
+
+  private final InputStream in;
+  private final Optional<String> before;
+
+  KeyReader(InputStream in, Optional<String> before) {
+    this.in = in;
+    this.before = before;
+  }
 
   /**
    * Switches the terminal to single-key input. If {@code typed} is false, the reader never returns

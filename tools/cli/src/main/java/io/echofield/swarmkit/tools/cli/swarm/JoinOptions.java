@@ -29,10 +29,20 @@ import java.util.stream.Stream;
 /**
  * Applies the changed options of a container's {@code join} line to a stopped member, without a
  * code or a network. Removes only what an earlier join command added.
- *
- * @param earlier the folder that records the options of the previous join command
  */
-record JoinOptions(Globals globals, Path earlier) {
+final class JoinOptions {
+  private final Globals globals;
+  private final Path earlier;
+
+  /**
+   * Creates an instance.
+   *
+   * @param earlier the folder that records the options of the previous join command
+   */
+  JoinOptions(Globals globals, Path earlier) {
+    this.globals = globals;
+    this.earlier = earlier;
+  }
 
   /**
    * Applies the options. Consent comes first, so that an invalid link cannot prevent revoking it.

@@ -23,18 +23,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Turns an open swarm into a closed one, after showing which nodes this disconnects.
- *
- * @param command what the user typed, without global options
- */
-record SwarmClosing(Globals globals, AgentCalls agent, String command) {
+/** Turns an open swarm into a closed one, after showing which nodes this disconnects. */
+final class SwarmClosing {
   /** Timeout for creating or recovering a swarm. The agent waits up to 30 s for its broker. */
   static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofSeconds(45), true);
 
   private static final String CALL = "swarm.create";
   private static final long USUAL_KEEP = 100_000;
   private static final String SCHEMA = "schema";
+
+  private final Globals globals;
+  private final AgentCalls agent;
+  private final String command;
+
+  /**
+   * Creates an instance.
+   *
+   * @param command what the user typed, without global options
+   */
+  SwarmClosing(Globals globals, AgentCalls agent, String command) {
+    this.globals = globals;
+    this.agent = agent;
+    this.command = command;
+  }
 
   /**
    * Closes the swarm; with {@code --dry-run} only shows the consequences.

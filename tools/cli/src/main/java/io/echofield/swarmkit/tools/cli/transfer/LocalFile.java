@@ -31,10 +31,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The local destination of a fetched file. Paths are interpreted as by cp. */
-public record LocalFile(Globals globals, Path file) {
+public final class LocalFile {
   static final Path OUTPUT = Path.of("-");
 
   private static final int UNDECODED = 0xFFFD;
+
+  private final Globals globals;
+  private final Path file;
+
+  public LocalFile(Globals globals, Path file) {
+    this.globals = globals;
+    this.file = file;
+  }
+
+  public Path file() {
+    return file;
+  }
 
   /** Parses a path literally, expanding only a leading ~ and no variables. */
   public static Path path(String typed) {
