@@ -37,8 +37,17 @@ final class BridgeHeal {
   private static final long QUIET_MILLIS = 1_000;
 
   /** Two brokers and the proxy through which the right one bridges to the left one. */
-  private record Brokers(FieldBroker left, TcpProxy cable, FieldBroker right)
-      implements AutoCloseable {
+  private static final class Brokers implements AutoCloseable {
+    private final FieldBroker left;
+    private final TcpProxy cable;
+    private final FieldBroker right;
+
+    Brokers(FieldBroker left, TcpProxy cable, FieldBroker right) {
+      this.left = left;
+      this.cable = cable;
+      this.right = right;
+    }
+
     static Brokers start(Path folder) throws IOException, InterruptedException {
       Path ofLeft = Files.createDirectories(folder.resolve("left"));
       Path ofRight = Files.createDirectories(folder.resolve("right"));
@@ -82,20 +91,20 @@ final class BridgeHeal {
   /** Counts the stale tasks when each task is one retained message, with QoS 1 on the bridge. */
   static long staleInMap(Path folder, int tasks) throws IOException, InterruptedException {
     try (Brokers brokers = Brokers.start(folder)) {
-      publish(brokers.left().port(), tasks, 0, OPEN);
-      publish(brokers.right().port(), tasks, 1, OPEN);
+      publish(brokers.left.port(), tasks, 0, OPEN);
+      publish(brokers.right.port(), tasks, 1, OPEN);
       Wait.until(
           "both brokers have all tasks",
           MEET_MILLIS_MAX,
           () ->
-              kept(brokers.left().port()).size() == tasks
-                  && kept(brokers.right().port()).size() == tasks);
-      brokers.cable().cut();
-      publish(brokers.left().port(), tasks, 0, CANCELLED);
-      publish(brokers.right().port(), tasks, 1, CANCELLED);
-      brokers.cable().heal();
+              kept(brokers.left.port()).size() == tasks
+                  && kept(brokers.right.port()).size() == tasks);
+      brokers.cable.cut();
+      publish(brokers.left.port(), tasks, 0, CANCELLED);
+      publish(brokers.right.port(), tasks, 1, CANCELLED);
+      brokers.cable.heal();
       Thread.sleep(BRIDGE_MILLIS);
-      return stale(kept(brokers.left().port())) + stale(kept(brokers.right().port()));
+      return stale(kept(brokers.left.port())) + stale(kept(brokers.right.port()));
     }
   }
 
@@ -135,19 +144,19 @@ final class BridgeHeal {
     FieldSwarm swarm =
         FieldSwarm.make(Files.createDirectories(folder.resolve("swarm")), List.of("a", "b"));
     try (Brokers brokers = Brokers.start(folder);
-        TcpProxy ofA = TcpProxy.to(brokers.left().port());
-        TcpProxy ofB = TcpProxy.to(brokers.right().port());
-        FieldNode a = swarm.start("a", brokers.left(), ofA);
-        FieldNode b = swarm.start("b", brokers.right(), ofB)) {
+        TcpProxy ofA = TcpProxy.to(brokers.left.port());
+        TcpProxy ofB = TcpProxy.to(brokers.right.port());
+        FieldNode a = swarm.start("a", brokers.left, ofA);
+        FieldNode b = swarm.start("b", brokers.right, ofB)) {
       Wait.until(
           "the nodes reach each other", MEET_MILLIS_MAX, () -> a.reaches("b") && b.reaches("a"));
       List<String> ids = new ArrayList<>(a.addNotifies(FieldSwarm.ABSENT, texts(tasks, 0)));
       List<String> ofOther = b.addNotifies(FieldSwarm.ABSENT, texts(tasks, 1));
       Wait.until("both have all tasks", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
-      brokers.cable().cut();
+      brokers.cable.cut();
       cancel(a, ids);
       cancel(b, ofOther);
-      brokers.cable().heal();
+      brokers.cable.heal();
       Wait.until("the ledgers are equal", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
       ids.addAll(ofOther);
       return stale(a, ids) + stale(b, ids);

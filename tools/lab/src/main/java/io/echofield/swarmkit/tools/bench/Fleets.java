@@ -12,10 +12,23 @@ import java.util.Map;
 /**
  * A fleet of EchoField agents, and an equally large Serf fleet if Serf is installed. Both run
  * through all rounds, because starting them takes longer than the measurement.
- *
- * @param bySide the fleets by name, EchoField first
  */
-record Fleets(Map<String, Fleet> bySide) {
+final class Fleets {
+  private final Map<String, Fleet> bySide;
+
+  /**
+   * Creates an instance.
+   *
+   * @param bySide the fleets by name, EchoField first
+   */
+  Fleets(Map<String, Fleet> bySide) {
+    this.bySide = bySide;
+  }
+
+  Map<String, Fleet> bySide() {
+    return bySide;
+  }
+
   /**
    * Starts the agents.
    *

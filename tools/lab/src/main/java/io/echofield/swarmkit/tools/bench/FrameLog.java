@@ -103,7 +103,13 @@ final class FrameLog implements SwarmWatcher {
     return frames.stream().mapToLong(Said::bytes).sum();
   }
 
-  private record KindOf(VirtualCell cell) implements Message.Visitor<Kind> {
+  private static final class KindOf implements Message.Visitor<Kind> {
+    private final VirtualCell cell;
+
+    KindOf(VirtualCell cell) {
+      this.cell = cell;
+    }
+
     @Override
     public Kind beacon(Message.Beacon beacon) {
       Kind radio = beacon.health().isPresent() ? Kind.STATUS : Kind.DIGEST;

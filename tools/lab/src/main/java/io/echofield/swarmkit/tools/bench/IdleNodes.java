@@ -25,10 +25,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Measures nodes with different numbers of tasks side by side, each alone on its broker: idle, then
  * searching, and the smallest after some use.
- *
- * @param swarms by their number of tasks
  */
-record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int seconds) {
+final class IdleNodes {
   static final String WORKLOAD = "idle";
 
   private static final Metric USED_MEMORY = new Metric("resident after use", "MB", LOWER);
@@ -41,6 +39,21 @@ record IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int secon
   private static final int CALLS_A_SECOND = 4;
 
   private static final int SEARCHES = 5;
+
+  private final String member;
+  private final SortedMap<Integer, FieldSwarm> swarms;
+  private final int seconds;
+
+  /**
+   * Creates an instance.
+   *
+   * @param swarms by their number of tasks
+   */
+  IdleNodes(String member, SortedMap<Integer, FieldSwarm> swarms, int seconds) {
+    this.member = member;
+    this.swarms = swarms;
+    this.seconds = seconds;
+  }
 
   private static Metric cpu(int tasks) {
     return new Metric(Texts.format("processor time, %,d tasks", tasks), "s/min", LOWER);

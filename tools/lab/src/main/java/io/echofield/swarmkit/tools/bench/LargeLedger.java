@@ -148,7 +148,17 @@ final class LargeLedger implements Benchmark {
   }
 
   /** Starts the agent of one node. */
-  private record Agents(FieldSwarm swarm, String name, List<String> flags) {
+  private static final class Agents {
+    private final FieldSwarm swarm;
+    private final String name;
+    private final List<String> flags;
+
+    Agents(FieldSwarm swarm, String name, List<String> flags) {
+      this.swarm = swarm;
+      this.name = name;
+      this.flags = flags;
+    }
+
     /** Starts the agent, and records its CPU time at the first answer to {@code status}. */
     FieldNode start(Metric metric, List<Measurement> results)
         throws IOException, InterruptedException {
@@ -167,7 +177,7 @@ final class LargeLedger implements Benchmark {
   private static List<Measurement> run(Agents agents, long idleSeconds)
       throws IOException, InterruptedException {
     List<Measurement> results = new ArrayList<>();
-    Path data = agents.swarm().dataDir(agents.name());
+    Path data = agents.swarm.dataDir(agents.name);
     Path index = new NodeFolders(data).foldedTasks();
     Files.deleteIfExists(index);
     FolderRemoval.remove(TaskIndexFile.folderBeside(index));

@@ -130,7 +130,13 @@ final class StateSize implements Benchmark {
     }
   }
 
-  private record Taking(List<Entry> into) implements BundleReader.Visitor {
+  private static final class Taking implements BundleReader.Visitor {
+    private final List<Entry> into;
+
+    Taking(List<Entry> into) {
+      this.into = into;
+    }
+
     @Override
     public void manifest(BundleManifest manifest) {
       // The manifest needs no check, because this process wrote it.

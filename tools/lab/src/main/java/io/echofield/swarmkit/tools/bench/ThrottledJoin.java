@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Measures a node on a quarter of one core while a new node downloads all its tasks. */
-record ThrottledJoin(String holderName, String joinerName, FieldSwarm members) {
+final class ThrottledJoin {
   static final String WORKLOAD = "a quarter of a core";
 
   private static final Metric STATUS = new Metric("slowest status", "s", LOWER);
@@ -49,6 +49,16 @@ record ThrottledJoin(String holderName, String joinerName, FieldSwarm members) {
 
   /** Share of a core below which a node is assumed to have examined all its tasks. */
   private static final double SETTLED_SHARE = 0.5;
+
+  private final String holderName;
+  private final String joinerName;
+  private final FieldSwarm members;
+
+  ThrottledJoin(String holderName, String joinerName, FieldSwarm members) {
+    this.holderName = holderName;
+    this.joinerName = joinerName;
+    this.members = members;
+  }
 
   static List<BenchTarget> targets() {
     return List.of(

@@ -27,12 +27,25 @@ import java.util.TreeMap;
 /**
  * Checks a store that lost a part: it must have no altered entry, must have every entry that is
  * intact somewhere in the runs, and must be consistent, so that peers see what is missing.
- *
- * @param model the content before the loss
- * @param folder the store's folder
- * @param damaged a copy of the folder before the store was opened
  */
-record SalvageCheck(StoreModel model, Path folder, Path damaged) {
+final class SalvageCheck {
+  private final StoreModel model;
+  private final Path folder;
+  private final Path damaged;
+
+  /**
+   * Creates an instance.
+   *
+   * @param model the content before the loss
+   * @param folder the store's folder
+   * @param damaged a copy of the folder before the store was opened
+   */
+  SalvageCheck(StoreModel model, Path folder, Path damaged) {
+    this.model = model;
+    this.folder = folder;
+    this.damaged = damaged;
+  }
+
   void check(MapDbStore store, Restored restored) throws InvariantViolation, IOException {
     List<StoredEntry> found = store.reader().arrivals(0, Integer.MAX_VALUE);
     Map<EntryId, StoredEntry> before = new TreeMap<>();

@@ -14,15 +14,28 @@ import java.util.function.Supplier;
 /**
  * Runs scenarios, each in its own simulation, until the first violation or the end. Any exception
  * counts as a violation too. Thread-safe; each run stays on one thread.
- *
- * @param checkers creates the checkers of a simulation
- * @param tamper faults to inject; none in normal use
- * @param settings returns keys and times for a seed
  */
-public record SimRun(
-    Supplier<List<Checker>> checkers, Tamper tamper, Function<Long, VirtualSettings> settings) {
+public final class SimRun {
   /** Name of the violation if anything but the core threw an exception. */
   static final String FELL_OVER = "RunFellOver";
+
+  private final Supplier<List<Checker>> checkers;
+  private final Tamper tamper;
+  private final Function<Long, VirtualSettings> settings;
+
+  /**
+   * Creates an instance.
+   *
+   * @param checkers creates the checkers of a simulation
+   * @param tamper faults to inject; none in normal use
+   * @param settings returns keys and times for a seed
+   */
+  public SimRun(
+      Supplier<List<Checker>> checkers, Tamper tamper, Function<Long, VirtualSettings> settings) {
+    this.checkers = checkers;
+    this.tamper = tamper;
+    this.settings = settings;
+  }
 
   /** Returns a runner that uses real keys and injects no faults into the code. */
   public static SimRun earnest(Supplier<List<Checker>> checkers) {
