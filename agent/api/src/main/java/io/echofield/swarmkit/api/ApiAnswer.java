@@ -56,7 +56,7 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
       value = value instanceof Map<?, ?> fields ? fields.get(name) : null;
     }
     if (value == null) {
-      throw missing(String.join(".", path));
+      throw missingField(String.join(".", path));
     }
     return value.toString();
   }
@@ -68,7 +68,7 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
    */
   public List<Map<String, Object>> rows(String name) {
     if (!(document.get(name) instanceof List<?> list)) {
-      throw missing(name);
+      throw missingField(name);
     }
     List<Map<String, Object>> rows = new ArrayList<>();
     for (Object row : list) {
@@ -79,7 +79,7 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
     return rows;
   }
 
-  private NoSuchElementException missing(String field) {
+  private NoSuchElementException missingField(String field) {
     return new NoSuchElementException(
         isError()
             ? String.valueOf(document.get("error"))

@@ -37,10 +37,10 @@ public record Arguments(Map<String, Object> values) {
     return Optional.ofNullable(values.get(name)).map(Object::toString);
   }
 
-  public long number(String name, long standard, long min, long max) {
+  public long number(String name, long defaultValue, long min, long max) {
     Object value = values.get(name);
     if (value == null) {
-      return standard;
+      return defaultValue;
     }
     if (!(value instanceof Number number)
         || number.doubleValue() < min
@@ -73,7 +73,7 @@ public record Arguments(Map<String, Object> values) {
     return texts;
   }
 
-  public SortedMap<String, String> texts(String name) {
+  public SortedMap<String, String> stringMap(String name) {
     SortedMap<String, String> texts = new TreeMap<>();
     if (values.get(name) instanceof Map<?, ?> map) {
       map.forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value)));

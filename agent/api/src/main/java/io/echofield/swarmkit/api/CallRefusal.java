@@ -5,16 +5,16 @@ public class CallRefusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int exit;
-  private final String next;
+  private final String nextStep;
 
-  public CallRefusal(int exit, String error, String next) {
-    this(exit, error, next, null);
+  public CallRefusal(int exit, String error, String nextStep) {
+    this(exit, error, nextStep, null);
   }
 
-  public CallRefusal(int exit, String error, String next, Throwable cause) {
+  public CallRefusal(int exit, String error, String nextStep, Throwable cause) {
     super(error, cause);
     this.exit = exit;
-    this.next = next;
+    this.nextStep = nextStep;
   }
 
   public int exit() {
@@ -23,10 +23,10 @@ public class CallRefusal extends RuntimeException {
 
   /** Returns the suggested next step for the user; may be empty. */
   public String next() {
-    return next;
+    return nextStep;
   }
 
   public ApiAnswer answer() {
-    return ApiAnswer.error(exit, getMessage(), next);
+    return ApiAnswer.error(exit, getMessage(), nextStep);
   }
 }

@@ -7,5 +7,5 @@ import java.util.Optional;
 /** Port that provides the data usage of links. Thread-safe; never blocks. */
 public interface DataUseSource {
   /** Returns the data usage of a link so far, or empty if it is not measured. */
-  Optional<DataUse> use(LinkName link);
+  Optional<DataUse> usageOf(LinkName link);
 }

@@ -37,12 +37,12 @@ public final class JsonRecords {
   public interface Inlined {}
 
   /**
-   * A record component. {@code held} is the class of its value, without any enclosing {@code
+   * A record component. {@code valueClass} is the class of its value, without any enclosing {@code
    * Optional}.
    */
-  private record Component(String name, Field field, Type type, Class<?> held) {
+  private record Component(String name, Field field, Type type, Class<?> valueClass) {
     boolean isInlined() {
-      return Inlined.class.isAssignableFrom(held);
+      return Inlined.class.isAssignableFrom(valueClass);
     }
   }
 
@@ -55,7 +55,7 @@ public final class JsonRecords {
         @Override
         protected Shape computeValue(Class<?> type) {
           try {
-            return shape(type);
+            return inspect(type);
           } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot inspect " + type, e);
           }
@@ -79,24 +79,24 @@ public final class JsonRecords {
       if (present != null && component.isInlined()) {
         row.putAll(write((Record) present));
       } else if (present != null) {
-        row.put(component.name(), json(present));
+        row.put(component.name(), toJson(present));
       }
     }
     return row;
   }
 
-  private static Object json(Object value) {
+  private static Object toJson(Object value) {
     if (value instanceof Record record) {
       return write(record);
     } else if (value instanceof Enum<?> constant) {
       return constant.name().toLowerCase(Locale.ROOT);
     } else if (value instanceof List<?> list) {
       List<Object> elements = new ArrayList<>(list.size());
-      list.forEach(element -> elements.add(json(element)));
+      list.forEach(element -> elements.add(toJson(element)));
       return elements;
     } else if (value instanceof Map<?, ?> map) {
       Row fields = new Row();
-      map.forEach((name, field) -> fields.put(json(name).toString(), json(field)));
+      map.forEach((name, field) -> fields.put(toJson(name).toString(), toJson(field)));
       return fields;
     }
     return value;
@@ -107,15 +107,15 @@ public final class JsonRecords {
    * ignored, and a field that is missing or has another type is empty, zero or false.
    */
   public static <T extends Record> T read(Class<T> type, Map<?, ?> fields) {
-    return type.cast(record(type, fields));
+    return type.cast(readRecord(type, fields));
   }
 
-  private static Object record(Class<?> type, Map<?, ?> fields) {
+  private static Object readRecord(Class<?> type, Map<?, ?> fields) {
     Shape shape = SHAPES.get(type);
     List<Object> values = new ArrayList<>();
     for (Component component : shape.components()) {
       Object json = component.isInlined() ? fields : fields.get(component.name());
-      values.add(value(component.type(), json));
+      values.add(readValue(component.type(), json));
     }
     try {
       return shape.constructor().newInstance(values.toArray());
@@ -125,8 +125,8 @@ public final class JsonRecords {
   }
 
   /** Converts a JSON value to the given type. {@code json} is null if the field is missing. */
-  private static Object value(Type type, Object json) {
-    Class<?> raw = raw(type);
+  private static Object readValue(Type type, Object json) {
+    Class<?> raw = rawType(type);
     Map<?, ?> fields = json instanceof Map<?, ?> map ? map : Map.of();
     Number number = json instanceof Number given ? given : (Number) 0;
     if (raw == String.class) {
@@ -140,13 +140,15 @@ public final class JsonRecords {
     } else if (raw == double.class || raw == Double.class) {
       return number.doubleValue();
     } else if (raw == Optional.class) {
-      Type content = content(type);
-      return fits(raw(content), json) ? Optional.of(value(content, json)) : Optional.empty();
+      Type content = elementType(type);
+      return matchesType(rawType(content), json)
+          ? Optional.of(readValue(content, json))
+          : Optional.empty();
     } else if (raw == List.class) {
       List<Object> elements = new ArrayList<>();
       if (json instanceof List<?> list) {
         for (Object element : list) {
-          elements.add(value(content(type), element));
+          elements.add(readValue(elementType(type), element));
         }
       }
       return elements;
@@ -154,7 +156,9 @@ public final class JsonRecords {
       Type key = ((ParameterizedType) type).getActualTypeArguments()[0];
       Map<Object, Object> values = new LinkedHashMap<>();
       for (Map.Entry<?, ?> field : fields.entrySet()) {
-        values.put(value(key, field.getKey().toString()), value(content(type), field.getValue()));
+        values.put(
+            readValue(key, field.getKey().toString()),
+            readValue(elementType(type), field.getValue()));
       }
       return values;
     } else if (raw == BigDecimal.class) {
@@ -164,14 +168,14 @@ public final class JsonRecords {
     } else if (raw.isEnum()) {
       return constant(raw, json);
     } else if (raw.isRecord()) {
-      return record(raw, fields);
+      return readRecord(raw, fields);
     }
     throw new IllegalStateException("no JSON form for " + type);
   }
 
   private static Object constant(Class<?> type, Object word) {
     for (Object constant : type.getEnumConstants()) {
-      if (json(constant).equals(word)) {
+      if (toJson(constant).equals(word)) {
         return constant;
       }
     }
@@ -182,11 +186,11 @@ public final class JsonRecords {
   }
 
   /** Returns whether a JSON value can be read as the given type. */
-  private static boolean fits(Class<?> type, Object json) {
+  private static boolean matchesType(Class<?> type, Object json) {
     if (Inlined.class.isAssignableFrom(type)) {
       for (Component component : SHAPES.get(type).components()) {
         if (component.isInlined()
-            ? fits(component.held(), json)
+            ? matchesType(component.valueClass(), json)
             : ((Map<?, ?>) json).get(component.name()) != null) {
           return true;
         }
@@ -200,15 +204,16 @@ public final class JsonRecords {
     return type.isRecord() ? json instanceof Map : type.isInstance(json);
   }
 
-  private static Shape shape(Class<?> type) throws ReflectiveOperationException {
+  private static Shape inspect(Class<?> type) throws ReflectiveOperationException {
     List<Component> components = new ArrayList<>();
     List<Class<?>> parameters = new ArrayList<>();
     for (RecordComponent component : type.getRecordComponents()) {
       Field field = type.getDeclaredField(component.getName());
       field.setAccessible(true);
       Type declared = field.getGenericType();
-      Class<?> held = raw(field.getType() == Optional.class ? content(declared) : declared);
-      components.add(new Component(snakeCase(field.getName()), field, declared, held));
+      Class<?> valueClass =
+          rawType(field.getType() == Optional.class ? elementType(declared) : declared);
+      components.add(new Component(snakeCase(field.getName()), field, declared, valueClass));
       parameters.add(field.getType());
     }
     Constructor<?> constructor = type.getDeclaredConstructor(parameters.toArray(new Class<?>[0]));
@@ -216,12 +221,12 @@ public final class JsonRecords {
     return new Shape(components, constructor);
   }
 
-  private static Class<?> raw(Type type) {
+  private static Class<?> rawType(Type type) {
     return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
   }
 
   /** Returns the element or value type of an {@code Optional}, {@code List} or {@code Map}. */
-  private static Type content(Type type) {
+  private static Type elementType(Type type) {
     Type[] arguments = ((ParameterizedType) type).getActualTypeArguments();
     return arguments[arguments.length - 1];
   }

@@ -32,7 +32,7 @@ public final class Lookup {
    * Maximum number of tasks returned for an ID prefix. Two prove that the prefix is ambiguous; a
    * few more show how many match.
    */
-  private static final int FOUND_MAX = 8;
+  private static final int MATCHES_MAX = 8;
 
   private final SwarmNode node;
 
@@ -45,8 +45,8 @@ public final class Lookup {
    *
    * @throws CallRefusal if there is none, or more than one
    */
-  public TaskView task(String typed) {
-    String prefix = typed.toLowerCase(Locale.ROOT);
+  public TaskView task(String input) {
+    String prefix = input.toLowerCase(Locale.ROOT);
     if (!TASK_PREFIX.matcher(prefix).matches()) {
       throw new IllegalArgumentException(
           "a task ID must be 4 to 32 hex digits, but was \"" + prefix + "\"");
@@ -67,7 +67,7 @@ public final class Lookup {
   }
 
   private String archiveHosts() {
-    List<String> names = NodeNames.withAuthority(node);
+    List<String> names = NodeNames.authorityHolders(node);
     return names.size() > 1 ? String.join(" or ", names) : "the base";
   }
 
@@ -75,7 +75,7 @@ public final class Lookup {
   public List<TaskView> tasks(String prefix) {
     List<TaskView> found = new ArrayList<>();
     String digits = prefix.substring(0, Math.min(prefix.length(), KEY_DIGITS));
-    for (TaskKey key : node.ledger().reader().tasksByHexPrefix(digits, FOUND_MAX)) {
+    for (TaskKey key : node.ledger().reader().tasksByHexPrefix(digits, MATCHES_MAX)) {
       node.ledger()
           .task(key)
           .filter(view -> view.id().toString().startsWith(prefix))
@@ -85,7 +85,7 @@ public final class Lookup {
   }
 
   /** Returns all nodes that this one knows, including itself and removed ones. */
-  public Stream<Author> all() {
+  public Stream<Author> allNodes() {
     SortedSet<Author> all = new TreeSet<>(node.roster().revoked().keySet());
     node.roster().members().forEach(member -> all.add(member.author()));
     node.board().peers().forEach(peer -> all.add(peer.author()));
@@ -95,14 +95,14 @@ public final class Lookup {
 
   /** Returns the key IDs of all nodes that have this name or key, ignoring case. */
   public Set<String> keys(String name) {
-    return all()
+    return allNodes()
         .filter(author -> node.nameOf(author).equalsIgnoreCase(name) || isKey(author, name))
         .map(Author::toString)
         .collect(Collectors.toSet());
   }
 
-  private static boolean isKey(Author author, String typed) {
-    return author.toString().equalsIgnoreCase(typed);
+  private static boolean isKey(Author author, String input) {
+    return author.toString().equalsIgnoreCase(input);
   }
 
   /**
@@ -110,13 +110,13 @@ public final class Lookup {
    *
    * @throws IllegalArgumentException if there is none, or more than one
    */
-  public Author node(String name, NodeId own) {
-    if (own.text().equalsIgnoreCase(name)) {
+  public Author node(String name, NodeId ownName) {
+    if (ownName.text().equalsIgnoreCase(name)) {
       return node.self();
     }
     SortedSet<Author> found = new TreeSet<>();
     SortedSet<String> known = new TreeSet<>(NaturalOrder.NAMES);
-    known.add(own.text());
+    known.add(ownName.text());
     for (Member member : node.roster().members()) {
       known.add(member.name().text());
       if (member.name().text().equalsIgnoreCase(name)) {

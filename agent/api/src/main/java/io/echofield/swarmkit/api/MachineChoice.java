@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param labels that each machine must have
  */
 public record MachineChoice(boolean all, List<String> names, SortedMap<String, String> labels) {
-  private static final String NOT = "!";
-  private static final Pattern SEVERAL = Pattern.compile("[,*?!]");
+  private static final String EXCLUDE_PREFIX = "!";
+  private static final Pattern LIST_OR_GLOB = Pattern.compile("[,*?!]");
 
   public MachineChoice {
     names = List.copyOf(names);
@@ -45,12 +45,12 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
             .flatMap(text -> Stream.of(text.split(",", -1)))
             .map(name -> name.strip().toLowerCase(Locale.ROOT))
             .toList();
-    return new MachineChoice(arguments.flag("all"), names, arguments.texts("labels"));
+    return new MachineChoice(arguments.flag("all"), names, arguments.stringMap("labels"));
   }
 
   /** Whether a value of {@code on} is a list or a pattern. */
   public static boolean isSeveral(String on) {
-    return SEVERAL.matcher(on).find();
+    return LIST_OR_GLOB.matcher(on).find();
   }
 
   /**
@@ -62,7 +62,7 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   }
 
   /** Returns whether this selection consists of a single name. */
-  public boolean isOne() {
+  public boolean isSingleName() {
     return !isSeveral() && names.size() == 1 && labels.isEmpty();
   }
 
@@ -74,16 +74,16 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
    * The selected machines, in the order given by the user. The matches of a pattern are sorted by
    * name.
    *
-   * @param unknown the names of the machines that are skipped because they have not reported their
+   * @param skipped the names of the machines that are skipped because they have not reported their
    *     labels
    */
-  public record Matched(List<Author> machines, List<String> unknown) {
+  public record Matched(List<Author> machines, List<String> skipped) {
     /** Returns a notice that lists the skipped machines, if any. */
     public Optional<String> notice() {
-      return unknown.isEmpty()
+      return skipped.isEmpty()
           ? Optional.empty()
           : Optional.of(
-              "left out, because no labels were reported: " + MessageCatalog.names(unknown));
+              "left out, because no labels were reported: " + MessageCatalog.joinNames(skipped));
     }
   }
 
@@ -92,31 +92,35 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
    *
    * @throws CallRefusal if a name or pattern, or the whole choice, matches none
    */
-  public Matched among(SwarmNode node) {
-    List<String> wanted = names.stream().filter(name -> !name.startsWith(NOT)).toList();
+  public Matched resolve(SwarmNode node) {
+    List<String> wanted = names.stream().filter(name -> !name.startsWith(EXCLUDE_PREFIX)).toList();
     if (isEmpty() || (all && !wanted.isEmpty())) {
       throw new CallRefusal(
           Exit.USAGE, "missing or conflicting machine selection", "use either --all or --on");
     }
-    SortedMap<Author, String> known = known(node);
-    Set<Author> found = new LinkedHashSet<>(wanted.isEmpty() ? matching("*", known) : List.of());
-    wanted.forEach(name -> found.addAll(matching(name, known)));
+    SortedMap<Author, String> nameByKey = namesByKey(node);
+    Set<Author> found =
+        new LinkedHashSet<>(wanted.isEmpty() ? matching("*", nameByKey) : List.of());
+    wanted.forEach(name -> found.addAll(matching(name, nameByKey)));
     names.stream()
-        .filter(name -> name.startsWith(NOT))
-        .forEach(name -> matching(name.substring(NOT.length()), known).forEach(found::remove));
+        .filter(name -> name.startsWith(EXCLUDE_PREFIX))
+        .forEach(
+            name ->
+                matching(name.substring(EXCLUDE_PREFIX.length()), nameByKey)
+                    .forEach(found::remove));
     List<Author> machines = new ArrayList<>();
-    List<String> unknown = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
     for (Author machine : found) {
       Optional<NodeProfile> profile = node.profile(machine);
-      Map<String, String> has = new TreeMap<>(profile.orElse(NodeProfile.BLANK).labels());
-      has.putIfAbsent("node", known.get(machine));
-      if (has.entrySet().containsAll(labels.entrySet())) {
+      Map<String, String> machineLabels = new TreeMap<>(profile.orElse(NodeProfile.BLANK).labels());
+      machineLabels.putIfAbsent("node", nameByKey.get(machine));
+      if (machineLabels.entrySet().containsAll(labels.entrySet())) {
         machines.add(machine);
       } else if (profile.isEmpty()) {
-        unknown.add(known.get(machine));
+        skipped.add(nameByKey.get(machine));
       }
     }
-    Matched chosen = new Matched(machines, unknown);
+    Matched chosen = new Matched(machines, skipped);
     if (machines.isEmpty()) {
       throw new CallRefusal(
           Exit.USAGE,
@@ -127,33 +131,33 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   }
 
   /** Returns the names of the members by key; in an open swarm, those of all known nodes. */
-  private static SortedMap<Author, String> known(SwarmNode node) {
-    SortedMap<Author, String> known = new TreeMap<>();
+  private static SortedMap<Author, String> namesByKey(SwarmNode node) {
+    SortedMap<Author, String> nameByKey = new TreeMap<>();
     Stream<Author> others =
         node.roster().open()
             ? node.board().peers().stream().map(Peer::author)
             : node.roster().members().stream().map(Member::author);
     Stream.concat(Stream.of(node.self()), others)
-        .forEach(machine -> known.put(machine, node.nameOf(machine)));
-    return known;
+        .forEach(machine -> nameByKey.put(machine, node.nameOf(machine)));
+    return nameByKey;
   }
 
-  private static List<Author> matching(String pattern, SortedMap<Author, String> known) {
+  private static List<Author> matching(String pattern, SortedMap<Author, String> nameByKey) {
     List<Author> found =
-        known.keySet().stream()
+        nameByKey.keySet().stream()
             .filter(
                 machine ->
-                    matches(pattern, known.get(machine)) || pattern.equals(machine.toString()))
-            .sorted(Comparator.comparing(one -> known.get(one), NaturalOrder.NAMES))
+                    matches(pattern, nameByKey.get(machine)) || pattern.equals(machine.toString()))
+            .sorted(Comparator.comparing(one -> nameByKey.get(one), NaturalOrder.NAMES))
             .toList();
     if (found.isEmpty()) {
-      List<String> all = known.values().stream().sorted(NaturalOrder.NAMES).toList();
+      List<String> all = nameByKey.values().stream().sorted(NaturalOrder.NAMES).toList();
       throw new CallRefusal(
           Exit.USAGE,
           "no machine matches \"" + pattern + "\"",
           DidYouMean.of(pattern, all)
               .map(name -> "did you mean \"" + name + "\"?")
-              .orElseGet(() -> "known: " + MessageCatalog.names(all)));
+              .orElseGet(() -> "known: " + MessageCatalog.joinNames(all)));
     }
     return found;
   }
@@ -163,24 +167,27 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
    * the driver thread.
    */
   static boolean matches(String pattern, String name) {
-    int at = 0;
+    int patternIndex = 0;
     int star = -1;
-    int starred = 0;
-    for (int letter = 0; letter < name.length(); ) {
-      char wanted = at < pattern.length() ? pattern.charAt(at) : 0;
+    int backtrackIndex = 0;
+    for (int nameIndex = 0; nameIndex < name.length(); ) {
+      char wanted = patternIndex < pattern.length() ? pattern.charAt(patternIndex) : 0;
       if (wanted == '*') {
-        star = at++;
-        starred = letter;
-      } else if (wanted == '?' || wanted == name.charAt(letter)) {
-        at++;
-        letter++;
+        star = patternIndex++;
+        backtrackIndex = nameIndex;
+      } else if (wanted == '?' || wanted == name.charAt(nameIndex)) {
+        patternIndex++;
+        nameIndex++;
       } else if (star >= 0) {
-        at = star + 1;
-        letter = ++starred;
+        patternIndex = star + 1;
+        nameIndex = ++backtrackIndex;
       } else {
         return false;
       }
     }
-    return pattern.substring(Math.min(at, pattern.length())).chars().allMatch(rest -> rest == '*');
+    return pattern
+        .substring(Math.min(patternIndex, pattern.length()))
+        .chars()
+        .allMatch(rest -> rest == '*');
   }
 }

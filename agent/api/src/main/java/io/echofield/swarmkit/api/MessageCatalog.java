@@ -40,9 +40,10 @@ public final class MessageCatalog {
 
   private static final int NAMES_MAX = 12;
   private static final Pattern FIELD = Pattern.compile("\\{(\\w+)(?:\\|([^|}]*)\\|([^|}]*))?}");
-  private static final Pattern PLACE = Pattern.compile("(?:" + FIELD + "|\\[([^]]*)])(\\.)?");
-  private static final Pattern ENDED = Pattern.compile("[.!?]\\z");
-  private static final Properties TEXTS = load(MessageCatalog.class, "problems", "reasons");
+  private static final Pattern PLACEHOLDER = Pattern.compile("(?:" + FIELD + "|\\[([^]]*)])(\\.)?");
+  private static final Pattern SENTENCE_END = Pattern.compile("[.!?]\\z");
+  private static final Properties COMMON_TEMPLATES =
+      load(MessageCatalog.class, "problems", "reasons");
 
   /**
    * The templates for each class of codes. Those of a feature are loaded with its first problem.
@@ -75,11 +76,11 @@ public final class MessageCatalog {
   /** Returns the fields for JSON: times as in ISO 8601, spans in seconds. */
   public static Map<String, Object> fields(Reason reason) {
     Map<String, Object> fields = new LinkedHashMap<>();
-    reason.fields().forEach((name, value) -> fields.put(name, field(value)));
+    reason.fields().forEach((name, value) -> fields.put(name, toJsonValue(value)));
     return fields;
   }
 
-  private static Object field(Object value) {
+  private static Object toJsonValue(Object value) {
     if (value instanceof Reason cause) {
       Map<String, Object> nested = new LinkedHashMap<>(Map.of("code", cause.code().word()));
       nested.putAll(fields(cause));
@@ -96,29 +97,35 @@ public final class MessageCatalog {
    */
   private static Optional<String> text(Reason reason, String key, boolean asCode) {
     Reason.Code code = reason.code();
-    boolean general = TEXTS.containsKey(code.word()) || TEXTS.containsKey(key);
-    Properties texts = general ? TEXTS : CATALOGS.get(code.getClass());
+    boolean general =
+        COMMON_TEMPLATES.containsKey(code.word()) || COMMON_TEMPLATES.containsKey(key);
+    Properties texts = general ? COMMON_TEMPLATES : CATALOGS.get(code.getClass());
     return Optional.ofNullable(texts.getProperty(key))
-        .map(form -> filled(form, reason).strip())
+        .map(template -> expand(template, reason).strip())
         .map(text -> asCode && !text.isEmpty() ? "<" + key + " " + fields(reason) + ">" : text);
   }
 
-  private static String filled(String form, Reason reason) {
-    return PLACE
-        .matcher(form)
+  private static String expand(String template, Reason reason) {
+    return PLACEHOLDER
+        .matcher(template)
         .replaceAll(
-            place -> {
-              String optional = place.group(4);
-              String text = optional == null ? value(place, reason) : ifKnown(optional, reason);
-              boolean stops = place.group(5) != null && !ENDED.matcher(text).find();
-              return Matcher.quoteReplacement(stops ? text + "." : text);
+            placeholder -> {
+              String optional = placeholder.group(4);
+              String text =
+                  optional == null ? value(placeholder, reason) : expandOptional(optional, reason);
+              boolean needsFullStop =
+                  placeholder.group(5) != null && !SENTENCE_END.matcher(text).find();
+              return Matcher.quoteReplacement(needsFullStop ? text + "." : text);
             });
   }
 
-  private static String ifKnown(String form, Reason reason) {
+  private static String expandOptional(String template, Reason reason) {
     boolean isKnown =
-        FIELD.matcher(form).results().allMatch(one -> reason.fields().containsKey(one.group(1)));
-    return isKnown ? filled(form, reason) : "";
+        FIELD
+            .matcher(template)
+            .results()
+            .allMatch(one -> reason.fields().containsKey(one.group(1)));
+    return isKnown ? expand(template, reason) : "";
   }
 
   private static String value(MatchResult field, Reason reason) {
@@ -127,15 +134,15 @@ public final class MessageCatalog {
       throw new IllegalStateException(reason + " lacks " + field.group(1));
     }
     return field.group(2) == null
-        ? worded(field.group(1), shown(value))
-        : field.group(isOne(value) ? 2 : 3);
+        ? formatReadings(field.group(1), formatValue(value))
+        : field.group(isSingular(value) ? 2 : 3);
   }
 
   /**
    * Makes the readings in a field from the ledger human-readable. JSON output keeps the stored
    * form.
    */
-  private static String worded(String field, String value) {
+  private static String formatReadings(String field, String value) {
     return switch (field) {
       case "seen" -> RepairNote.plainSeen(value);
       case "text", "cause" -> RepairNote.plain(value);
@@ -143,11 +150,11 @@ public final class MessageCatalog {
     };
   }
 
-  private static boolean isOne(Object value) {
+  private static boolean isSingular(Object value) {
     return value instanceof List<?> list ? list.size() == 1 : value.equals(1L);
   }
 
-  private static String shown(Object value) {
+  private static String formatValue(Object value) {
     if (value instanceof Reason cause) {
       return of(cause);
     } else if (value instanceof Reason.Span span) {
@@ -157,21 +164,21 @@ public final class MessageCatalog {
           Instant.ofEpochMilli(time.wallMillis()), Instant.now(), ZoneId.systemDefault());
     }
     return value instanceof List<?> list
-        ? names(list.stream().map(String::valueOf).toList())
+        ? joinNames(list.stream().map(String::valueOf).toList())
         : value.toString();
   }
 
   /** Joins names as {@code a, b and c}. A long list is cut off with {@code and 28 more}. */
-  public static String names(List<String> names) {
+  public static String joinNames(List<String> names) {
     int last = Math.min(names.size() - 1, NAMES_MAX - 1);
     String end = names.size() > NAMES_MAX ? (names.size() - last) + " more" : names.get(last);
     return last == 0 ? end : String.join(", ", names.subList(0, last)) + " and " + end;
   }
 
-  private static Properties load(Class<?> beside, String... files) {
+  private static Properties load(Class<?> resourceOwner, String... files) {
     Properties texts = new Properties();
     for (String file : files) {
-      try (InputStream in = beside.getResourceAsStream(file + ".properties")) {
+      try (InputStream in = resourceOwner.getResourceAsStream(file + ".properties")) {
         if (in != null) {
           texts.load(new InputStreamReader(in, StandardCharsets.UTF_8));
         }

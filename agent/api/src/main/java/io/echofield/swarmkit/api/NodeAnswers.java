@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Waits for results from a node. Must not be called on the driver thread. */
 public final class NodeAnswers {
-  private static final long WAIT_MILLIS = 30_000;
+  private static final long DEFAULT_TIMEOUT_MILLIS = 30_000;
 
   private NodeAnswers() {}
 
@@ -18,15 +18,16 @@ public final class NodeAnswers {
    * @throws IllegalStateException if no answer comes within 30 s
    */
   public static <T> T await(CompletableFuture<T> future) {
-    return await(future, WAIT_MILLIS);
+    return await(future, DEFAULT_TIMEOUT_MILLIS);
   }
 
   /**
-   * Waits up to {@code millisMax} for the result, and returns it or throws the node's exception.
+   * Waits up to {@code timeoutMillis} for the result, and returns it or throws the node's
+   * exception.
    */
-  public static <T> T await(Future<T> future, long millisMax) {
+  public static <T> T await(Future<T> future, long timeoutMillis) {
     try {
-      return future.get(millisMax, TimeUnit.MILLISECONDS);
+      return future.get(timeoutMillis, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException cause) {
         throw cause;
@@ -34,7 +35,7 @@ public final class NodeAnswers {
       throw new IllegalStateException(e.getCause());
     } catch (TimeoutException e) {
       throw new IllegalStateException(
-          "the node did not answer within " + millisMax / 1_000 + " s", e);
+          "the node did not answer within " + timeoutMillis / 1_000 + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

@@ -23,8 +23,8 @@ import java.util.function.Function;
  * thread.
  */
 public final class NodeClient {
-  public static final String MAKE_SPACE = "free disk space, then try again";
-  private static final String TRY_AGAIN =
+  public static final String FREE_SPACE_ADVICE = "free disk space, then try again";
+  private static final String RETRY_ADVICE =
       "check whether it was done, then try again: the node reopens its store automatically";
 
   /** Number of tasks read in one step, which occupies the driver thread for a few milliseconds. */
@@ -38,42 +38,42 @@ public final class NodeClient {
     this.driver = driver;
   }
 
-  public <T> T ask(Function<SwarmNode, T> question) {
-    return NodeAnswers.await(driver.query(question));
+  public <T> T query(Function<SwarmNode, T> query) {
+    return NodeAnswers.await(driver.query(query));
   }
 
   /** Repeats a step until it returns true. The node does other work between the steps. */
-  public void untilTrue(Function<SwarmNode, Boolean> step) {
+  public void repeatUntilDone(Function<SwarmNode, Boolean> step) {
     boolean done = false;
     while (!done) {
-      done = ask(step);
+      done = query(step);
     }
   }
 
   /**
-   * Like {@link #untilTrue}, for a step that needs all tasks to be computed.
+   * Like {@link #repeatUntilDone}, for a step that needs all tasks to be computed.
    *
    * @throws CallRefusal if there is not enough disk space for the task index
    */
-  public void untilAllTasks(Function<SwarmNode, Boolean> step) {
-    while (!ask(step)) {
-      if (ask(node -> node.ledger().index().lacksRoom())) {
+  public void repeatUntilIndexed(Function<SwarmNode, Boolean> step) {
+    while (!query(step)) {
+      if (query(node -> node.ledger().index().lacksRoom())) {
         throw new CallRefusal(
-            Exit.CANNOT_CREATE, "not enough disk space to index old tasks", MAKE_SPACE);
+            Exit.CANNOT_CREATE, "not enough disk space to index old tasks", FREE_SPACE_ADVICE);
       }
     }
   }
 
   /** Runs a query on the task list, after waiting until all tasks are indexed. */
-  public <T> T askList(Function<SwarmNode, T> question) {
+  public <T> T queryTaskList(Function<SwarmNode, T> query) {
     Optional<T> answer = Optional.empty();
     while (answer.isEmpty()) {
-      untilAllTasks(node -> node.ledger().index().listNext());
+      repeatUntilIndexed(node -> node.ledger().index().listNext());
       // Check the index again afterwards: the query itself may detect a damaged task file.
       answer =
-          ask(
+          query(
               node -> {
-                Optional<T> result = Optional.of(question.apply(node));
+                Optional<T> result = Optional.of(query.apply(node));
                 if (node.ledger().index().unreadEntries() != 0) {
                   return Optional.empty();
                 }
@@ -86,27 +86,27 @@ public final class NodeClient {
   /**
    * Calls {@code read} on the driver thread with each task that has this action, a few at a time.
    */
-  public void eachTask(ActionName action, BiConsumer<SwarmNode, TaskView> read) {
-    eachTask(TaskFilter.of(action), read);
+  public void forEachTask(ActionName action, BiConsumer<SwarmNode, TaskView> read) {
+    forEachTask(TaskFilter.of(action), read);
   }
 
   /** Calls {@code read} on the driver thread with each task that matches the filter. */
-  public void eachTask(TaskFilter filter, BiConsumer<SwarmNode, TaskView> read) {
-    each(
+  public void forEachTask(TaskFilter filter, BiConsumer<SwarmNode, TaskView> read) {
+    forEachInPages(
         filter,
-        after -> askList(node -> node.ledger().index().page(filter, after, PAGE_TASKS)),
+        after -> queryTaskList(node -> node.ledger().index().page(filter, after, PAGE_TASKS)),
         read);
   }
 
   /**
-   * Like {@link #eachTask}, for the {@code TaskIndex.records} that are computed so far. One for
+   * Like {@link #forEachTask}, for the {@code TaskIndex.records} that are computed so far. One for
    * which {@code applies} returns false is not listed again until its task changes.
    */
-  public void eachRecord(ActionName action, BiPredicate<SwarmNode, TaskView> applies) {
+  public void forEachRecord(ActionName action, BiPredicate<SwarmNode, TaskView> applies) {
     TaskFilter filter = TaskFilter.of(action);
-    each(
+    forEachInPages(
         filter,
-        after -> ask(node -> node.ledger().index().records(filter, after, PAGE_TASKS)),
+        after -> query(node -> node.ledger().index().records(filter, after, PAGE_TASKS)),
         (node, task) -> {
           if (!applies.test(node, task)) {
             node.ledger().index().outdate(task.id().key());
@@ -114,24 +114,25 @@ public final class NodeClient {
         });
   }
 
-  private void each(
+  private void forEachInPages(
       TaskFilter filter,
       Function<Optional<TaskSortKey>, List<TaskSortKey>> pages,
       BiConsumer<SwarmNode, TaskView> read) {
     List<TaskSortKey> page = List.of();
     do {
       page = pages.apply(page.stream().reduce((one, next) -> next));
-      inSlices(
+      forEachSlice(
           page,
           (node, slice) ->
               slice.stream()
-                  .flatMap(place -> node.ledger().task(place.task()).filter(filter::fits).stream())
+                  .flatMap(
+                      sortKey -> node.ledger().task(sortKey.task()).filter(filter::fits).stream())
                   .forEach(task -> read.accept(node, task)));
     } while (page.size() == PAGE_TASKS);
   }
 
   /** Reads tasks a few at a time. The node does other work between the steps. */
-  public <T> void inSlices(List<T> tasks, BiConsumer<SwarmNode, List<T>> read) {
+  public <T> void forEachSlice(List<T> tasks, BiConsumer<SwarmNode, List<T>> read) {
     for (int from = 0; from < tasks.size(); from += SLICE_TASKS) {
       List<T> slice = tasks.subList(from, Math.min(from + SLICE_TASKS, tasks.size()));
       run(node -> read.accept(node, slice));
@@ -139,7 +140,7 @@ public final class NodeClient {
   }
 
   public void run(Consumer<SwarmNode> step) {
-    ask(
+    query(
         node -> {
           step.accept(node);
           return true;
@@ -164,7 +165,7 @@ public final class NodeClient {
   public Optional<TaskId> execute(Command command) {
     Reply.Result result = NodeAnswers.await(driver.command(command));
     if (result instanceof Reply.Refused refused) {
-      throw new CallRefusal(exit(refused.kind()), refused.reason(), next(refused.kind()));
+      throw new CallRefusal(exitCode(refused.kind()), refused.reason(), nextStep(refused.kind()));
     }
     return ((Reply.Accepted) result).task();
   }
@@ -183,16 +184,16 @@ public final class NodeClient {
 
   private static ApiAnswer answer(Reply.Result result, String call) {
     if (result instanceof Reply.Refused refused) {
-      return ApiAnswer.error(exit(refused.kind()), refused.reason(), next(refused.kind()));
+      return ApiAnswer.error(exitCode(refused.kind()), refused.reason(), nextStep(refused.kind()));
     }
-    return accepted(call, ((Reply.Accepted) result).task());
+    return acceptedAnswer(call, ((Reply.Accepted) result).task());
   }
 
-  public static ApiAnswer accepted(String call, Optional<TaskId> task) {
+  public static ApiAnswer acceptedAnswer(String call, Optional<TaskId> task) {
     return Documents.of(call).with("id", task.map(TaskId::toString)).ok();
   }
 
-  private static int exit(Reply.Refused.Kind kind) {
+  private static int exitCode(Reply.Refused.Kind kind) {
     return switch (kind) {
       case NOT_FOUND, NOT_LEGAL -> Exit.FAILED;
       case DENIED -> Exit.DENIED;
@@ -201,10 +202,10 @@ public final class NodeClient {
     };
   }
 
-  private static String next(Reply.Refused.Kind kind) {
+  private static String nextStep(Reply.Refused.Kind kind) {
     return switch (kind) {
       case NOT_FOUND, NOT_LEGAL, DENIED, INVALID -> "";
-      case STORE_FULL -> MAKE_SPACE;
+      case STORE_FULL -> FREE_SPACE_ADVICE;
       case HEAP_FULL -> "restart the agent with more RAM or a larger -Xmx in ECHOFIELD_JAVA_OPTS";
       case STORE_FAILED ->
           "check the disk (dmesg) and make it writable; the node then continues automatically";
@@ -212,13 +213,13 @@ public final class NodeClient {
   }
 
   /** Returns the answer for a store that refused to read or write. */
-  public static ApiAnswer refused(StoreRefusedException e) {
+  public static ApiAnswer toErrorAnswer(StoreRefusedException e) {
     return switch (e.reason()) {
-      case NO_SPACE -> ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), MAKE_SPACE);
+      case NO_SPACE -> ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), FREE_SPACE_ADVICE);
       case TOO_LARGE ->
           ApiAnswer.error(Exit.USAGE, e.getMessage(), "split the request into smaller ones");
       case HELD, NOT_WRITABLE, TOO_NEW, DAMAGED, IO ->
-          ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), TRY_AGAIN);
+          ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), RETRY_ADVICE);
     };
   }
 }

@@ -24,7 +24,7 @@ public final class NodeNames {
   private final Function<Author, String> nameOf;
 
   /** How many known nodes have each name. */
-  private final Map<String, Integer> same = new TreeMap<>();
+  private final Map<String, Integer> countByName = new TreeMap<>();
 
   public NodeNames(SwarmNode node) {
     this(node.self(), node.board().peers().stream().map(Peer::author).toList(), node::nameOf);
@@ -34,8 +34,8 @@ public final class NodeNames {
   public NodeNames(Author self, Collection<Author> peers, Function<Author, String> nameOf) {
     this.self = self;
     this.nameOf = nameOf;
-    same.put(nameOf.apply(self), 1);
-    peers.forEach(peer -> same.merge(nameOf.apply(peer), 1, Integer::sum));
+    countByName.put(nameOf.apply(self), 1);
+    peers.forEach(peer -> countByName.merge(nameOf.apply(peer), 1, Integer::sum));
   }
 
   /** Returns the names of the swarm's operators, in the order of the roster. */
@@ -49,11 +49,11 @@ public final class NodeNames {
   public static String authorities(SwarmNode node) {
     return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent()
         ? ""
-        : String.join(" or ", withAuthority(node));
+        : String.join(" or ", authorityHolders(node));
   }
 
   /** Returns the names of the members that have the authority's key. */
-  static List<String> withAuthority(SwarmNode node) {
+  static List<String> authorityHolders(SwarmNode node) {
     return node.roster().members().stream()
         .filter(Member::hasAuthority)
         .map(member -> member.name().text())
@@ -65,11 +65,11 @@ public final class NodeNames {
   public String of(Author author) {
     return nameOf.apply(author).equals(author.toString())
         ? "an unknown node (key " + author.brief() + "..)"
-        : field(author);
+        : forJson(author);
   }
 
   /** Returns a node's name for a JSON field; a node without a known name has its key there. */
-  public String field(Author author) {
+  public String forJson(Author author) {
     String name = nameOf.apply(author);
     return isUnique(author, name) ? name : name + " (key " + author.brief() + "..)";
   }
@@ -78,17 +78,17 @@ public final class NodeNames {
    * Returns a node's name for a command that people copy into a shell: its key if the name is not
    * unique, or is not legal. Peers choose their names themselves, so one might contain a command.
    */
-  public String typed(Author author) {
+  public String forCommand(Author author) {
     String name = nameOf.apply(author);
     return isUnique(author, name) && NodeId.isLegal(name) ? name : author.toString();
   }
 
-  /** As {@link #typed(Author)}; a node that only the configuration names has no key yet. */
-  public String typed(PeerView view) {
-    return view.author().map(this::typed).orElse(view.label());
+  /** As {@link #forCommand(Author)}; a node that only the configuration names has no key yet. */
+  public String forCommand(PeerView view) {
+    return view.author().map(this::forCommand).orElse(view.label());
   }
 
   private boolean isUnique(Author author, String name) {
-    return author.equals(self) || same.getOrDefault(name, 1) == 1;
+    return author.equals(self) || countByName.getOrDefault(name, 1) == 1;
   }
 }

@@ -26,16 +26,17 @@ import java.util.regex.Pattern;
  * {@code 18} could mean an hour of the day. {@link TimeSpan} parses durations.
  */
 public final class PointInTime {
-  private static final String FORMS = "write monday, 18:00, \"fri 18:00\", 2026-12-24, 3d or 12h";
+  private static final String FORMAT_HINT =
+      "write monday, 18:00, \"fri 18:00\", 2026-12-24, 3d or 12h";
 
   private static final LocalTime END_OF_DAY = LocalTime.of(23, 59);
 
   private static final Pattern DATE =
       Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})(?:[t ]([0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?))?");
 
-  private static final Pattern CLOCK = Pattern.compile("[0-9]{1,2}:[0-9]{2}");
+  private static final Pattern TIME_OF_DAY = Pattern.compile("[0-9]{1,2}:[0-9]{2}");
   private static final Pattern UNIT = Pattern.compile("[A-Za-z]");
-  private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Zs}]+");
+  private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Zs}]+");
   private static final int WEEKDAY_LETTERS_MIN = 3;
 
   private PointInTime() {}
@@ -47,25 +48,27 @@ public final class PointInTime {
    * @return empty if the text is not a time
    */
   public static Optional<Instant> parse(String text, ZonedDateTime now) {
-    String written = BLANKS.matcher(text).replaceAll(" ").strip();
-    return exact(written).or(() -> local(written, now)).or(() -> after(written, now));
+    String written = WHITESPACE.matcher(text).replaceAll(" ").strip();
+    return parseWithZone(written)
+        .or(() -> parseLocal(written, now))
+        .or(() -> parseRelative(written, now));
   }
 
   /**
    * Reads a date and time with its zone, which means the same on each machine and on each day:
    * {@code 2026-12-24T18:00:00Z}, {@code 2026-12-24 19:00+01:00}.
    */
-  public static Optional<Instant> exact(String text) {
+  public static Optional<Instant> parseWithZone(String text) {
     String iso = text.strip().replace(' ', 'T');
     try {
       return Optional.of(OffsetDateTime.parse(iso).toInstant());
     } catch (DateTimeException e) {
-      return withSeconds(iso);
+      return parseInstant(iso);
     }
   }
 
   /** Parses an ISO 8601 instant. This format also allows {@code 24:00:00} and leap seconds. */
-  private static Optional<Instant> withSeconds(String iso) {
+  private static Optional<Instant> parseInstant(String iso) {
     try {
       return Optional.of(Instant.parse(iso));
     } catch (DateTimeException e) {
@@ -75,33 +78,33 @@ public final class PointInTime {
 
   /** Returns a hint on how to correct an invalid time. */
   public static String advice(String text) {
-    return TimeSpan.advice(text).orElse(FORMS);
+    return TimeSpan.advice(text).orElse(FORMAT_HINT);
   }
 
   /** Parses a date, weekday or time of day in the local time zone. */
-  private static Optional<Instant> local(String text, ZonedDateTime now) {
+  private static Optional<Instant> parseLocal(String text, ZonedDateTime now) {
     String words = text.toLowerCase(Locale.ROOT);
     try {
       Matcher date = DATE.matcher(words);
       if (date.matches()) {
-        LocalTime time = date.group(2) == null ? END_OF_DAY : clock(date.group(2));
-        return Optional.of(at(LocalDate.parse(date.group(1)), time, now));
+        LocalTime time = date.group(2) == null ? END_OF_DAY : parseTimeOfDay(date.group(2));
+        return Optional.of(toInstant(LocalDate.parse(date.group(1)), time, now));
       }
-      return ofDay(words, now);
+      return parseDayAndTime(words, now);
     } catch (DateTimeException | ArithmeticException e) {
       return Optional.empty(); // invalid value, such as 25:00 or 30 February
     }
   }
 
-  private static Instant at(LocalDate date, LocalTime time, ZonedDateTime now) {
+  private static Instant toInstant(LocalDate date, LocalTime time, ZonedDateTime now) {
     return LocalDateTime.of(date, time).atZone(now.getZone()).toInstant();
   }
 
-  private static LocalTime clock(String text) {
+  private static LocalTime parseTimeOfDay(String text) {
     return LocalTime.parse(text.indexOf(':') == 1 ? "0" + text : text);
   }
 
-  private static Optional<Instant> after(String words, ZonedDateTime now) {
+  private static Optional<Instant> parseRelative(String words, ZonedDateTime now) {
     OptionalLong millis =
         UNIT.matcher(words).find() ? TimeSpan.millis(words) : OptionalLong.empty();
     return millis.isPresent()
@@ -110,40 +113,42 @@ public final class PointInTime {
   }
 
   /** Parses a day, a time of day, or both in any order. */
-  private static Optional<Instant> ofDay(String text, ZonedDateTime now) {
+  private static Optional<Instant> parseDayAndTime(String text, ZonedDateTime now) {
     List<String> words = List.of(text.split(" ", -1));
-    List<String> clocks = words.stream().filter(word -> CLOCK.matcher(word).matches()).toList();
+    List<String> clocks =
+        words.stream().filter(word -> TIME_OF_DAY.matcher(word).matches()).toList();
     List<String> days = words.stream().filter(word -> !clocks.contains(word)).toList();
     if (clocks.size() > 1 || days.size() > 1) {
       return Optional.empty();
     }
     LocalDate today = now.toLocalDate();
-    LocalTime time = clocks.isEmpty() ? END_OF_DAY : clock(clocks.get(0));
+    LocalTime time = clocks.isEmpty() ? END_OF_DAY : parseTimeOfDay(clocks.get(0));
     if (days.isEmpty()) {
-      return Optional.of(next(today, today.plusDays(1), time, now));
+      return Optional.of(nextOccurrence(today, today.plusDays(1), time, now));
     } else if (days.get(0).equals("today")) {
-      return Optional.of(at(today, time, now));
+      return Optional.of(toInstant(today, time, now));
     } else if (days.get(0).equals("tomorrow")) {
-      return Optional.of(at(today.plusDays(1), time, now));
+      return Optional.of(toInstant(today.plusDays(1), time, now));
     }
-    return weekday(days.get(0))
+    return parseWeekday(days.get(0))
         .map(
             day -> {
               LocalDate later = today.with(TemporalAdjusters.next(day));
               return clocks.isEmpty()
-                  ? at(later, time, now)
-                  : next(today.with(TemporalAdjusters.nextOrSame(day)), later, time, now);
+                  ? toInstant(later, time, now)
+                  : nextOccurrence(today.with(TemporalAdjusters.nextOrSame(day)), later, time, now);
             });
   }
 
   /** Returns {@code time} on {@code day}, or on {@code later} if that has already passed. */
-  private static Instant next(LocalDate day, LocalDate later, LocalTime time, ZonedDateTime now) {
-    Instant first = at(day, time, now);
-    return first.isAfter(now.toInstant()) ? first : at(later, time, now);
+  private static Instant nextOccurrence(
+      LocalDate day, LocalDate later, LocalTime time, ZonedDateTime now) {
+    Instant first = toInstant(day, time, now);
+    return first.isAfter(now.toInstant()) ? first : toInstant(later, time, now);
   }
 
   /** Parses a full or abbreviated weekday, such as monday, mon or tues. */
-  private static Optional<DayOfWeek> weekday(String word) {
+  private static Optional<DayOfWeek> parseWeekday(String word) {
     return List.of(DayOfWeek.values()).stream()
         .filter(day -> word.length() >= WEEKDAY_LETTERS_MIN)
         .filter(day -> day.name().toLowerCase(Locale.ROOT).startsWith(word))

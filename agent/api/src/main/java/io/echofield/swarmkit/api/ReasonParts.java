@@ -28,17 +28,17 @@ public record ReasonParts(String code, Map<String, Object> fields, Optional<Stri
   }
 
   /** Returns the short form of the reason's message, for lists. */
-  public static String brief(Reason reason) {
+  public static String shortMessage(Reason reason) {
     String brief = MessageCatalog.of(reason, "short");
     return brief.isEmpty() ? MessageCatalog.of(reason) : brief;
   }
 
   /** Returns the suggested next steps, those of nested reasons first; empty if there are none. */
-  public static String next(Reason reason) {
-    Stream<Reason> within =
+  public static String nextSteps(Reason reason) {
+    Stream<Reason> nested =
         Stream.of("cause", "waits").flatMap(name -> reason.cause(name).stream());
     return Stream.concat(
-            within.map(ReasonParts::next), Stream.of(MessageCatalog.of(reason, "next")))
+            nested.map(ReasonParts::nextSteps), Stream.of(MessageCatalog.of(reason, "next")))
         .filter(next -> !next.isEmpty())
         .collect(Collectors.joining("; "));
   }

@@ -8,8 +8,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /**
- * Formats the times at which machines should be back. {@link #exact} is for the answer to a command
- * with a time, {@link #text} for sentences and tables.
+ * Formats the times at which machines should be back. {@link #formatFull} is for the answer to a
+ * command with a time, {@link #text} for sentences and tables.
  */
 public final class ReturnTimeFormat {
   private static final int WEEK_DAYS = 6;
@@ -18,7 +18,7 @@ public final class ReturnTimeFormat {
   private static final DateTimeFormatter TODAY = format("HH:mm");
   private static final DateTimeFormatter THIS_WEEK = format("EEE HH:mm");
   private static final DateTimeFormatter THIS_YEAR = format("d MMM HH:mm");
-  private static final DateTimeFormatter LATER = format("d MMM yyyy");
+  private static final DateTimeFormatter DISTANT_DATE = format("d MMM yyyy");
   private static final DateTimeFormatter EXACT = format("EEE d MMM yyyy, HH:mm");
 
   private ReturnTimeFormat() {}
@@ -37,11 +37,11 @@ public final class ReturnTimeFormat {
     if (Math.abs(days) <= WEEK_DAYS) {
       return then.format(THIS_WEEK);
     }
-    return then.format(Math.abs(days) <= YEAR_DAYS ? THIS_YEAR : LATER);
+    return then.format(Math.abs(days) <= YEAR_DAYS ? THIS_YEAR : DISTANT_DATE);
   }
 
   /** Returns {@code Thu 24 Dec 2026, 18:00}. */
-  public static String exact(Instant time, ZoneId zone) {
+  public static String formatFull(Instant time, ZoneId zone) {
     return time.atZone(zone).format(EXACT);
   }
 }

@@ -47,7 +47,7 @@ class ApiFuzzIT {
             Map.of(
                 "action", arguments.text("action"),
                 "on", arguments.list("on"),
-                "parameters", arguments.texts("parameters")));
+                "parameters", arguments.stringMap("parameters")));
       } catch (IllegalArgumentException e) {
         return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
       }

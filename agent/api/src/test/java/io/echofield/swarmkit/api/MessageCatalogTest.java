@@ -58,8 +58,8 @@ class MessageCatalogTest {
   @Test
   void moreThanTwelveNamesEndWithANumber() {
     List<String> names = IntStream.rangeClosed(1, 13).mapToObj(i -> "n" + i).toList();
-    assertThat(MessageCatalog.names(names.subList(0, 1))).isEqualTo("n1");
-    assertThat(MessageCatalog.names(names.subList(0, 12))).endsWith("n10, n11 and n12");
-    assertThat(MessageCatalog.names(names)).endsWith("n10, n11 and 2 more");
+    assertThat(MessageCatalog.joinNames(names.subList(0, 1))).isEqualTo("n1");
+    assertThat(MessageCatalog.joinNames(names.subList(0, 12))).endsWith("n10, n11 and n12");
+    assertThat(MessageCatalog.joinNames(names)).endsWith("n10, n11 and 2 more");
   }
 }

@@ -133,7 +133,7 @@ class RecordsIT {
         .contains(
             MOOD.name() + " small: a record that this node cannot read",
             "the swarm keeps 100 finished tasks");
-    assertThat(van.node().features().records().needed(client(van))).hasSize(86 + 1);
+    assertThat(van.node().features().records().tasksToRetain(client(van))).hasSize(86 + 1);
     IntStream.range(0, 200)
         .forEach(
             number ->
@@ -153,7 +153,7 @@ class RecordsIT {
     Agent base = start("base");
     ok(base, "swarm.create", Map.of("title", "North Sea"));
     Agent van = join(base, start("van"));
-    await(WAIT).until(() -> client(van).ask(node -> node.ledger().mayWrite(node.self())));
+    await(WAIT).until(() -> client(van).query(node -> node.ledger().mayWrite(node.self())));
     Installations ofVan = new Installations(van.node().part(FeatureContext.class));
     Installations ofBase = new Installations(base.node().part(FeatureContext.class));
     List<String> packages = List.of("echofield", "echofield-lab");
@@ -163,7 +163,7 @@ class RecordsIT {
 
     TaskKey key =
         client(van).write(new Command.RecordTask(UpgradeConsent.ACTION, new TreeMap<>())).key();
-    TaskView task = client(van).ask(node -> node.ledger().task(key)).orElseThrow();
+    TaskView task = client(van).query(node -> node.ledger().task(key)).orElseThrow();
     assertThat(ofBase.onTrial()).rejects(task);
     ofVan.publish(packages, Optional.of(Installations.trial(key, task.gen(), task.term())));
     ofVan.publish(packages, Optional.empty());
@@ -194,7 +194,7 @@ class RecordsIT {
   void eachReleasedTypeHasASummaryOfItsOwn() throws Exception {
     Agent base = start("base");
     ok(base, "swarm.create", Map.of("title", "North Sea"));
-    String key = client(base).ask(node -> node.self().toString());
+    String key = client(base).query(node -> node.self().toString());
 
     assertThat(
             summary(
@@ -260,7 +260,7 @@ class RecordsIT {
   }
 
   private static List<String> notes(Agent agent) {
-    return client(agent).ask(node -> node.ledger().reader().arrivals(0, 1_000)).stream()
+    return client(agent).query(node -> node.ledger().reader().arrivals(0, 1_000)).stream()
         .map(stored -> stored.entry().body() instanceof Body.Note note ? note.text() : "")
         .toList();
   }
@@ -270,7 +270,7 @@ class RecordsIT {
         client(agent)
             .write(new Command.RecordTask(new ActionName(action), new TreeMap<>(parameters)));
     return client(agent)
-        .ask(
+        .query(
             node ->
                 agent
                     .node()
@@ -300,7 +300,7 @@ class RecordsIT {
   private static List<String> values(Agent agent, RecordType<Note> type) {
     return new Records(client(agent))
         .current(type).stream()
-            .map(one -> one.by() + " " + one.subject() + ": " + one.value().getText())
+            .map(one -> one.authorName() + " " + one.subject() + ": " + one.value().getText())
             .toList();
   }
 

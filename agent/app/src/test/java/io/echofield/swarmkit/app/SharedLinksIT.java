@@ -67,7 +67,7 @@ class SharedLinksIT {
     assertThat(ok(base, "task.list", Map.of()).rows("tasks"))
         .extracting(row -> row.get("summary"))
         .containsExactly("shared addresses");
-    assertThat(base.node().features().records().needed(new NodeClient(base.node().driver())))
+    assertThat(base.node().features().records().tasksToRetain(new NodeClient(base.node().driver())))
         .isNotEmpty();
     assertThat(ok(base, "link.share", Map.of()).document()).containsEntry("urls", List.of());
   }

@@ -46,7 +46,7 @@ public final class ApiServer implements AutoCloseable {
    * and the other arguments in {@link #ARGUMENTS_HEADER}: Base64 in JSON would take many times its
    * size in heap.
    */
-  public static final String RAW = "raw";
+  public static final String RAW_ARGUMENT = "raw";
 
   static final String ARGUMENTS_HEADER = "Echofield-Arguments";
 
@@ -62,7 +62,7 @@ public final class ApiServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
   /** Longest wait for unfinished answers on close: a client may never read its answer. */
-  private static final long ANSWERS_MILLIS_MAX = 10_000;
+  private static final long CLOSE_TIMEOUT_MILLIS = 10_000;
 
   private final HttpPort server;
   private final CallThreads threads;
@@ -110,12 +110,12 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Registers a handler for an additional path prefix. The handler must check access itself. */
-  public void room(String path, HttpHandler handler) {
+  public void addHandler(String path, HttpHandler handler) {
     server.serve(path, handler);
   }
 
   /** Registers the handler of a streaming call, which also accepts GET. */
-  public void stream(String call, Stream handler) {
+  public void addStream(String call, Stream handler) {
     streams.put(call, handler);
   }
 
@@ -136,9 +136,9 @@ public final class ApiServer implements AutoCloseable {
     // Wait on the thread pool instead of the server: HttpServer.stop(0) aborts responses, and with
     // a longer delay even an idle server waits for all of it.
     try {
-      if (!threads.finish(ANSWERS_MILLIS_MAX)) {
+      if (!threads.finish(CLOSE_TIMEOUT_MILLIS)) {
         LOG.warn(
-            "api=stop reason=\"an answer took more than {}\"", Spans.exact(ANSWERS_MILLIS_MAX));
+            "api=stop reason=\"an answer took more than {}\"", Spans.exact(CLOSE_TIMEOUT_MILLIS));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -151,12 +151,12 @@ public final class ApiServer implements AutoCloseable {
     String call = exchange.getRequestURI().getPath().substring(PATH.length());
     String method = exchange.getRequestMethod();
     Stream stream = streams.get(call);
-    if (!allowed(exchange)
+    if (!isAuthorised(exchange)
         || !(method.equals("POST") || (stream != null && method.equals("GET")))) {
-      answer(
+      sendAnswer(
           exchange,
           403,
-          allowed(exchange)
+          isAuthorised(exchange)
               ? ApiAnswer.error(
                   Exit.USAGE,
                   "a call must be a POST request",
@@ -169,22 +169,22 @@ public final class ApiServer implements AutoCloseable {
     }
     byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
     if (body.length > BODY_BYTES_MAX) {
-      answer(
+      sendAnswer(
           exchange,
           413,
           ApiAnswer.error(
               Exit.USAGE, "the request body must not exceed " + BODY_BYTES_MAX + " bytes", ""));
     } else if (stream != null) {
-      stream.handle(exchange, ignored(call, body, exchange.getRequestURI()));
+      stream.handle(exchange, ignoredArgumentFields(call, body, exchange.getRequestURI()));
     } else {
       ApiAnswer answer = call(call, body, exchange);
-      answer(exchange, answer.isError() ? 400 : 200, answer);
+      sendAnswer(exchange, answer.isError() ? 400 : 200, answer);
     }
   }
 
-  private static Map<String, Object> ignored(String call, byte[] body, URI uri) {
+  private static Map<String, Object> ignoredArgumentFields(String call, byte[] body, URI uri) {
     try {
-      return CheckedCall.allIgnored(call, CallBody.arguments(body, uri));
+      return CheckedCall.ignoreAll(call, CallBody.arguments(body, uri));
     } catch (CallRefusal e) {
       return Map.of("warning", e.getMessage());
     }
@@ -196,7 +196,7 @@ public final class ApiServer implements AutoCloseable {
       byte[] json = header == null ? body : header.getBytes(StandardCharsets.ISO_8859_1);
       Map<String, Object> arguments = CallBody.arguments(json, exchange.getRequestURI());
       if (header != null) {
-        arguments.put(RAW, new String(body, StandardCharsets.ISO_8859_1));
+        arguments.put(RAW_ARGUMENT, new String(body, StandardCharsets.ISO_8859_1));
       }
       return CallThreads.work(() -> calls.call(call, arguments));
     } catch (CallRefusal e) {
@@ -209,7 +209,7 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
-  private boolean allowed(HttpExchange exchange) {
+  private boolean isAuthorised(HttpExchange exchange) {
     String given = exchange.getRequestHeaders().getFirst("Authorization");
     return isLocal(exchange)
         && given != null
@@ -217,7 +217,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Sends an answer, and ends the exchange. */
-  public static void answer(HttpExchange exchange, int status, ApiAnswer answer)
+  public static void sendAnswer(HttpExchange exchange, int status, ApiAnswer answer)
       throws IOException {
     try (exchange) {
       byte[] json = JSON.std.asBytes(answer.document());

@@ -19,24 +19,24 @@ import java.util.function.Function;
 public final class Call {
   private final CallSignature signature;
   private final Function<Arguments, ApiAnswer> handler;
-  private final boolean isBrief;
+  private final boolean isShortRunning;
   private final Optional<DryRun> dryRun;
 
   /**
    * Creates an instance.
    *
-   * @param isBrief whether the call is short and never restarts the node, so that a restart can
-   *     wait for it
+   * @param isShortRunning whether the call is short and never restarts the node, so that a restart
+   *     can wait for it
    * @param dryRun if empty, a dry run only names what the call would change
    */
   public Call(
       CallSignature signature,
       Function<Arguments, ApiAnswer> handler,
-      boolean isBrief,
+      boolean isShortRunning,
       Optional<DryRun> dryRun) {
     this.signature = signature;
     this.handler = handler;
-    this.isBrief = isBrief;
+    this.isShortRunning = isShortRunning;
     this.dryRun = dryRun;
   }
 
@@ -44,8 +44,8 @@ public final class Call {
     return signature;
   }
 
-  public boolean isBrief() {
-    return isBrief;
+  public boolean isShortRunning() {
+    return isShortRunning;
   }
 
   public Optional<DryRun> dryRun() {
@@ -79,7 +79,7 @@ public final class Call {
 
   /** Returns a call that succeeds unless its handler throws. */
   public static Call of(CallSignature signature, Handler handler) {
-    return answering(
+    return withExitCode(
         signature,
         arguments -> {
           try {
@@ -96,7 +96,7 @@ public final class Call {
   }
 
   /** Returns a call whose handler chooses the exit code. */
-  public static Call answering(CallSignature signature, Function<Arguments, ApiAnswer> handler) {
+  public static Call withExitCode(CallSignature signature, Function<Arguments, ApiAnswer> handler) {
     return new Call(signature, handler, false, Optional.empty());
   }
 
@@ -104,12 +104,12 @@ public final class Call {
     return signature.name();
   }
 
-  public Call brief() {
+  public Call asShortRunning() {
     return new Call(signature, handler, true, dryRun);
   }
 
-  public Call withDryRun(DryRun how) {
-    return new Call(signature, handler, isBrief, Optional.of(how));
+  public Call withDryRun(DryRun dryRunHandler) {
+    return new Call(signature, handler, isShortRunning, Optional.of(dryRunHandler));
   }
 
   /** Returns a copy whose dry run invokes the regular handler with this flag set. */

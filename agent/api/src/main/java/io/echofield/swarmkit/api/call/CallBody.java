@@ -16,7 +16,7 @@ public final class CallBody {
   /**
    * Prefix for the names of arguments that were sent in the URL. No call accepts such arguments.
    */
-  static final String IN_URL = "?";
+  static final String URL_ARGUMENT_PREFIX = "?";
 
   /**
    * Maximum number of JSON tokens in a body. A small value takes far more heap than its encoding.
@@ -50,16 +50,17 @@ public final class CallBody {
    * @throws CallRefusal if the body is not a JSON object or is too large
    */
   static Map<String, Object> arguments(byte[] body, URI uri) {
-    Map<String, Object> arguments = new LinkedHashMap<>(object(body));
+    Map<String, Object> arguments = new LinkedHashMap<>(parseObject(body));
     for (UrlArguments.Part part :
         UrlArguments.split(uri.getQuery(), CheckedCall.ARGUMENTS_MAX + 1)) {
-      arguments.put(IN_URL + part.name(), part.value().map(Object.class::cast).orElse(true));
+      arguments.put(
+          URL_ARGUMENT_PREFIX + part.name(), part.value().map(Object.class::cast).orElse(true));
     }
     return arguments;
   }
 
   /** Parses the arguments in the body, without those in the URL. */
-  public static Map<String, Object> object(byte[] body) {
+  public static Map<String, Object> parseObject(byte[] body) {
     try {
       Map<String, Object> object = body.length == 0 ? null : READER.mapFrom(body);
       return object == null ? Map.of() : object;

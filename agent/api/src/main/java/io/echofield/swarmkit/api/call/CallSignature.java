@@ -43,7 +43,7 @@ public record CallSignature(
   }
 
   /** Default maximum length of an argument. */
-  static final int USUAL_CHARACTERS_MAX = 4_096;
+  static final int DEFAULT_CHARACTERS_MAX = 4_096;
 
   /** Maximum length of an argument that holds a list, an object or a short file. */
   public static final int LONG_CHARACTERS_MAX = 65_536;
@@ -57,25 +57,25 @@ public record CallSignature(
     LIST("a list of strings"),
     TEXTS("an object of strings");
 
-    private final String word;
+    private final String description;
 
-    JsonType(String word) {
-      this.word = word;
+    JsonType(String description) {
+      this.description = description;
     }
 
-    public String word() {
-      return word;
+    public String description() {
+      return description;
     }
 
-    boolean fits(Object value) {
+    boolean accepts(Object value) {
       return switch (this) {
-        case TEXT, TIME -> isSingle(value);
+        case TEXT, TIME -> isScalar(value);
         case NUMBER -> value instanceof Number;
         case FLAG -> value instanceof Boolean;
         case LIST -> value instanceof List<?>;
         case TEXTS ->
             value instanceof Map<?, ?> map
-                && map.values().stream().allMatch(CallSignature::isSingle);
+                && map.values().stream().allMatch(CallSignature::isScalar);
       };
     }
   }
@@ -103,7 +103,7 @@ public record CallSignature(
       return of(name, JsonType.LIST);
     }
 
-    public static Argument texts(String name) {
+    public static Argument stringMap(String name) {
       return of(name, JsonType.TEXTS);
     }
 
@@ -113,20 +113,21 @@ public record CallSignature(
 
     /** Returns a string argument that is large enough for an entire file or record. */
     public static Argument file(String name) {
-      return text(name).upTo(ApiServer.BODY_BYTES_MAX);
+      return text(name).withMaxLength(ApiServer.BODY_BYTES_MAX);
     }
 
     private static Argument of(String name, JsonType type) {
       boolean several = type == JsonType.LIST || type == JsonType.TEXTS;
-      return new Argument(name, type, "", several ? LONG_CHARACTERS_MAX : USUAL_CHARACTERS_MAX, "");
+      return new Argument(
+          name, type, "", several ? LONG_CHARACTERS_MAX : DEFAULT_CHARACTERS_MAX, "");
     }
 
     /** Returns a copy with help text for the reference and for error messages. */
-    public Argument meaning(String text) {
+    public Argument withHelp(String text) {
       return new Argument(name, type, text, charactersMax, needs);
     }
 
-    public Argument upTo(int characters) {
+    public Argument withMaxLength(int characters) {
       return new Argument(name, type, help, characters, needs);
     }
 
@@ -141,18 +142,18 @@ public record CallSignature(
   }
 
   /** Marks a call that changes something, such as {@code cancel the task}, for dry runs. */
-  public CallSignature changing(String what) {
-    return new CallSignature(name, arguments, answer, what, false, caller);
+  public CallSignature mutating(String effect) {
+    return new CallSignature(name, arguments, answer, effect, false, caller);
   }
 
-  /** As {@link #changing}, for a call that a client may repeat if it got no answer. */
-  public CallSignature changingRepeatably(String what) {
-    return new CallSignature(name, arguments, answer, what, true, caller);
+  /** As {@link #mutating}, for a call that a client may repeat if it got no answer. */
+  public CallSignature mutatingIdempotently(String effect) {
+    return new CallSignature(name, arguments, answer, effect, true, caller);
   }
 
   /** Declares the call as supported in all later releases, and describes its answer. */
-  public CallSignature supported(String described) {
-    return new CallSignature(name, arguments, described, change, isRepeatable, caller);
+  public CallSignature supported(String answerDescription) {
+    return new CallSignature(name, arguments, answerDescription, change, isRepeatable, caller);
   }
 
   public boolean isSupported() {
@@ -172,7 +173,7 @@ public record CallSignature(
   /** Adds the arguments of a {@code MachineChoice}. */
   public CallSignature forMachines() {
     Stream<Argument> choice =
-        Stream.of(Argument.flag("all"), Argument.text("on"), Argument.texts("labels"));
+        Stream.of(Argument.flag("all"), Argument.text("on"), Argument.stringMap("labels"));
     return new CallSignature(
         name,
         Stream.concat(arguments.stream(), choice).toList(),
@@ -183,7 +184,7 @@ public record CallSignature(
   }
 
   /** Returns the answer of a dry run that only names the change. */
-  public Row would() {
+  public Row dryRunAnswer() {
     return Documents.of("dry-run").with("would", change);
   }
 
@@ -203,7 +204,7 @@ public record CallSignature(
   /**
    * Returns whether the value is a scalar, such as a number. Any scalar can be read as a string.
    */
-  private static boolean isSingle(Object value) {
+  private static boolean isScalar(Object value) {
     return value != null
         && !(value instanceof Map<?, ?>
             || value instanceof Collection<?>

@@ -41,8 +41,8 @@ public final class CheckedCall {
   /** Maximum number of characters of an unknown name that an answer quotes. */
   private static final int NAME_CHARACTERS_MAX = 64;
 
-  private static final Instant TIME_MIN = firstSecond(0);
-  private static final Instant TIME_MAX = firstSecond(10_000).minusSeconds(1);
+  private static final Instant TIME_MIN = startOfYear(0);
+  private static final Instant TIME_MAX = startOfYear(10_000).minusSeconds(1);
 
   /** Answers a call whose arguments were checked. */
   public interface Answerer {
@@ -50,19 +50,19 @@ public final class CheckedCall {
     ApiAnswer answer(Map<String, Object> arguments, boolean dryRun);
   }
 
-  private final CallSignature form;
-  private final SortedMap<String, Object> given = new TreeMap<>();
-  private final SortedMap<String, Object> used = new TreeMap<>();
-  private final List<String> ignored = new ArrayList<>();
+  private final CallSignature signature;
+  private final SortedMap<String, Object> givenArguments = new TreeMap<>();
+  private final SortedMap<String, Object> acceptedArguments = new TreeMap<>();
+  private final List<String> ignoredNames = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private boolean dryRun;
 
-  private CheckedCall(CallSignature form, Map<String, Object> arguments) {
-    this.form = form;
+  private CheckedCall(CallSignature signature, Map<String, Object> arguments) {
+    this.signature = signature;
     arguments.forEach(
         (key, value) -> {
           if (value != null) {
-            given.put(String.valueOf(key), value);
+            givenArguments.put(String.valueOf(key), value);
           }
         });
   }
@@ -73,15 +73,15 @@ public final class CheckedCall {
    * @param self the name of the node that is called
    */
   public static ApiAnswer answer(
-      CallSignature form, Map<String, Object> arguments, NodeId self, Answerer answerer) {
-    CheckedCall call = new CheckedCall(form, arguments);
+      CallSignature signature, Map<String, Object> arguments, NodeId self, Answerer answerer) {
+    CheckedCall call = new CheckedCall(signature, arguments);
     try {
       call.read(self);
     } catch (CallRefusal e) {
       return e.answer();
     }
-    ApiAnswer answer = answerer.answer(call.used, call.dryRun);
-    Row notes = call.notes();
+    ApiAnswer answer = answerer.answer(call.acceptedArguments, call.dryRun);
+    Row notes = call.warningFields();
     if (answer.isError() && !answer.document().containsKey("next")) {
       notes.withNonEmpty("next", call.advice(answer));
     }
@@ -99,15 +99,15 @@ public final class CheckedCall {
   /**
    * Returns the warning fields that report all arguments as ignored, for a call that takes none.
    */
-  public static Map<String, Object> allIgnored(String verb, Map<String, Object> arguments) {
-    CheckedCall call = new CheckedCall(CallSignature.of(verb), arguments);
-    call.given.keySet().stream().limit(ARGUMENTS_MAX).forEach(call::ignoreUnknown);
-    return call.notes();
+  public static Map<String, Object> ignoreAll(String callName, Map<String, Object> arguments) {
+    CheckedCall call = new CheckedCall(CallSignature.of(callName), arguments);
+    call.givenArguments.keySet().stream().limit(ARGUMENTS_MAX).forEach(call::ignoreUnknown);
+    return call.warningFields();
   }
 
   /** Returns the error for an unknown call, suggesting a similar name from {@code known}. */
-  public static ApiAnswer unknown(String verb, Stream<CallSignature> known) {
-    String shown = shown(verb);
+  public static ApiAnswer unknownCallError(String callName, Stream<CallSignature> known) {
+    String shown = abbreviate(callName);
     List<String> names = known.filter(CallSignature::isSupported).map(CallSignature::name).toList();
     String next =
         DidYouMean.of(shown, names).map(name -> "did you mean " + name + "? If not, ").orElse("");
@@ -119,67 +119,71 @@ public final class CheckedCall {
   private String advice(ApiAnswer refusal) {
     String error = String.valueOf(refusal.document().get("error"));
     Optional<Argument> cause =
-        form.arguments().stream()
+        signature.arguments().stream()
             .filter(one -> error.startsWith("`" + one.name() + "`"))
             .findFirst()
-            .or(() -> form.arguments().stream().filter(this::hasWrongType).findFirst());
+            .or(() -> signature.arguments().stream().filter(this::hasWrongType).findFirst());
     if (cause.isPresent()) {
       Argument argument = cause.get();
       return argument.help().isEmpty()
           ? "correct `" + argument.name() + "` and try again"
           : "`" + argument.name() + "`: " + argument.help();
     }
-    return ignored.isEmpty() || form.arguments().isEmpty()
+    return ignoredNames.isEmpty() || signature.arguments().isEmpty()
         ? ""
-        : "valid arguments: " + String.join(", ", form.argumentNames());
+        : "valid arguments: " + String.join(", ", signature.argumentNames());
   }
 
   private boolean hasWrongType(Argument argument) {
-    Object value = given.get(argument.name());
-    return value != null && !argument.type().fits(value);
+    Object value = givenArguments.get(argument.name());
+    return value != null && !argument.type().accepts(value);
   }
 
-  private Row notes() {
+  private Row warningFields() {
     Row notes = new Row();
-    if (!ignored.isEmpty()) {
-      notes.put("ignored_arguments", List.copyOf(ignored));
+    if (!ignoredNames.isEmpty()) {
+      notes.put("ignored_arguments", List.copyOf(ignoredNames));
     }
     return notes.withNonEmpty("warning", String.join(" ", warnings));
   }
 
   private void read(NodeId self) {
-    if (given.size() > ARGUMENTS_MAX) {
+    if (givenArguments.size() > ARGUMENTS_MAX) {
       throw new CallRefusal(
           Exit.USAGE,
           Texts.format(
-              "a call may have at most %d arguments, but this has %d", ARGUMENTS_MAX, given.size()),
-          "omit the arguments that " + form.name() + " does not take");
+              "a call may have at most %d arguments, but this has %d",
+              ARGUMENTS_MAX, givenArguments.size()),
+          "omit the arguments that " + signature.name() + " does not take");
     }
-    given.forEach(this::read);
-    if (form.argument("unchecked").isPresent()) {
-      new MisspeltArguments(form, given, used, self).judge(this::ignore);
+    givenArguments.forEach(this::read);
+    if (signature.argument("unchecked").isPresent()) {
+      new MisspeltArguments(signature, givenArguments, acceptedArguments, self)
+          .validate(this::ignore);
     }
-    for (Argument argument : form.arguments()) {
+    for (Argument argument : signature.arguments()) {
       String other = argument.needs();
-      if (used.containsKey(argument.name()) && !other.isEmpty() && !used.containsKey(other)) {
+      if (acceptedArguments.containsKey(argument.name())
+          && !other.isEmpty()
+          && !acceptedArguments.containsKey(other)) {
         ignore(argument.name(), "it has no effect without `" + other + "`.");
       }
     }
   }
 
   private void read(String key, Object value) {
-    Optional<Argument> known = form.argument(key);
+    Optional<Argument> known = signature.argument(key);
     if (known.isPresent()) {
-      requireBound(known.get(), value);
-      take(known.get(), value);
-    } else if (!form.change().isEmpty() && isDryRun(key)) {
-      takeDryRun(key, value);
+      checkLimits(known.get(), value);
+      acceptArgument(known.get(), value);
+    } else if (!signature.change().isEmpty() && isDryRun(key)) {
+      parseDryRun(key, value);
     } else {
       ignoreUnknown(key);
     }
   }
 
-  private static void requireBound(Argument argument, Object value) {
+  private static void checkLimits(Argument argument, Object value) {
     String text = value.toString();
     String name = "`" + argument.name() + "`";
     if (text.length() > argument.charactersMax()) {
@@ -194,11 +198,11 @@ public final class CheckedCall {
           Exit.USAGE, name + " must be in the years 0 to 9999", "give another time");
     } else if (value instanceof Number number && Double.isNaN(number.doubleValue())) {
       throw new CallRefusal(
-          Exit.USAGE, name + " is not a number", "give " + argument.type().word());
+          Exit.USAGE, name + " is not a number", "give " + argument.type().description());
     }
   }
 
-  private static Instant firstSecond(int year) {
+  private static Instant startOfYear(int year) {
     return LocalDate.of(year, 1, 1).atStartOfDay().toInstant(ZoneOffset.UTC);
   }
 
@@ -212,32 +216,34 @@ public final class CheckedCall {
         .isPresent();
   }
 
-  private void take(Argument argument, Object value) {
+  private void acceptArgument(Argument argument, Object value) {
     String name = argument.name();
     JsonType type = argument.type();
-    if (type.fits(value) || type == JsonType.NUMBER || type == JsonType.TIME) {
+    if (type.accepts(value) || type == JsonType.NUMBER || type == JsonType.TIME) {
       // The handler itself rejects an invalid number or time, and reports the valid range.
-      used.put(name, value);
-    } else if (type == JsonType.FLAG && flag(value).isPresent()) {
-      used.put(name, flag(value).get());
-      warnings.add("`" + name + "` was read as " + flag(value).get() + "; send a JSON boolean.");
+      acceptedArguments.put(name, value);
+    } else if (type == JsonType.FLAG && parseBoolean(value).isPresent()) {
+      acceptedArguments.put(name, parseBoolean(value).get());
+      warnings.add(
+          "`" + name + "` was read as " + parseBoolean(value).get() + "; send a JSON boolean.");
     } else if (type == JsonType.TEXT || (type == JsonType.TEXTS && value instanceof Map<?, ?>)) {
-      used.put(name, value);
-      warnings.add("`" + name + "` was converted; it should be " + type.word() + ".");
-    } else if (form.takesMachines() && isChoice(name, value)) {
+      acceptedArguments.put(name, value);
+      warnings.add("`" + name + "` was converted; it should be " + type.description() + ".");
+    } else if (signature.takesMachines() && selectsMachines(name, value)) {
       throw new CallRefusal(
-          Exit.USAGE, "`" + name + "` must be " + type.word(), "nothing was changed");
+          Exit.USAGE, "`" + name + "` must be " + type.description(), "nothing was changed");
     } else {
-      ignore(name, "it must be " + type.word() + ".");
+      ignore(name, "it must be " + type.description() + ".");
     }
   }
 
   /**
    * Returns whether the argument selects machines, so that ignoring it would affect the wrong ones.
    */
-  private boolean isChoice(String name, Object value) {
+  private boolean selectsMachines(String name, Object value) {
     boolean narrows =
-        name.equals("labels") && (form.argument("any").isEmpty() || given.containsKey("all"));
+        name.equals("labels")
+            && (signature.argument("any").isEmpty() || givenArguments.containsKey("all"));
     return !isEmpty(value) && (name.equals("all") || narrows);
   }
 
@@ -246,21 +252,21 @@ public final class CheckedCall {
    * change that the caller wanted to avoid.
    */
   private static boolean isDryRun(String key) {
-    return shown(key).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "").equals("dryrun");
+    return abbreviate(key).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "").equals("dryrun");
   }
 
-  private void takeDryRun(String key, Object value) {
+  private void parseDryRun(String key, Object value) {
     boolean wanted =
-        flag(value)
+        parseBoolean(value)
             .orElseThrow(
                 () ->
                     new CallRefusal(
                         Exit.USAGE,
-                        "`" + shown(key) + "` must be true or false; nothing was changed",
+                        "`" + abbreviate(key) + "` must be true or false; nothing was changed",
                         "send \"dry_run\": true"));
     dryRun |= wanted;
     if (!key.equals(DRY_RUN) || !(value instanceof Boolean)) {
-      warnings.add("`" + shown(key) + "` was read as \"dry_run\": " + wanted + ".");
+      warnings.add("`" + abbreviate(key) + "` was read as \"dry_run\": " + wanted + ".");
     }
   }
 
@@ -268,7 +274,7 @@ public final class CheckedCall {
    * Parses a boolean as written by shell scripts and HTML forms; empty if it is neither true nor
    * false.
    */
-  static Optional<Boolean> flag(Object value) {
+  static Optional<Boolean> parseBoolean(Object value) {
     return switch (value.toString().strip().toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on", "1", "1.0" -> Optional.of(true);
       case "false", "no", "off", "0", "0.0" -> Optional.of(false);
@@ -287,22 +293,26 @@ public final class CheckedCall {
   }
 
   private void ignoreUnknown(String key) {
-    List<String> names = form.argumentNames();
-    String why =
-        DidYouMean.of(shown(key), names.stream().filter(name -> !given.containsKey(name)).toList())
+    List<String> names = signature.argumentNames();
+    String reason =
+        DidYouMean.of(
+                abbreviate(key),
+                names.stream().filter(name -> !givenArguments.containsKey(name)).toList())
             .map(word -> "did you mean `" + word + "`?")
-            .orElse(form.name() + " has no such argument.");
-    ignore(key, key.startsWith(CallBody.IN_URL) ? "arguments belong in the body." : why);
+            .orElse(signature.name() + " has no such argument.");
+    ignore(
+        key,
+        key.startsWith(CallBody.URL_ARGUMENT_PREFIX) ? "arguments belong in the body." : reason);
   }
 
-  private void ignore(String key, String why) {
-    used.remove(key);
+  private void ignore(String key, String reason) {
+    acceptedArguments.remove(key);
     warnings.removeIf(earlier -> earlier.startsWith("`" + key + "` "));
-    ignored.add(shown(key));
-    warnings.add("`" + shown(key) + "` was ignored: " + why);
+    ignoredNames.add(abbreviate(key));
+    warnings.add("`" + abbreviate(key) + "` was ignored: " + reason);
   }
 
-  private static String shown(String name) {
+  private static String abbreviate(String name) {
     return name.codePointCount(0, name.length()) <= NAME_CHARACTERS_MAX
         ? name
         : name.substring(0, name.offsetByCodePoints(0, NAME_CHARACTERS_MAX)) + "...";

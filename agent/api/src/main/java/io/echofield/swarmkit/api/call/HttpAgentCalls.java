@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /** Calls a running agent over loopback HTTP. Thread-safe. */
 public final class HttpAgentCalls implements AgentCalls {
   /** Host and port as in a URL. */
-  private final String place;
+  private final String hostAndPort;
 
   private final String token;
   private final int timeoutMillis;
@@ -35,7 +35,7 @@ public final class HttpAgentCalls implements AgentCalls {
   public HttpAgentCalls(
       String host, int port, String token, int timeoutMillis, Predicate<String> isRepeatable) {
     this.isRepeatable = isRepeatable;
-    this.place = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    this.hostAndPort = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     this.token = token;
     this.timeoutMillis = timeoutMillis;
   }
@@ -47,16 +47,16 @@ public final class HttpAgentCalls implements AgentCalls {
       connection = send(call, new LinkedHashMap<>(arguments));
     } catch (ConnectException e) {
       return ApiAnswer.error(
-          Exit.UNAVAILABLE, "no agent answers on " + place, "see why: echofield doctor");
+          Exit.UNAVAILABLE, "no agent answers on " + hostAndPort, "see why: echofield doctor");
     } catch (IOException e) {
-      return ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e));
+      return ApiAnswer.error(Exit.UNAVAILABLE, reason(e), nextStep(e));
     }
     try {
       return receive(connection);
     } catch (IOException e) {
       return Boolean.TRUE.equals(arguments.get("dry_run")) || isRepeatable.test(call)
-          ? ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e))
-          : unanswered(call, reason(e));
+          ? ApiAnswer.error(Exit.UNAVAILABLE, reason(e), nextStep(e))
+          : unansweredError(call, reason(e));
     }
   }
 
@@ -66,7 +66,7 @@ public final class HttpAgentCalls implements AgentCalls {
         : "the call to the agent failed: " + e.getMessage();
   }
 
-  private static String next(IOException e) {
+  private static String nextStep(IOException e) {
     return e instanceof SocketTimeoutException
         ? "use a longer --timeout, or check its log"
         : "check its log";
@@ -79,14 +79,14 @@ public final class HttpAgentCalls implements AgentCalls {
 
   /** Sends the complete request. Once this returns, the agent may execute it. */
   private HttpURLConnection send(String call, Map<String, Object> arguments) throws IOException {
-    URI uri = URI.create("http://" + place + ApiServer.PATH + call);
+    URI uri = URI.create("http://" + hostAndPort + ApiServer.PATH + call);
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     connection.setConnectTimeout(timeoutMillis);
     connection.setReadTimeout(timeoutMillis);
     connection.setRequestMethod("POST");
     connection.setRequestProperty("Authorization", "Bearer " + token);
     connection.setRequestProperty("Content-Type", "application/json");
-    Object raw = arguments.remove(ApiServer.RAW);
+    Object raw = arguments.remove(ApiServer.RAW_ARGUMENT);
     byte[] body = JSON.std.asBytes(arguments);
     if (raw != null) {
       connection.setRequestProperty(ApiServer.ARGUMENTS_HEADER, new String(body, ISO_8859_1));
@@ -114,7 +114,7 @@ public final class HttpAgentCalls implements AgentCalls {
    *
    * @param reason why there is no answer
    */
-  private static ApiAnswer unanswered(String call, String reason) {
+  private static ApiAnswer unansweredError(String call, String reason) {
     boolean addsTask = call.equals("task.add");
     ApiAnswer answer =
         ApiAnswer.error(

@@ -19,11 +19,11 @@ import java.util.function.BiConsumer;
  */
 final class MisspeltArguments {
   /** The arguments that decide where, when and how a task runs. */
-  private static final List<String> DECISIVE =
+  private static final List<String> CRITICAL_ARGUMENTS =
       List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive", "batch");
 
   /** Maps common wrong argument names to the intended ones. */
-  private static final Map<String, String> MEANT =
+  private static final Map<String, String> INTENDED_BY_ALIAS =
       Map.of(
           "target",
           "on",
@@ -52,21 +52,24 @@ final class MisspeltArguments {
    */
   private static final int MISSPELT_CHARACTERS_MIN = 5;
 
-  private final CallSignature form;
-  private final Map<String, Object> given;
-  private final Map<String, Object> used;
+  private final CallSignature signature;
+  private final Map<String, Object> givenArguments;
+  private final Map<String, Object> acceptedArguments;
   private final NodeId self;
 
   /**
    * Creates an instance.
    *
-   * @param used the arguments that would be passed to the handler
+   * @param acceptedArguments the arguments that would be passed to the handler
    */
   MisspeltArguments(
-      CallSignature form, Map<String, Object> given, Map<String, Object> used, NodeId self) {
-    this.form = form;
-    this.given = given;
-    this.used = used;
+      CallSignature signature,
+      Map<String, Object> givenArguments,
+      Map<String, Object> acceptedArguments,
+      NodeId self) {
+    this.signature = signature;
+    this.givenArguments = givenArguments;
+    this.acceptedArguments = acceptedArguments;
     this.self = self;
   }
 
@@ -77,52 +80,54 @@ final class MisspeltArguments {
    *     reason
    * @throws CallRefusal for the first mistake, unless the task is {@code unchecked}
    */
-  void judge(BiConsumer<String, String> ignore) {
-    boolean local = used.containsKey("on") || (isSet("exclusive") && !isSet("risked"));
-    if (local && isSet("any") && !(given.get("any") instanceof Boolean)) {
+  void validate(BiConsumer<String, String> ignore) {
+    boolean local = acceptedArguments.containsKey("on") || (isSet("exclusive") && !isSet("risked"));
+    if (local && isSet("any") && !(givenArguments.get("any") instanceof Boolean)) {
       ignore.accept("any", "it must be true or false.");
     }
-    if (used.containsKey("request") && !Arguments.isRequestId(used.get("request").toString())) {
+    if (acceptedArguments.containsKey("request")
+        && !Arguments.isRequestId(acceptedArguments.get("request").toString())) {
       ignore.accept("request", "it must be 32 hex digits, so a repeated call adds another task.");
     }
     if (!isSet("unchecked")) {
-      given.forEach(this::requireHarmless);
+      givenArguments.forEach(this::requireHarmless);
     }
   }
 
   private void requireHarmless(String key, Object value) {
-    Optional<Argument> known = form.argument(key);
+    Optional<Argument> known = signature.argument(key);
     if (CheckedCall.isEmpty(value)) {
       return;
     } else if (known.isEmpty()) {
-      Optional<String> meant = meant(key, value);
+      Optional<String> meant = intendedName(key, value);
       if (meant.isPresent()) {
         throw new CallRefusal(
             Exit.USAGE,
             "task.add has no argument `%s`; did you mean `%s`?".formatted(key, meant.get()),
-            "valid arguments: " + String.join(", ", form.argumentNames()));
+            "valid arguments: " + String.join(", ", signature.argumentNames()));
       }
-    } else if (DECISIVE.contains(key) && !known.get().type().fits(used.get(key))) {
+    } else if (CRITICAL_ARGUMENTS.contains(key)
+        && !known.get().type().accepts(acceptedArguments.get(key))) {
       throw new CallRefusal(
           Exit.USAGE,
-          "`" + key + "` must be " + known.get().type().word(),
+          "`" + key + "` must be " + known.get().type().description(),
           "`" + key + "`: " + known.get().help());
     }
   }
 
   /** Returns the argument that the caller probably meant by an unknown name. */
-  private Optional<String> meant(String key, Object value) {
+  private Optional<String> intendedName(String key, Object value) {
     if (key.equals("idempotent")) {
       // A started task runs again only if another node claims it.
       boolean repeats = isAnyNode() && !isSet("exclusive");
-      if (repeats && !CheckedCall.flag(value).orElse(true)) {
+      if (repeats && !CheckedCall.parseBoolean(value).orElse(true)) {
         return Optional.of("exclusive");
       }
       return Optional.empty();
     }
     String word = key.toLowerCase(Locale.ROOT);
-    return Optional.ofNullable(MEANT.get(word))
-        .or(() -> DECISIVE.stream().filter(name -> isMisspelt(word, name)).findFirst())
+    return Optional.ofNullable(INTENDED_BY_ALIAS.get(word))
+        .or(() -> CRITICAL_ARGUMENTS.stream().filter(name -> isMisspelt(word, name)).findFirst())
         .filter(name -> isLost(name, value) && wouldChange(name, value));
   }
 
@@ -131,7 +136,8 @@ final class MisspeltArguments {
    * value holds further parameters.
    */
   private boolean isLost(String name, Object value) {
-    return !given.containsKey(name) || (name.equals("params") && value instanceof Map<?, ?>);
+    return !givenArguments.containsKey(name)
+        || (name.equals("params") && value instanceof Map<?, ?>);
   }
 
   private static boolean isMisspelt(String word, String name) {
@@ -143,20 +149,22 @@ final class MisspeltArguments {
 
   /** Returns whether passing this value for the argument would change the task. */
   private boolean wouldChange(String name, Object value) {
-    JsonType type = form.argument(name).orElseThrow().type();
+    JsonType type = signature.argument(name).orElseThrow().type();
     if (name.equals("on")) {
       return !value.toString().equalsIgnoreCase(isAnyNode() ? "any" : self.text());
     } else if (type == JsonType.TEXTS) {
-      return !JsonType.TEXT.fits(value) || value.toString().contains("=");
+      return !JsonType.TEXT.accepts(value) || value.toString().contains("=");
     }
-    return CheckedCall.flag(value).orElse(true);
+    return CheckedCall.parseBoolean(value).orElse(true);
   }
 
   private boolean isAnyNode() {
-    return isSet("any") || (used.containsKey("labels") && !CheckedCall.isEmpty(used.get("labels")));
+    return isSet("any")
+        || (acceptedArguments.containsKey("labels")
+            && !CheckedCall.isEmpty(acceptedArguments.get("labels")));
   }
 
   private boolean isSet(String flag) {
-    return Boolean.TRUE.equals(used.get(flag));
+    return Boolean.TRUE.equals(acceptedArguments.get(flag));
   }
 }

@@ -30,7 +30,7 @@ public final class UrlArguments {
       String value = URLDecoder.decode(part.value().orElse(""), StandardCharsets.UTF_8);
       if (!value.isEmpty()) {
         JsonType type = call.argument(name).map(Argument::type).orElse(JsonType.TEXT);
-        arguments.put(name, typed(name, type, value));
+        arguments.put(name, convert(name, type, value));
       }
     }
     return arguments;
@@ -50,7 +50,7 @@ public final class UrlArguments {
     return parts;
   }
 
-  private static Object typed(String name, JsonType type, String value) {
+  private static Object convert(String name, JsonType type, String value) {
     if (type == JsonType.FLAG && value.matches("true|false")) {
       return Boolean.valueOf(value);
     }

@@ -37,12 +37,12 @@ final class AbsenceCalls {
     this.alertIndex = alertIndex;
   }
 
-  ApiAnswer away(Arguments arguments) {
+  ApiAnswer declareAway(Arguments arguments) {
     Instant until = arguments.time("until");
     if (!until.isAfter(Instant.now())) {
       return ApiAnswer.error(
           Exit.USAGE,
-          ReturnTimeFormat.exact(until, ZoneId.systemDefault()) + " has passed",
+          ReturnTimeFormat.formatFull(until, ZoneId.systemDefault()) + " has passed",
           "give a later time");
     }
     // Round up, because the ledger stores whole seconds.
@@ -50,23 +50,24 @@ final class AbsenceCalls {
     return declare(arguments, State.AWAY, seconds * 1_000);
   }
 
-  ApiAnswer back(Arguments arguments) {
+  ApiAnswer declareBack(Arguments arguments) {
     return declare(arguments, State.HERE, 0);
   }
 
   private ApiAnswer declare(Arguments arguments, State state, long untilMillis) {
-    client.untilTrue(alertIndex::follow);
+    client.repeatUntilDone(alertIndex::follow);
     MachineChoice choice = MachineChoice.of(arguments);
-    if (choice.isOne() || choice.isEmpty()) {
+    if (choice.isSingleName() || choice.isEmpty()) {
       String typed = arguments.optionalText("on").orElseGet(() -> arguments.text("node"));
-      Author machine = client.ask(node -> new Lookup(node).node(typed, info.node()));
-      client.run(node -> requireRight(node, machine, "change the absence of %s"));
+      Author machine = client.query(node -> new Lookup(node).node(typed, info.node()));
+      client.run(node -> checkPermission(node, machine, "change the absence of %s"));
       return declare(machine, state, untilMillis);
     }
-    List<Author> machines = client.ask(choice::among).machines();
+    List<Author> machines = client.query(choice::resolve).machines();
     client.run(
         node ->
-            machines.forEach(machine -> requireRight(node, machine, "change the absence of %s")));
+            machines.forEach(
+                machine -> checkPermission(node, machine, "change the absence of %s")));
     Row all = new Row();
     List<String> changed = new ArrayList<>();
     for (Author machine : machines) {
@@ -86,15 +87,15 @@ final class AbsenceCalls {
     String call = state == State.AWAY ? "node.away" : "node.back";
     boolean changes =
         state == State.AWAY
-            || client.ask(node -> alertIndex.away(machine).isPresent() || alertIndex.isPartial());
-    long session = client.ask(node -> machine.equals(node.self()) ? node.session() : 0);
+            || client.query(node -> alertIndex.away(machine).isPresent() || alertIndex.isPartial());
+    long session = client.query(node -> machine.equals(node.self()) ? node.session() : 0);
     ApiAnswer answer =
         changes
             ? client.command(AlertTasks.presence(machine, state, untilMillis, session), call)
             : Documents.of(call).ok();
     if (!answer.isError()) {
       Map<String, Object> document = answer.document();
-      document.put("node", client.ask(node -> node.nameOf(machine)));
+      document.put("node", client.query(node -> node.nameOf(machine)));
       document.put("key", machine.toString());
       if (state == State.AWAY) {
         document.put("until", Documents.time(untilMillis));
@@ -108,10 +109,10 @@ final class AbsenceCalls {
    * Checks that this node may make a declaration about the machine. Peers ignore declarations that
    * a non-operator makes about another machine.
    *
-   * @param what the attempted action for the error message, with {@code %s} for the machine
+   * @param action the attempted action for the error message, with {@code %s} for the machine
    */
-  static void requireRight(SwarmNode node, Author machine, String what) {
-    String named = node.nameOf(machine);
+  static void checkPermission(SwarmNode node, Author machine, String action) {
+    String machineName = node.nameOf(machine);
     if (node.roster().open()
         || machine.equals(node.self())
         || node.ledger().operator(node.self())) {
@@ -119,14 +120,15 @@ final class AbsenceCalls {
     }
     List<String> operators =
         NodeNames.operators(node)
-            .filter(name -> !name.equals(named))
+            .filter(name -> !name.equals(machineName))
             .sorted(NaturalOrder.NAMES)
             .toList();
-    List<String> able = Stream.concat(Stream.of(named), operators.stream()).toList();
-    String fault = " is not an operator, so it cannot " + what.replace("%s", named);
+    List<String> permittedNodes =
+        Stream.concat(Stream.of(machineName), operators.stream()).toList();
+    String error = " is not an operator, so it cannot " + action.replace("%s", machineName);
     throw new CallRefusal(
         Exit.DENIED,
-        node.nameOf(node.self()) + fault,
-        "run the command on " + String.join(" or ", able));
+        node.nameOf(node.self()) + error,
+        "run the command on " + String.join(" or ", permittedNodes));
   }
 }

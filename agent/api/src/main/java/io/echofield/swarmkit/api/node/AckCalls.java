@@ -41,43 +41,43 @@ final class AckCalls {
    * Interval between checks for resolved problems. A problem must be absent in two consecutive
    * checks.
    */
-  private static final long LOOK_NANOS = 30_000_000_000L;
+  private static final long CHECK_INTERVAL_NANOS = 30_000_000_000L;
 
   /** Runs a function with the list of problems, on the driver thread. */
-  interface Source {
-    <T> T with(BiFunction<NodeSnapshot, List<Problem>, T> answer);
+  interface ProblemSource {
+    <T> T withProblems(BiFunction<NodeSnapshot, List<Problem>, T> answer);
   }
 
   /** The records to write, and the answer to return once they are written. */
   private record Plan(List<Command> records, Acknowledged answer) {}
 
   /** One condition on one machine that can be acknowledged. */
-  private record Mark(Problem part, Problem.Machine machine, String about) {
+  private record Mark(Problem part, Problem.Machine machine, String subject) {
     /** Returns whether {@code word} names a problem of the task group that this mark belongs to. */
     boolean isOfGroup(Problem problem, String word) {
       String group = part.reason.text("group");
       return !group.isEmpty()
           && group.equals(problem.reason.text("group"))
-          && word.equals(problem.about());
+          && word.equals(problem.subject());
     }
 
-    boolean isCalled(String word) {
-      return word.equals(about)
-          || (word.equals(part.reason.code().word()) && about.equals(part.about()));
+    boolean hasName(String word) {
+      return word.equals(subject)
+          || (word.equals(part.reason.code().word()) && subject.equals(part.subject()));
     }
   }
 
   private final NodeClient client;
-  private final FleetHistory memory;
-  private final Source problems;
+  private final FleetHistory history;
+  private final ProblemSource problems;
 
   // The next two fields are confined to the thread that calls withdrawResolved.
-  private long lookedNanos = System.nanoTime();
-  private List<String> missed = List.of();
+  private long lastCheckNanos = System.nanoTime();
+  private List<String> resolvedAtLastCheck = List.of();
 
-  AckCalls(NodeClient client, FleetHistory memory, Source problems) {
+  AckCalls(NodeClient client, FleetHistory history, ProblemSource problems) {
     this.client = client;
-    this.memory = memory;
+    this.history = history;
     this.problems = problems;
   }
 
@@ -85,35 +85,37 @@ final class AckCalls {
    * Withdraws the acknowledgements of this node's resolved problems, so that a recurrence is
    * reported again. Not thread-safe.
    */
-  void endWhatIsOver() {
-    if (System.nanoTime() - lookedNanos < LOOK_NANOS) {
+  void withdrawResolved() {
+    if (System.nanoTime() - lastCheckNanos < CHECK_INTERVAL_NANOS) {
       return;
     }
-    lookedNanos = System.nanoTime();
-    boolean any = client.ask(node -> memory.alertIndex().follow(node) && !own(node).isEmpty());
-    List<String> over = any ? problems.with(this::over) : List.of();
-    for (String about : over.stream().filter(missed::contains).toList()) {
-      Author self = client.ask(SwarmNode::self);
+    lastCheckNanos = System.nanoTime();
+    boolean any =
+        client.query(
+            node -> history.alertIndex().follow(node) && !ownAcknowledgedSubjects(node).isEmpty());
+    List<String> resolved = any ? problems.withProblems(this::resolvedSubjects) : List.of();
+    for (String about : resolved.stream().filter(resolvedAtLastCheck::contains).toList()) {
+      Author self = client.query(SwarmNode::self);
       ApiAnswer unused =
           client.command(AlertTasks.known(self, about, HealthState.OK, 0, ""), "ack");
     }
-    missed = over;
+    resolvedAtLastCheck = resolved;
   }
 
-  private List<String> own(SwarmNode node) {
-    return memory.alertIndex().known(node.self(), System.currentTimeMillis()).stream()
+  private List<String> ownAcknowledgedSubjects(SwarmNode node) {
+    return history.alertIndex().known(node.self(), System.currentTimeMillis()).stream()
         .map(Acknowledgement::about)
         .filter(about -> !about.equals(Acknowledgement.MISSING))
         .toList();
   }
 
-  private List<String> over(NodeSnapshot snapshot, List<Problem> all) {
-    List<String> over = new ArrayList<>(own(snapshot.node()));
+  private List<String> resolvedSubjects(NodeSnapshot snapshot, List<Problem> all) {
+    List<String> resolved = new ArrayList<>(ownAcknowledgedSubjects(snapshot.node()));
     all.stream()
         .filter(problem -> problem.machines.contains(snapshot.self()))
         .flatMap(problem -> problem.parts().stream())
-        .forEach(part -> over.removeAll(part.marks.keySet()));
-    return over;
+        .forEach(part -> resolved.removeAll(part.severityBySubject.keySet()));
+    return resolved;
   }
 
   Acknowledged ack(Arguments arguments) {
@@ -122,10 +124,10 @@ final class AckCalls {
     long until = undo ? 0 : arguments.time("until").plusMillis(999).getEpochSecond() * 1_000;
     if (!undo && until <= System.currentTimeMillis()) {
       throw new IllegalArgumentException(
-          ReturnTimeFormat.exact(Instant.ofEpochMilli(until), ZoneId.systemDefault())
+          ReturnTimeFormat.formatFull(Instant.ofEpochMilli(until), ZoneId.systemDefault())
               + " has passed");
     }
-    Plan plan = problems.with((snapshot, all) -> plan(snapshot, all, arguments, until));
+    Plan plan = problems.withProblems((snapshot, all) -> plan(snapshot, all, arguments, until));
     for (Command record : plan.records()) {
       client.command(record, "ack").orRefuse();
     }
@@ -140,31 +142,35 @@ final class AckCalls {
     String note = arguments.optionalText("reason").orElse("");
     List<Command> records = new ArrayList<>();
     List<Problem> chosen = new ArrayList<>();
-    SortedSet<String> left = new TreeSet<>();
+    SortedSet<String> skipped = new TreeSet<>();
     for (Problem problem : all) {
-      boolean its = problem.machines.stream().anyMatch(one -> ids.contains(one.id()));
-      for (Mark mark : its ? marks(snapshot, problem, untilMillis > 0) : List.<Mark>of()) {
+      boolean affectsSelection = problem.machines.stream().anyMatch(one -> ids.contains(one.id()));
+      for (Mark mark :
+          affectsSelection ? marks(snapshot, problem, untilMillis > 0) : List.<Mark>of()) {
         if (about
-            .filter(word -> !mark.isCalled(word) && !mark.isOfGroup(problem, word))
+            .filter(word -> !mark.hasName(word) && !mark.isOfGroup(problem, word))
             .isPresent()) {
-          left.add(mark.about());
+          skipped.add(mark.subject());
           continue;
         }
         Author id = mark.machine().id();
-        AbsenceCalls.requireRight(snapshot.node(), id, "acknowledge a problem of %s");
-        HealthState level = mark.part().marks.get(mark.about());
-        records.add(AlertTasks.known(id, mark.about(), level, untilMillis, note));
+        AbsenceCalls.checkPermission(snapshot.node(), id, "acknowledge a problem of %s");
+        HealthState level = mark.part().severityBySubject.get(mark.subject());
+        records.add(AlertTasks.known(id, mark.subject(), level, untilMillis, note));
         chosen.add(problem);
       }
     }
     if (records.isEmpty()) {
-      throw nothing(snapshot, machines, about, List.copyOf(left), untilMillis);
+      throw noMatchingProblem(snapshot, machines, about, List.copyOf(skipped), untilMillis);
     }
     List<String> names = machines.stream().map(Problem.Machine::name).toList();
     Optional<String> until =
         untilMillis > 0 ? Optional.of(Documents.time(untilMillis)) : Optional.empty();
     String undo =
-        "echofield ack " + typed(machines) + about.map(" "::concat).orElse("") + " --undo";
+        "echofield ack "
+            + joinCommandNames(machines)
+            + about.map(" "::concat).orElse("")
+            + " --undo";
     return new Plan(
         records,
         new Acknowledged(
@@ -172,23 +178,23 @@ final class AckCalls {
             names.size() == 1 ? Optional.empty() : Optional.of(names),
             until,
             until.isPresent() ? Optional.of(undo) : Optional.empty(),
-            List.copyOf(left),
+            List.copyOf(skipped),
             Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis())));
   }
 
   /**
-   * Returns the acknowledged conditions of a problem; with {@code orOpen} also those that need
+   * Returns the acknowledged conditions of a problem; with {@code includeOpen} also those that need
    * attention.
    */
-  private static List<Mark> marks(NodeSnapshot snapshot, Problem problem, boolean orOpen) {
+  private static List<Mark> marks(NodeSnapshot snapshot, Problem problem, boolean includeOpen) {
     List<Mark> marks = new ArrayList<>();
     for (Problem part : problem.parts()) {
       for (Problem.Machine each : part.machines) {
-        part.marks.keySet().stream()
+        part.severityBySubject.keySet().stream()
             .filter(
                 about ->
-                    (orOpen && part.needsPerson())
-                        || snapshot.known(each, about, HealthState.OK).isPresent())
+                    (includeOpen && part.needsAttention())
+                        || snapshot.acknowledgement(each, about, HealthState.OK).isPresent())
             .forEach(about -> marks.add(new Mark(part, each, about)));
       }
     }
@@ -197,31 +203,32 @@ final class AckCalls {
 
   private static List<Problem.Machine> machines(NodeSnapshot snapshot, Arguments arguments) {
     MachineChoice choice = MachineChoice.of(arguments);
-    return choice.isOne() || choice.isEmpty()
+    return choice.isSingleName() || choice.isEmpty()
         ? List.of(
             machine(snapshot, arguments.optionalText("on").orElseGet(() -> arguments.text("node"))))
-        : choice.among(snapshot.node()).machines().stream().map(snapshot::machine).toList();
+        : choice.resolve(snapshot.node()).machines().stream().map(snapshot::machine).toList();
   }
 
-  private static String typed(List<Problem.Machine> machines) {
-    return machines.stream().map(Problem.Machine::typed).collect(Collectors.joining(","));
+  private static String joinCommandNames(List<Problem.Machine> machines) {
+    return machines.stream().map(Problem.Machine::commandName).collect(Collectors.joining(","));
   }
 
   /**
    * Finds a machine by name or key, including nodes that are only named in the configuration and
    * have no key.
    */
-  private static Problem.Machine machine(NodeSnapshot snapshot, String typed) {
+  private static Problem.Machine machine(NodeSnapshot snapshot, String nameOrKey) {
     return snapshot.peers().stream()
-        .filter(view -> view.author().isEmpty() && view.label().equalsIgnoreCase(typed))
+        .filter(view -> view.author().isEmpty() && view.label().equalsIgnoreCase(nameOrKey))
         .findFirst()
         .map(snapshot::machine)
         .orElseGet(
             () ->
-                snapshot.machine(new Lookup(snapshot.node()).node(typed, snapshot.info().node())));
+                snapshot.machine(
+                    new Lookup(snapshot.node()).node(nameOrKey, snapshot.info().node())));
   }
 
-  private static CallRefusal nothing(
+  private static CallRefusal noMatchingProblem(
       NodeSnapshot snapshot,
       List<Problem.Machine> machines,
       Optional<String> about,
@@ -233,10 +240,10 @@ final class AckCalls {
           snapshot.self().name() + " is not running, so it does not know what is wrong now",
           "start it: echofield agent run");
     }
-    String target = machines.size() == 1 ? typed(machines) : "NODE";
+    String target = machines.size() == 1 ? joinCommandNames(machines) : "NODE";
     return new CallRefusal(
         Exit.FAILED,
-        MessageCatalog.names(machines.stream().map(Problem.Machine::name).toList())
+        MessageCatalog.joinNames(machines.stream().map(Problem.Machine::name).toList())
             + (machines.size() == 1 ? " has" : " have")
             + " no problem"
             + about.map(word -> " \"" + word + "\"").orElse("")
@@ -244,6 +251,6 @@ final class AckCalls {
         others.isEmpty()
             ? "see all problems: echofield status; for a long absence: echofield node away "
                 + target
-            : "it has " + MessageCatalog.names(others));
+            : "it has " + MessageCatalog.joinNames(others));
   }
 }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api.node;
 
-import static io.echofield.swarmkit.api.call.Call.answering;
+import static io.echofield.swarmkit.api.call.Call.withExitCode;
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.flag;
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.time;
@@ -59,7 +59,7 @@ import java.util.stream.Stream;
  * driver thread.
  */
 public final class AgentApi implements DeclaredCalls {
-  private static final long STREAM_ENTRIES = 32;
+  private static final long STREAMING_THRESHOLD_ENTRIES = 32;
 
   /**
    * Maximum number of tasks that {@code status} processes to update the ledger hash: about 50 ms.
@@ -72,13 +72,13 @@ public final class AgentApi implements DeclaredCalls {
   private final NodeDriver driver;
 
   private final NodeClient client;
-  private final AckCalls known;
+  private final AckCalls ackCalls;
   private final TaskCalls tasks;
   private final AgentInfo info;
   private final Runnable stop;
-  private final FleetHistory memory = new FleetHistory();
+  private final FleetHistory history = new FleetHistory();
   private final SortedMap<String, Call> calls = new TreeMap<>();
-  private volatile Map<Author, LinkName> recalledLinks = Map.of();
+  private volatile Map<Author, LinkName> restoredLinks = Map.of();
 
   /**
    * Creates the API of one node.
@@ -90,108 +90,115 @@ public final class AgentApi implements DeclaredCalls {
       NodeDriver driver, AgentInfo info, KnownActions actions, TaskSources sources, Runnable stop) {
     this.driver = driver;
     this.client = new NodeClient(driver);
-    this.known = new AckCalls(client, memory, this::problems);
+    this.ackCalls = new AckCalls(client, history, this::problems);
     this.info = info;
     this.stop = stop;
-    this.tasks = new TaskCalls(client, info, actions, sources, memory.alertIndex());
-    Stream.of(aboutNodes(), aboutLinks(), aboutHealth(), aboutLedger(), tasks.calls())
+    this.tasks = new TaskCalls(client, info, actions, sources, history.alertIndex());
+    Stream.of(nodeCalls(), linkCalls(), healthCalls(), ledgerCalls(), tasks.calls())
         .flatMap(List::stream)
-        .forEach(call -> calls.put(call.name(), call.brief()));
+        .forEach(call -> calls.put(call.name(), call.asShortRunning()));
   }
 
-  private List<Call> aboutNodes() {
-    AbsenceCalls absences = new AbsenceCalls(client, info, memory.alertIndex());
+  private List<Call> nodeCalls() {
+    AbsenceCalls absences = new AbsenceCalls(client, info, history.alertIndex());
     return List.of(
-        answering(
+        withExitCode(
             CallSignature.of(
                     "status",
-                    flag("removed_links").meaning("also list removed links with pending entries"))
+                    flag("removed_links").withHelp("also list removed links with pending entries"))
                 .supported("`state`, `peers`, `links` and `problems` of this node"),
             a -> status(a.flag("removed_links"))),
-        answering(
+        withExitCode(
             CallSignature.of(
                     "overview",
-                    flag("quick").meaning("answer sooner; the counts of tasks may be missing"))
+                    flag("quick").withHelp("answer sooner; the counts of tasks may be missing"))
                 .supported(
                     "`headline`, `problems`, `nodes` and `links` of the swarm, as this node sees it")
                 .forReaders(),
-            a -> Documents.of("overview", overviewNow(a.flag("quick"))).ok()),
-        answering(
+            a -> Documents.of("overview", buildOverview(a.flag("quick"))).ok()),
+        withExitCode(
             CallSignature.of("node.list")
                 .supported("`nodes`, each with node, state and reason")
                 .forReaders(),
-            a -> folded(this::nodeList)),
-        answering(
+            a -> withCompleteIndex(this::nodeList)),
+        withExitCode(
             CallSignature.of("node.match").forMachines(),
-            a -> client.ask(node -> nodeMatch(node, MachineChoice.of(a)))),
-        answering(
-            CallSignature.of("node.forget", NODE).changing("forget the node"), this::nodeForget),
-        answering(
+            a -> client.query(node -> nodeMatch(node, MachineChoice.of(a)))),
+        withExitCode(
+            CallSignature.of("node.forget", NODE).mutating("forget the node"), this::nodeForget),
+        withExitCode(
             CallSignature.of("node.away", NODE, UNTIL)
                 .forMachines()
-                .changing("declare the node away")
+                .mutating("declare the node away")
                 .forLogins(),
-            absences::away),
-        answering(
+            absences::declareAway),
+        withExitCode(
             CallSignature.of("node.back", NODE)
                 .forMachines()
-                .changing("declare the node back")
+                .mutating("declare the node back")
                 .forLogins(),
-            absences::back),
-        answering(CallSignature.of("stop").changingRepeatably("stop the agent"), a -> stopping()));
+            absences::declareBack),
+        withExitCode(
+            CallSignature.of("stop").mutatingIdempotently("stop the agent"), a -> requestStop()));
   }
 
-  private List<Call> aboutLinks() {
+  private List<Call> linkCalls() {
     return List.of(
-        answering(
+        withExitCode(
             CallSignature.of("link.list")
                 .supported(
                     "`links`, each with name, state, reason and the number of pending entries")
                 .forReaders(),
-            a -> nodes(docs -> Documents.of("link.list", new LinkList(docs.links().rows())).ok())),
-        answering(
+            a ->
+                withNodeDocuments(
+                    docs -> Documents.of("link.list", new LinkList(docs.links().rows())).ok())),
+        withExitCode(
             CallSignature.of("link.show", text("link")),
-            a -> links(docs -> Documents.of("link.show", docs.show(a.optionalText("link"))).ok())),
-        answering(
+            a ->
+                withLinkDocuments(
+                    docs -> Documents.of("link.show", docs.show(a.optionalText("link"))).ok())),
+        withExitCode(
             CallSignature.of("outbox.list").forReaders(),
-            a -> nodes(docs -> Documents.of("outbox.list", docs.links().outboxes()).ok())),
-        answering(
+            a ->
+                withNodeDocuments(
+                    docs -> Documents.of("outbox.list", docs.links().outboxes()).ok())),
+        withExitCode(
             CallSignature.of("outbox.show", text("link")),
             a ->
-                links(
+                withLinkDocuments(
                     docs ->
                         Documents.of("outbox.show", docs.outbox(a.optionalText("link"))).ok())));
   }
 
-  private List<Call> aboutHealth() {
+  private List<Call> healthCalls() {
     return List.of(
-        answering(
-            CallSignature.of("health.show", NODE.meaning("default: this one"))
+        withExitCode(
+            CallSignature.of("health.show", NODE.withHelp("default: this one"))
                 .supported("`state`, `score` and `readings`, each with name, value and state")
                 .forReaders(),
             this::healthShow),
-        answering(
-            CallSignature.of("health.run").changingRepeatably("run the health checks"),
+        withExitCode(
+            CallSignature.of("health.run").mutatingIdempotently("run the health checks"),
             a -> client.command(new Command.CheckNow(), "health.run")),
-        answering(CallSignature.of("why.health").forReaders(), a -> whyHealth()),
-        answering(CallSignature.of("metrics"), a -> metrics()),
-        answering(
+        withExitCode(CallSignature.of("why.health").forReaders(), a -> whyHealth()),
+        withExitCode(CallSignature.of("metrics"), a -> metrics()),
+        withExitCode(
             CallSignature.of("ack", NODE, text("about"), UNTIL, text("reason"), flag("undo"))
                 .forMachines()
-                .changing("change which problems are known")
+                .mutating("change which problems are known")
                 .forLogins(),
-            a -> Documents.of("ack", known.ack(a)).ok()));
+            a -> Documents.of("ack", ackCalls.ack(a)).ok()));
   }
 
-  private List<Call> aboutLedger() {
+  private List<Call> ledgerCalls() {
     return List.of(
-        answering(
+        withExitCode(
             CallSignature.of("ledger.hash")
                 .supported("`ledger`, equal on all nodes with the same `tasks`"),
-            a -> folded(() -> client.ask(AgentApi::ledgerHash))),
-        answering(CallSignature.of("ledger.heads"), a -> client.ask(AgentApi::ledgerHeads)),
-        answering(
-            CallSignature.of("ledger.compact").changingRepeatably("compact the ledger"),
+            a -> withCompleteIndex(() -> client.query(AgentApi::ledgerHash))),
+        withExitCode(CallSignature.of("ledger.heads"), a -> client.query(AgentApi::ledgerHeads)),
+        withExitCode(
+            CallSignature.of("ledger.compact").mutatingIdempotently("compact the ledger"),
             a -> ledgerCompact()));
   }
 
@@ -209,9 +216,9 @@ public final class AgentApi implements DeclaredCalls {
     try {
       return find(name)
           .map(call -> call.answer(arguments))
-          .orElseGet(() -> CheckedCall.unknown(name, signatures()));
+          .orElseGet(() -> CheckedCall.unknownCallError(name, signatures()));
     } catch (StoreRefusedException e) {
-      return NodeClient.refused(e);
+      return NodeClient.toErrorAnswer(e);
     }
   }
 
@@ -233,12 +240,13 @@ public final class AgentApi implements DeclaredCalls {
    * @param exact false if an earlier hash and only recent tasks suffice when the full computation
    *     is expensive
    */
-  private static Function<SwarmNode, Boolean> towardsHash(boolean exact) {
+  private static Function<SwarmNode, Boolean> hashStep(boolean exact) {
     AtomicLong first = new AtomicLong(Long.MAX_VALUE);
     return node -> {
       Ledger ledger = node.ledger();
       long arrivals = ledger.arrivals();
-      boolean streams = arrivals - first.accumulateAndGet(arrivals, Math::min) > STREAM_ENTRIES;
+      boolean streams =
+          arrivals - first.accumulateAndGet(arrivals, Math::min) > STREAMING_THRESHOLD_ENTRIES;
       if (exact) {
         return streams ? ledger.index().listNext() : ledger.index().hashNext();
       }
@@ -251,23 +259,23 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   /** Computes the hash and reads changed tasks, in as few steps as possible. */
-  private void readAll() {
-    Function<SwarmNode, Boolean> hash = towardsHash(false);
-    client.untilTrue(
-        node -> hash.apply(node) && (!info.live() || memory.alertIndex().follow(node)));
+  private void updateHashAndTasks() {
+    Function<SwarmNode, Boolean> hash = hashStep(false);
+    client.repeatUntilDone(
+        node -> hash.apply(node) && (!info.live() || history.alertIndex().follow(node)));
   }
 
-  private ApiAnswer folded(Supplier<ApiAnswer> answer) {
-    client.untilAllTasks(towardsHash(true));
+  private ApiAnswer withCompleteIndex(Supplier<ApiAnswer> answer) {
+    client.repeatUntilIndexed(hashStep(true));
     return answer.get();
   }
 
-  private ApiAnswer nodes(Function<NodeDocuments, ApiAnswer> document) {
-    return client.ask(node -> document.apply(documents(node)));
+  private ApiAnswer withNodeDocuments(Function<NodeDocuments, ApiAnswer> document) {
+    return client.query(node -> document.apply(documents(node)));
   }
 
-  private ApiAnswer links(Function<LinkDocuments, ApiAnswer> document) {
-    return client.ask(
+  private ApiAnswer withLinkDocuments(Function<LinkDocuments, ApiAnswer> document) {
+    return client.query(
         node -> document.apply(new LinkDocuments(node, documents(node).links(), driver.links())));
   }
 
@@ -276,13 +284,13 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   private NodeSnapshot snapshot(SwarmNode node) {
-    return NodeSnapshot.of(node, info, statuses(), memory, System.currentTimeMillis());
+    return NodeSnapshot.of(node, info, statuses(), history, System.currentTimeMillis());
   }
 
   /** Reads changed tasks in small steps. */
   private void readTasks() {
-    client.untilTrue(
-        node -> node.ledger().index().recentNext() && memory.alertIndex().follow(node));
+    client.repeatUntilDone(
+        node -> node.ledger().index().recentNext() && history.alertIndex().follow(node));
   }
 
   /**
@@ -297,31 +305,32 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   private <T> T problemsNow(BiFunction<NodeSnapshot, List<Problem>, T> answer) {
-    List<Reason> outside = new ArrayList<>(info.problems().get());
+    List<Reason> externalProblems = new ArrayList<>(info.problems().get());
     driver
         .storeNotices()
-        .forEach(fault -> outside.add(ProblemCode.STORE_FAULT.reason().with("cause", fault)));
-    return client.ask(
+        .forEach(
+            fault -> externalProblems.add(ProblemCode.STORE_FAULT.reason().with("cause", fault)));
+    return client.query(
         node -> {
           NodeSnapshot snapshot = snapshot(node);
-          return answer.apply(snapshot, Problems.of(snapshot, outside));
+          return answer.apply(snapshot, Problems.of(snapshot, externalProblems));
         });
   }
 
   private ApiAnswer status(boolean withRemoved) {
-    readAll();
+    updateHashAndTasks();
     return problemsNow((snapshot, all) -> new NodeDocuments(snapshot).status(withRemoved, all));
   }
 
   /** Restores the fleet history that an earlier process saved. */
-  public void recall(FleetHistory.Kept kept) {
-    client.run(node -> memory.recall(kept));
-    recalledLinks = kept.lastLinks();
+  public void restoreHistory(FleetHistory.SavedState saved) {
+    client.run(node -> history.restore(saved));
+    restoredLinks = saved.lastLinks();
   }
 
   /** Returns the link on which each machine was last reachable, as saved by an earlier process. */
-  public Map<Author, LinkName> recalledLinks() {
-    return recalledLinks;
+  public Map<Author, LinkName> restoredLinks() {
+    return restoredLinks;
   }
 
   /**
@@ -329,16 +338,17 @@ public final class AgentApi implements DeclaredCalls {
    *
    * @return the history to persist; empty if no state changed since the last call
    */
-  public Optional<FleetHistory.Kept> glance() {
-    return client.ask(node -> memory.glance(node, statuses(), System.currentTimeMillis()));
+  public Optional<FleetHistory.SavedState> recordStateChanges() {
+    return client.query(
+        node -> history.recordStateChanges(node, statuses(), System.currentTimeMillis()));
   }
 
   /**
    * Withdraws the acknowledgements of resolved problems. Call every few seconds, from a single
    * thread.
    */
-  public void endKnownProblems() {
-    known.endWhatIsOver();
+  public void withdrawResolvedAcks() {
+    ackCalls.withdrawResolved();
   }
 
   private List<LinkStatus> statuses() {
@@ -370,22 +380,22 @@ public final class AgentApi implements DeclaredCalls {
    */
   public Optional<Overview> overview(boolean quick) {
     try {
-      return Optional.of(overviewNow(quick));
+      return Optional.of(buildOverview(quick));
     } catch (StoreRefusedException e) {
       return Optional.empty();
     }
   }
 
-  private Overview overviewNow(boolean quick) {
+  private Overview buildOverview(boolean quick) {
     if (!quick) {
-      client.untilTrue(towardsHash(false));
+      client.repeatUntilDone(hashStep(false));
       readTasks();
     }
     return problemsNow(OverviewDocument::of);
   }
 
   private ApiAnswer healthShow(Arguments arguments) {
-    return client.ask(
+    return client.query(
         node -> {
           Optional<String> name =
               arguments.optionalText("node").filter(n -> !n.equals(info.node().text()));
@@ -397,9 +407,9 @@ public final class AgentApi implements DeclaredCalls {
 
   /** Handles {@code why.health}, reading the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
-    client.untilTrue(node -> node.ledger().index().recentNext());
+    client.repeatUntilDone(node -> node.ledger().index().recentNext());
     List<TaskSortKey> newest =
-        client.ask(
+        client.query(
             node ->
                 node.ledger()
                     .index()
@@ -407,23 +417,24 @@ public final class AgentApi implements DeclaredCalls {
                         TaskFilter.ALL.withoutInternal(),
                         Optional.empty(),
                         PeerRepairCounts.TASKS_MAX));
-    PeerRepairCounts elsewhere = new PeerRepairCounts();
-    client.inSlices(
+    PeerRepairCounts peerRepairs = new PeerRepairCounts();
+    client.forEachSlice(
         newest,
         (node, slice) ->
             slice.stream()
                 .flatMap(place -> node.ledger().task(place.task()).stream())
-                .forEach(task -> elsewhere.add(task, node.self())));
-    return nodes(docs -> Documents.of("why.health", docs.why(elsewhere)).ok());
+                .forEach(task -> peerRepairs.add(task, node.self())));
+    return withNodeDocuments(
+        docs -> Documents.of("why.health", docs.explainHealth(peerRepairs)).ok());
   }
 
   private ApiAnswer nodeList() {
-    client.untilTrue(memory.alertIndex()::follow);
-    return nodes(NodeDocuments::nodes);
+    client.repeatUntilDone(history.alertIndex()::follow);
+    return withNodeDocuments(NodeDocuments::nodes);
   }
 
   private static ApiAnswer nodeMatch(SwarmNode node, MachineChoice choice) {
-    MachineChoice.Matched matched = choice.among(node);
+    MachineChoice.Matched matched = choice.resolve(node);
     return Documents.of("node.match")
         .with("nodes", matched.machines().stream().map(node::nameOf).toList())
         .with("notice", matched.notice())
@@ -432,8 +443,8 @@ public final class AgentApi implements DeclaredCalls {
 
   private ApiAnswer nodeForget(Arguments arguments) {
     String name = arguments.text("node");
-    Author peer = client.ask(node -> new Lookup(node).node(name, info.node()));
-    String shown = client.ask(node -> node.nameOf(peer));
+    Author peer = client.query(node -> new Lookup(node).node(name, info.node()));
+    String shown = client.query(node -> node.nameOf(peer));
     ApiAnswer done = client.command(new Command.ForgetPeer(peer), "node.forget");
     if (!done.isError()) {
       done.document().put("node", shown);
@@ -474,12 +485,12 @@ public final class AgentApi implements DeclaredCalls {
     } catch (StoreException e) {
       boolean full = e.reason() == StoreException.Reason.NO_SPACE;
       return full
-          ? ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), NodeClient.MAKE_SPACE)
+          ? ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), NodeClient.FREE_SPACE_ADVICE)
           : ApiAnswer.error(Exit.FAILED, e.getMessage(), "");
     }
   }
 
-  private ApiAnswer stopping() {
+  private ApiAnswer requestStop() {
     stop.run();
     return Documents.of("agent.stop")
         .with("stopping", true)

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class HealthReasons {
   /** Readings about the repairs themselves, with their meaning. */
-  static final Map<String, String> OF_REPAIRS =
+  static final Map<String, String> REPAIR_READING_HELP =
       Map.of(
           Turn.READING,
           "this node is repairing itself, so other nodes postpone their repairs",
@@ -35,21 +35,21 @@ final class HealthReasons {
 
   private final SwarmNode node;
   private final long nowMillis;
-  private final PeerRepairCounts elsewhere;
-  private final RuleReasons progress;
+  private final PeerRepairCounts peerRepairs;
+  private final RuleReasons ruleReasons;
 
-  HealthReasons(SwarmNode node, long nowMillis, PeerRepairCounts elsewhere) {
+  HealthReasons(SwarmNode node, long nowMillis, PeerRepairCounts peerRepairs) {
     this.node = node;
     this.nowMillis = nowMillis;
-    this.elsewhere = elsewhere;
-    this.progress = new RuleReasons(node, nowMillis);
+    this.peerRepairs = peerRepairs;
+    this.ruleReasons = new RuleReasons(node, nowMillis);
   }
 
   /** Builds the answer to {@code why.health}, given this node's name and state. */
   HealthExplanation explain(String name, String state) {
-    List<Trouble> troubles = troubles().values().stream().map(this::row).toList();
+    List<Trouble> troubles = readingsToExplain().values().stream().map(this::row).toList();
     return new HealthExplanation(
-        name, state, troubles, node.faults(), MessageCatalog.of(progress.week()));
+        name, state, troubles, node.faults(), MessageCatalog.of(ruleReasons.weeklySummary()));
   }
 
   /** Returns the readings and details of this node by name, with the reported state if any. */
@@ -64,20 +64,20 @@ final class HealthReasons {
   }
 
   /** Returns the unhealthy readings, and those on which a rule is about to act. */
-  private SortedMap<String, Reading> troubles() {
+  private SortedMap<String, Reading> readingsToExplain() {
     SortedMap<String, Reading> all = readings(node);
     all.values()
         .removeIf(
             reading ->
                 reading.state() == HealthState.OK
-                    && watchers(reading).stream().noneMatch(this::isWorthTelling));
+                    && watchers(reading).stream().noneMatch(this::shouldReport));
     return all;
   }
 
-  private boolean isWorthTelling(Episode episode) {
+  private boolean shouldReport(Episode episode) {
     return episode.phase() != Phase.CALM
         || episode.holdsNow()
-        || progress.often(episode).isPresent();
+        || ruleReasons.frequentRepairs(episode).isPresent();
   }
 
   /** Returns the rules that watch this reading. */
@@ -88,27 +88,30 @@ final class HealthReasons {
   }
 
   private Trouble row(Reading reading) {
-    if (OF_REPAIRS.containsKey(reading.name())) {
+    if (REPAIR_READING_HELP.containsKey(reading.name())) {
       return new Trouble(
-          ReadingRow.of(reading, OF_REPAIRS), Optional.empty(), Optional.empty(), Optional.empty());
+          ReadingRow.of(reading, REPAIR_READING_HELP),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
     return new Trouble(
         ReadingRow.of(reading, node.found().reasons()),
         Optional.of(watchers(reading).stream().map(this::rule).toList()),
-        Optional.of(elsewhere.lines(reading.name(), node, nowMillis)),
+        Optional.of(peerRepairs.lines(reading.name(), node, nowMillis)),
         Optional.empty());
   }
 
   private HealthExplanation.Watcher rule(Episode episode) {
-    Reason reason = progress.of(episode);
+    Reason reason = ruleReasons.of(episode);
     return new HealthExplanation.Watcher(
         episode.rule().text(),
         episode.phase().word(),
         episode.task().map(Object::toString),
-        ReasonParts.brief(reason),
+        ReasonParts.shortMessage(reason),
         ReasonParts.of(reason),
-        progress.tried(episode).stream().map(MessageCatalog::of).toList(),
-        progress.often(episode).map(ReasonParts::brief),
+        ruleReasons.actionOutcomes(episode).stream().map(MessageCatalog::of).toList(),
+        ruleReasons.frequentRepairs(episode).map(ReasonParts::shortMessage),
         ReasonParts.part(reason, "next").orElse(MessageCatalog.of(reason, MessageCatalog.COMMAND)));
   }
 }

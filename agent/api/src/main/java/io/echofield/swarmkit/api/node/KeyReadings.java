@@ -16,19 +16,21 @@ import java.util.TreeMap;
  */
 public record KeyReadings(Map<String, Double> readings, Map<String, String> unwell)
     implements Inlined {
-  private static final Set<String> COPIED =
+  private static final Set<String> PASS_THROUGH_READINGS =
       Set.of("load1", "cpu_pct", "mem_pct", "temp_c", "battery_pct");
-  private static final Set<String> NO_SERVICES = Set.of("links_up", "charger_up");
+  private static final Set<String> NON_SERVICE_READINGS = Set.of("links_up", "charger_up");
 
   static KeyReadings of(HealthReport report) {
     KeyReadings key = new KeyReadings(new TreeMap<>(), new TreeMap<>());
     for (Reading reading : report.readings()) {
       String name = reading.name();
-      if (COPIED.contains(name)) {
+      if (PASS_THROUGH_READINGS.contains(name)) {
         key.readings.put(name, reading.milli() / 1_000.0);
       } else if (name.endsWith("_free_pct") && !name.endsWith("_inodes_free_pct")) {
         key.readings.merge("disk_pct", (100_000 - reading.milli()) / 1_000.0, Math::max);
-      } else if (name.endsWith("_up") && !NO_SERVICES.contains(name) && !isDisk(name, report)) {
+      } else if (name.endsWith("_up")
+          && !NON_SERVICE_READINGS.contains(name)
+          && !isDisk(name, report)) {
         key.readings.merge("services", 1.0, Double::sum);
         key.readings.merge("services_down", reading.milli() > 0 ? 0.0 : 1.0, Double::sum);
       }
@@ -37,7 +39,9 @@ public record KeyReadings(Map<String, Double> readings, Map<String, String> unwe
     return key;
   }
 
-  private static boolean isDisk(String up, HealthReport report) {
-    return report.reading(up.substring(0, up.lastIndexOf('_')) + "_free_pct").isPresent();
+  private static boolean isDisk(String readingName, HealthReport report) {
+    return report
+        .reading(readingName.substring(0, readingName.lastIndexOf('_')) + "_free_pct")
+        .isPresent();
   }
 }

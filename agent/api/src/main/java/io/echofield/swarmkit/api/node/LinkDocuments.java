@@ -61,12 +61,12 @@ final class LinkDocuments {
   private static LinkDetails.AirtimeUse airtime(Airtime used) {
     return new LinkDetails.AirtimeUse(
         used.bitsPerSecond(),
-        rounded(used.budgetPercent()),
+        roundToTenth(used.budgetPercent()),
         used.lastHourBytes(),
-        rounded(used.seconds(used.lastHourBytes())),
-        rounded(used.usedPercent()),
+        roundToTenth(used.seconds(used.lastHourBytes())),
+        roundToTenth(used.usedPercent()),
         used.allBytes(),
-        rounded(used.seconds(used.allBytes())));
+        roundToTenth(used.seconds(used.allBytes())));
   }
 
   private static LinkDetails.Radio radio(RadioState radio) {
@@ -75,16 +75,16 @@ final class LinkDocuments {
         radio.air(),
         radio.channelIndex(),
         Documents.unlessEmpty(radio.removal()),
-        rounded(radio.busyPercent()),
-        rounded(radio.sentPercent()),
-        rounded(radio.allowedPercent()),
-        rounded(radio.sharePercent()),
+        roundToTenth(radio.busyPercent()),
+        roundToTenth(radio.sentPercent()),
+        roundToTenth(radio.allowedPercent()),
+        roundToTenth(radio.sharePercent()),
         Math.max(1, Math.round(radio.framesPerHour())),
         radio.skippedBytes(),
         radio.brokenReports());
   }
 
-  private static BigDecimal rounded(double value) {
+  private static BigDecimal roundToTenth(double value) {
     return BigDecimal.valueOf(value).setScale(1, RoundingMode.HALF_UP);
   }
 
@@ -99,7 +99,7 @@ final class LinkDocuments {
         pending.complete(),
         pending.count() > 0 ? Optional.of(reason(link, pending)) : Optional.empty(),
         pending.lacking().entrySet().stream()
-            .map(peer -> new OutboxDetails.Lacking(node.nameOf(peer.getKey()), peer.getValue()))
+            .map(peer -> new OutboxDetails.LaggingPeer(node.nameOf(peer.getKey()), peer.getValue()))
             .toList(),
         pending.oldest().stream().map(this::entry).toList(),
         List.copyOf(link.setAside()));

@@ -31,7 +31,7 @@ public record LinkRow(
   /** The reason and next step of every link of a stopped node. */
   public static final String NO_AGENT = "no agent runs";
 
-  public static final String START = "echofield agent run";
+  public static final String START_COMMAND = "echofield agent run";
 
   /**
    * What a link has carried since the node started.

@@ -68,7 +68,7 @@ final class LinkRows {
   /** Like {@link #rows}, with the removed links on which entries are still pending. */
   List<LinkRow> rowsWithRemoved() {
     return node.links().stream()
-        .filter(view -> has(view) || view.pending() > 0)
+        .filter(view -> isConfigured(view) || view.pending() > 0)
         .map(this::row)
         .toList();
   }
@@ -85,10 +85,10 @@ final class LinkRows {
    * all, because the store does not show which are still configured.
    */
   private List<LinkView> links() {
-    return node.links().stream().filter(this::has).toList();
+    return node.links().stream().filter(this::isConfigured).toList();
   }
 
-  private boolean has(LinkView view) {
+  private boolean isConfigured(LinkView view) {
     return !info.live() || status(view).isPresent() || node.isConfigured(view.name());
   }
 
@@ -98,21 +98,21 @@ final class LinkRows {
 
   private LinkRow row(LinkView view) {
     Optional<LinkStatus> status = status(view);
-    boolean starts = info.live() && has(view);
+    boolean starts = info.live() && isConfigured(view);
     return new LinkRow(
         view.name().text(),
         status.map(LinkStatus::kind),
         status.map(LinkStatus::address),
         status.map(s -> s.state().name().toLowerCase(Locale.ROOT)).orElse(LinkRow.DOWN),
         status.map(LinkStatus::reason).orElse(starts ? "not started yet" : LinkRow.NO_AGENT),
-        status.map(LinkStatus::next).orElse(starts ? "" : LinkRow.START),
+        status.map(LinkStatus::next).orElse(starts ? "" : LinkRow.START_COMMAND),
         status.map(LinkRows::activity),
         view.pending(),
         view.pending(),
         view.resync(),
-        info.dataUse().use(view.name()).map(LinkRows::traffic),
+        info.dataUse().usageOf(view.name()).map(LinkRows::traffic),
         view.peers().stream()
-            .filter(this::isThere)
+            .filter(this::isReachable)
             .map(node::nameOf)
             .sorted(NaturalOrder.NAMES)
             .toList());
@@ -122,7 +122,7 @@ final class LinkRows {
    * Returns whether a peer is reachable. That includes a peer whose messages arrive but which has
    * not reported its health yet.
    */
-  private boolean isThere(Author peer) {
+  private boolean isReachable(Author peer) {
     return node.board().view(peer, nowMillis).map(view -> view.state().isThere()).orElse(true);
   }
 

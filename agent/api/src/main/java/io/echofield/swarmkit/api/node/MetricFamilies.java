@@ -8,22 +8,22 @@ import java.math.BigDecimal;
  * <p>Begin a family once, then add its samples. Not thread-safe.
  */
 public final class MetricFamilies {
-  private static final String TOTAL = "_total";
+  private static final String COUNTER_SUFFIX = "_total";
 
   private final StringBuilder text = new StringBuilder();
   private String name = "";
 
   /** Begins a family. A name that ends in {@code _total} is a counter, any other a gauge. */
-  public void begin(String family, String help) {
+  public void beginFamily(String family, String help) {
     name = family;
     text.append("# HELP ").append(name).append(' ').append(help).append('\n');
     text.append("# TYPE ").append(name);
-    text.append(name.endsWith(TOTAL) ? " counter\n" : " gauge\n");
+    text.append(name.endsWith(COUNTER_SUFFIX) ? " counter\n" : " gauge\n");
   }
 
   /** Adds a family with one sample. */
-  void single(String family, String help, long value) {
-    begin(family, help);
+  void addSingleSample(String family, String help, long value) {
+    beginFamily(family, help);
     sample(value);
   }
 
@@ -41,7 +41,7 @@ public final class MetricFamilies {
     text.append(name);
     for (int i = 0; i < labels.length; i += 2) {
       text.append(i == 0 ? '{' : ',').append(labels[i]).append("=\"");
-      text.append(escaped(labels[i + 1])).append('"');
+      text.append(escape(labels[i + 1])).append('"');
     }
     text.append(labels.length == 0 ? " " : "} ").append(decimal(value)).append('\n');
   }
@@ -50,7 +50,7 @@ public final class MetricFamilies {
     return value.stripTrailingZeros().toPlainString();
   }
 
-  private static String escaped(String value) {
+  private static String escape(String value) {
     return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }
 

@@ -46,7 +46,7 @@ final class Metrics {
   static final int PROBLEMS_MAX = 1_000;
 
   /** Period in which repairs are counted. */
-  private static final long REPAIRS_MILLIS = TimeUnit.DAYS.toMillis(7);
+  private static final long REPAIR_WINDOW_MILLIS = TimeUnit.DAYS.toMillis(7);
 
   private static final String LINK = "link";
 
@@ -63,57 +63,59 @@ final class Metrics {
   static String of(NodeSnapshot snapshot, List<Problem> problems, int storeFaults) {
     SwarmNode node = snapshot.node();
     Metrics metrics = new Metrics(snapshot.info(), snapshot.links());
-    metrics.build(node.version());
-    metrics.health(node);
-    metrics.problems(problems);
-    metrics.peers(snapshot);
-    metrics.ledger(node);
-    metrics.repairs(node);
-    metrics.pending(node.links());
-    metrics.traffic();
-    metrics.store(node.readOnly().isEmpty(), storeFaults);
+    metrics.writeBuildInfo(node.version());
+    metrics.writeHealth(node);
+    metrics.writeProblems(problems);
+    metrics.writePeers(snapshot);
+    metrics.writeLedger(node);
+    metrics.writeRepairs(node);
+    metrics.writePending(node.links());
+    metrics.writeTraffic();
+    metrics.writeStore(node.readOnly().isEmpty(), storeFaults);
     return metrics.out.toString();
   }
 
   /** Returns the metrics that need no store. */
   static String withoutStore(AgentInfo info, List<LinkStatus> links, int storeFaults) {
     Metrics metrics = new Metrics(info, links);
-    metrics.traffic();
-    metrics.store(false, storeFaults);
+    metrics.writeTraffic();
+    metrics.writeStore(false, storeFaults);
     return metrics.out.toString();
   }
 
-  private void build(String version) {
-    out.begin("echofield_build_info", "The node's name, its swarm and the version of its program.");
+  private void writeBuildInfo(String version) {
+    out.beginFamily(
+        "echofield_build_info", "The node's name, its swarm and the version of its program.");
     out.sample(1, "node", info.node().text(), "swarm", info.swarm(), "version", version);
   }
 
-  private void health(SwarmNode node) {
-    out.single("echofield_uptime_seconds", "Time since this node started.", node.uptimeSeconds());
+  private void writeHealth(SwarmNode node) {
+    out.addSingleSample(
+        "echofield_uptime_seconds", "Time since this node started.", node.uptimeSeconds());
     if (node.report().isEmpty()) {
       return; // no health check has finished yet
     }
     HealthReport report = node.report().get();
-    out.begin("echofield_health_state", "1 for this node's current state.");
+    out.beginFamily("echofield_health_state", "1 for this node's current state.");
     for (HealthState state : List.of(HealthState.OK, HealthState.DEGRADED, HealthState.CRITICAL)) {
       out.sample(report.state() == state ? 1 : 0, "state", state.word());
     }
-    out.single(
+    out.addSingleSample(
         "echofield_health_score", "This node's health, from 0 (worst) to 100.", report.score());
     SortedMap<String, Reading> readings = HealthReasons.readings(node);
-    out.begin(
+    out.beginFamily(
         "echofield_health_reading",
         "Results of health checks, in the unit at the end of the name.");
     readings.forEach(
         (name, reading) -> out.sample(BigDecimal.valueOf(reading.milli(), 3), "reading", name));
-    out.begin(
+    out.beginFamily(
         "echofield_health_reading_state", "State of a reading: 0 ok, 1 degraded, 2 critical.");
     report
         .readings()
-        .forEach(reading -> out.sample(judged(reading.state()), "reading", reading.name()));
+        .forEach(reading -> out.sample(severity(reading.state()), "reading", reading.name()));
   }
 
-  private static int judged(HealthState state) {
+  private static int severity(HealthState state) {
     return switch (state) {
       case OK -> 0;
       case DEGRADED -> 1;
@@ -121,12 +123,12 @@ final class Metrics {
     };
   }
 
-  private void problems(List<Problem> problems) {
-    out.single(
+  private void writeProblems(List<Problem> problems) {
+    out.addSingleSample(
         "echofield_needs_you",
         "Problems that need attention.",
-        problems.stream().filter(Problem::needsPerson).count());
-    out.begin("echofield_problem", "1 for each machine of each problem that status lists.");
+        problems.stream().filter(Problem::needsAttention).count());
+    out.beginFamily("echofield_problem", "1 for each machine of each problem that status lists.");
     problems.stream()
         .flatMap(problem -> problem.parts().stream())
         .flatMap(part -> part.names().stream().map(name -> labels(part, name)))
@@ -137,12 +139,12 @@ final class Metrics {
 
   private static List<String> labels(Problem problem, String machine) {
     String code = problem.reason.code().word();
-    String who = problem.who().word();
+    String who = problem.responsible().word();
     return List.of(
         "code",
         code,
         "about",
-        problem.about(),
+        problem.subject(),
         "machine",
         machine,
         "state",
@@ -151,7 +153,7 @@ final class Metrics {
         who);
   }
 
-  private static int number(PeerState state) {
+  private static int stateCode(PeerState state) {
     return switch (state) {
       case OK -> 0;
       case DEGRADED -> 1;
@@ -162,63 +164,65 @@ final class Metrics {
     };
   }
 
-  private void peers(NodeSnapshot snapshot) {
+  private void writePeers(NodeSnapshot snapshot) {
     Map<PeerState, Long> counts = new EnumMap<>(PeerState.class);
     snapshot.peers().forEach(view -> counts.merge(view.state(), 1L, Long::sum));
-    SortedMap<String, PeerView> named = new TreeMap<>();
+    SortedMap<String, PeerView> peerByName = new TreeMap<>();
     snapshot.peers().stream()
         .sorted(Comparator.comparing(view -> view.state() == PeerState.OK))
         .limit(PEERS_MAX)
-        .forEach(view -> named.putIfAbsent(view.label(), view));
-    out.begin(
+        .forEach(view -> peerByName.putIfAbsent(view.label(), view));
+    out.beginFamily(
         "echofield_peer_state",
         "State of another node: 0 ok, 1 degraded, 2 critical, 3 suspect, 4 offline, 5 silent.");
-    named.forEach((peer, view) -> out.sample(number(view.state()), "peer", peer));
-    out.begin("echofield_peers", "Other nodes by state, as this node sees them.");
+    peerByName.forEach((peer, view) -> out.sample(stateCode(view.state()), "peer", peer));
+    out.beginFamily("echofield_peers", "Other nodes by state, as this node sees them.");
     for (PeerState state : PeerState.values()) {
       out.sample(counts.getOrDefault(state, 0L), "state", state.word());
     }
-    out.begin("echofield_peer_age_seconds", "Age of the newest health report of another node.");
-    named.forEach(
+    out.beginFamily(
+        "echofield_peer_age_seconds", "Age of the newest health report of another node.");
+    peerByName.forEach(
         (peer, view) ->
             view.peer()
                 .flatMap(known -> Documents.age(known.heardWallMillis(), snapshot.nowMillis()))
                 .ifPresent(age -> out.sample(age, "peer", peer)));
   }
 
-  private void ledger(SwarmNode node) {
-    out.begin("echofield_tasks", "Tasks of the swarm by status.");
+  private void writeLedger(SwarmNode node) {
+    out.beginFamily("echofield_tasks", "Tasks of the swarm by status.");
     if (node.ledger().index().unreadEntries() == 0) {
       node.ledger()
           .index()
           .statuses()
           .forEach((status, tasks) -> out.sample(tasks, "status", status.word()));
     }
-    out.single(
+    out.addSingleSample(
         "echofield_ledger_entries",
         "Entries that this node stores.",
         node.ledger().logs().values().stream().mapToLong(LogState::count).sum());
-    out.single(
+    out.addSingleSample(
         "echofield_deferred_entries_total",
         "Entries that were not stored immediately: the store refused writes or too many arrived.",
         node.deferred());
-    out.single(
+    out.addSingleSample(
         "echofield_rejected_frames_total",
         "Frames of other nodes that this node refused.",
         node.rejections().counts().values().stream().mapToLong(Long::longValue).sum());
   }
 
-  private void repairs(SwarmNode node) {
+  private void writeRepairs(SwarmNode node) {
     HealingState state = node.healingState();
     List<ActionRun> actionRuns =
         state.actionRuns().stream()
-            .filter(past -> state.run() - past.run() <= REPAIRS_MILLIS)
+            .filter(past -> state.run() - past.run() <= REPAIR_WINDOW_MILLIS)
             .toList();
     long helped = actionRuns.stream().filter(ActionRun::cured).count();
-    out.begin("echofield_recent_repairs", "Actions that this node's rules ran in the last 7 days.");
+    out.beginFamily(
+        "echofield_recent_repairs", "Actions that this node's rules ran in the last 7 days.");
     out.sample(helped, "helped", "yes");
     out.sample(actionRuns.size() - helped, "helped", "no");
-    out.single(
+    out.addSingleSample(
         "echofield_running_repairs",
         "Rules whose action is running or has not proved yet that it helps.",
         node.healer().episodes().stream()
@@ -227,8 +231,9 @@ final class Metrics {
             .count());
   }
 
-  private void pending(List<LinkView> views) {
-    out.begin("echofield_link_pending_entries", "Entries that no peer on this link has confirmed.");
+  private void writePending(List<LinkView> views) {
+    out.beginFamily(
+        "echofield_link_pending_entries", "Entries that no peer on this link has confirmed.");
     for (LinkView view : views) {
       if (links.stream().anyMatch(link -> link.name().equals(view.name()))) {
         out.sample(view.pending(), LINK, view.name().text());
@@ -236,8 +241,8 @@ final class Metrics {
     }
   }
 
-  private void traffic() {
-    out.begin("echofield_link_up", "Whether the link is up.");
+  private void writeTraffic() {
+    out.beginFamily("echofield_link_up", "Whether the link is up.");
     links.forEach(
         link ->
             out.sample(
@@ -246,22 +251,23 @@ final class Metrics {
                 link.name().text(),
                 "kind",
                 link.kind().toLowerCase(Locale.ROOT)));
-    counter("sent_bytes", "Bytes sent over the link.", LinkStatus::sentBytes);
-    counter("sent_frames", "Frames sent over the link.", LinkStatus::sentFrames);
-    counter("received_bytes", "Bytes received over the link.", LinkStatus::receivedBytes);
-    counter("received_frames", "Frames received over the link.", LinkStatus::receivedFrames);
-    counter("refused_frames", "Frames that the link refused.", LinkStatus::refusedFrames);
+    writeLinkCounter("sent_bytes", "Bytes sent over the link.", LinkStatus::sentBytes);
+    writeLinkCounter("sent_frames", "Frames sent over the link.", LinkStatus::sentFrames);
+    writeLinkCounter("received_bytes", "Bytes received over the link.", LinkStatus::receivedBytes);
+    writeLinkCounter(
+        "received_frames", "Frames received over the link.", LinkStatus::receivedFrames);
+    writeLinkCounter("refused_frames", "Frames that the link refused.", LinkStatus::refusedFrames);
   }
 
-  private void counter(String what, String help, ToLongFunction<LinkStatus> number) {
-    out.begin("echofield_link_" + what + "_total", help);
+  private void writeLinkCounter(String what, String help, ToLongFunction<LinkStatus> number) {
+    out.beginFamily("echofield_link_" + what + "_total", help);
     links.forEach(link -> out.sample(number.applyAsLong(link), LINK, link.name().text()));
   }
 
-  private void store(boolean writable, int faults) {
-    out.single(
+  private void writeStore(boolean writable, int faults) {
+    out.addSingleSample(
         "echofield_store_writable", "Whether this node's store accepts writes.", writable ? 1 : 0);
-    out.single(
+    out.addSingleSample(
         "echofield_store_faults",
         "Faults of the store since the node started; status lists them.",
         faults);

@@ -87,7 +87,7 @@ final class NodeDocuments {
             info.dataDir().toString(),
             Documents.unlessEmpty(info.broker().get()),
             Optional.of(node.uptimeSeconds()),
-            ledger().orElse(NO_HASH),
+            ledgerHashPrefix().orElse(NO_HASH),
             node.ledger().index().openTasks(),
             node.ledger().index().doubleRuns(),
             forks(),
@@ -97,19 +97,19 @@ final class NodeDocuments {
             node.deferred(),
             senders(),
             withCommands(problems));
-    return judged("status", status, healthy());
+    return answerWithExitCode("status", status, isHealthy());
   }
 
   ApiAnswer nodes() {
-    List<Problem> clashes = Problems.sameNames(snapshot);
+    List<Problem> clashes = Problems.duplicateNames(snapshot);
     NodeList list =
         new NodeList(
             nodeRows().toList(),
             clashes.isEmpty() ? Optional.empty() : Optional.of(withCommands(clashes)));
-    return judged("node.list", list, healthy());
+    return answerWithExitCode("node.list", list, isHealthy());
   }
 
-  private static ApiAnswer judged(String call, Record content, boolean healthy) {
+  private static ApiAnswer answerWithExitCode(String call, Record content, boolean healthy) {
     return new ApiAnswer(healthy ? Exit.OK : Exit.DEGRADED, Documents.of(call, content));
   }
 
@@ -127,7 +127,7 @@ final class NodeDocuments {
 
   /** Returns this node, then its peers. */
   Stream<NodeRow> nodeRows() {
-    return Stream.concat(Stream.of(self()), snapshot.peers().stream().map(this::row));
+    return Stream.concat(Stream.of(ownRow()), snapshot.peers().stream().map(this::row));
   }
 
   /** Answers {@code health.show} for this node, with all readings. */
@@ -143,9 +143,13 @@ final class NodeDocuments {
             report.map(HealthReport::uptimeSeconds),
             node.readOnly()
                 .map(ReadOnly::reason)
-                .or(() -> new RuleReasons(node, nowMillis).common().map(ReasonParts::brief)),
+                .or(
+                    () ->
+                        new RuleReasons(node, nowMillis)
+                            .widespreadProblem()
+                            .map(ReasonParts::shortMessage)),
             Optional.of(node.faults()));
-    return judged(
+    return answerWithExitCode(
         "health.show", health, List.of(HealthState.OK.word(), STARTING).contains(state()));
   }
 
@@ -164,7 +168,7 @@ final class NodeDocuments {
             report.map(HealthReport::uptimeSeconds),
             Optional.empty(),
             Optional.empty());
-    return judged(
+    return answerWithExitCode(
         "health.show", new PeerHealth(view.map(this::reason), health), state == PeerState.OK);
   }
 
@@ -173,8 +177,8 @@ final class NodeDocuments {
   }
 
   /** Answers {@code why.health}: why this node is unhealthy. */
-  HealthExplanation why(PeerRepairCounts elsewhere) {
-    return new HealthReasons(node, nowMillis, elsewhere).explain(info.node().text(), state());
+  HealthExplanation explainHealth(PeerRepairCounts peerRepairs) {
+    return new HealthReasons(node, nowMillis, peerRepairs).explain(info.node().text(), state());
   }
 
   String state() {
@@ -188,11 +192,11 @@ final class NodeDocuments {
    * Returns whether this node's state is ok, its store accepts writes, reachable peers have the
    * same tasks, and no other process uses this node's identity.
    */
-  private boolean healthy() {
+  private boolean isHealthy() {
     boolean stateOk = node.report().map(report -> report.state() == HealthState.OK).orElse(true);
     return stateOk
         && node.readOnly().isEmpty()
-        && snapshot.differing().isEmpty()
+        && snapshot.divergedPeers().isEmpty()
         && !node.continuity(nowMillis).elsewhere();
   }
 
@@ -203,11 +207,11 @@ final class NodeDocuments {
   private List<String> senders(boolean reachable) {
     return snapshot.alertIndex().senders().stream()
         .filter(
-            speaker ->
+            sender ->
                 snapshot.peers().stream()
                     .filter(view -> view.state().isThere() == reachable)
                     .flatMap(view -> view.peer().stream())
-                    .anyMatch(peer -> peer.author().equals(speaker)))
+                    .anyMatch(peer -> peer.author().equals(sender)))
         .map(node::nameOf)
         .sorted(NaturalOrder.NAMES)
         .toList();
@@ -223,23 +227,23 @@ final class NodeDocuments {
         Documents.unlessEmpty(open ? "echofield swarm create NAME" : ""));
   }
 
-  private NodeRow self() {
+  private NodeRow ownRow() {
     Optional<String> since =
         snapshot
-            .memory()
+            .history()
             .of(node.self())
-            .filter(spell -> !spell.state().equals(HealthState.OK.word()))
-            .flatMap(spell -> Documents.knownTime(spell.sinceMillis()));
+            .filter(period -> !period.state().equals(HealthState.OK.word()))
+            .flatMap(period -> Documents.knownTime(period.sinceMillis()));
     // The health report has these values too, but the node's current ones are newer.
     NodeRow.Reported reported =
         new NodeRow.Reported(
             node.report().map(HealthReport::score),
-            ledger(),
+            ledgerHashPrefix(),
             node.ledger().index().listNext()
                 ? Optional.of(node.ledger().index().openTasks())
                 : Optional.empty(),
             Optional.of(node.uptimeSeconds()),
-            sinceBoot(node.self(), node.uptimeSeconds()),
+            machineUptimeSeconds(node.self(), node.uptimeSeconds()),
             Optional.empty(),
             node.report().map(KeyReadings::of));
     return new NodeRow(
@@ -266,11 +270,11 @@ final class NodeDocuments {
         view.state().word(),
         reason(view),
         Documents.knownTime(view.sinceWallMillis()),
-        reported(view),
+        reportedValues(view),
         peer.flatMap(known -> Documents.age(known.heardWallMillis(), nowMillis)),
         peer.map(Peer::version).flatMap(Documents::unlessEmpty),
         view.via().map(node::nameOf),
-        snapshot.memory().links().of(view).map(LinkName::text),
+        snapshot.history().links().of(view).map(LinkName::text),
         profile(peer.map(Peer::author).flatMap(node::profile)),
         new Presence(snapshot.alertIndex(), nowMillis).of(view),
         false);
@@ -285,7 +289,7 @@ final class NodeDocuments {
     return unknown ? MessageCatalog.of(Phrase.NO_NEWS.reason()) : view.reason();
   }
 
-  private NodeRow.Reported reported(PeerView view) {
+  private NodeRow.Reported reportedValues(PeerView view) {
     Optional<HealthReport> report = view.report();
     return new NodeRow.Reported(
         report.map(HealthReport::score),
@@ -296,12 +300,14 @@ final class NodeDocuments {
         view.via().isPresent()
             ? Optional.empty()
             : view.author()
-                .flatMap(peer -> report.flatMap(last -> sinceBoot(peer, last.uptimeSeconds()))),
+                .flatMap(
+                    peer ->
+                        report.flatMap(last -> machineUptimeSeconds(peer, last.uptimeSeconds()))),
         report.isPresent() ? Documents.age(view.reportedWallMillis(), nowMillis) : Optional.empty(),
         report.map(KeyReadings::of));
   }
 
-  private Optional<Long> sinceBoot(Author machine, long agentSeconds) {
+  private Optional<Long> machineUptimeSeconds(Author machine, long agentSeconds) {
     return node.profile(machine)
         .map(profile -> profile.machine().startSeconds())
         .filter(start -> start > 0)
@@ -333,7 +339,7 @@ final class NodeDocuments {
   }
 
   /** Returns the beginning of the ledger hash, once it has been computed. */
-  private Optional<String> ledger() {
+  private Optional<String> ledgerHashPrefix() {
     return node.ledger().index().recentHash().map(hash -> hash.hex().substring(0, 8));
   }
 }

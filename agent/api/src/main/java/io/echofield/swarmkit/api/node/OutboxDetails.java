@@ -17,11 +17,11 @@ public record OutboxDetails(
     long bytes,
     boolean complete,
     Optional<String> reason,
-    List<Lacking> peers,
+    List<LaggingPeer> peers,
     List<Pending> entries,
     List<SetAside> setAside) {
   /** A peer, and how many entries it has not confirmed. */
-  public record Lacking(String node, long notShown) {}
+  public record LaggingPeer(String node, long notShown) {}
 
   /** A pending entry. */
   public record Pending(EntryRow entry, int bytes, Optional<String> task) {}

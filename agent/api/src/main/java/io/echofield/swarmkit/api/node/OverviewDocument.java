@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 final class OverviewDocument {
   /** Maximum age of peer reports that the headline presents as current. */
-  private static final long FRESH_MILLIS = 90_000;
+  private static final long REPORT_AGE_MILLIS_MAX = 90_000;
 
   private OverviewDocument() {}
 
@@ -40,7 +40,7 @@ final class OverviewDocument {
     Map<String, Long> counts = counts(documents.state(), snapshot.peers());
     Presence presence = new Presence(snapshot.alertIndex(), nowMillis);
     List<PeerView> away = snapshot.peers().stream().filter(presence::isAway).toList();
-    long needs = problems.stream().filter(Problem::needsPerson).count();
+    long needs = problems.stream().filter(Problem::needsAttention).count();
     Reason summary =
         summary(problems, counts.get("ok"), snapshot.peers().size() + 1, ageMillis(snapshot));
     if (summary.is(Phrase.NOTHING_NEEDS_YOU) && lacksOperator(snapshot)) {
@@ -59,7 +59,7 @@ final class OverviewDocument {
         counts,
         needs,
         Problems.rows(problems, nowMillis),
-        away.isEmpty() ? Optional.empty() : Optional.of(presence.away(away)),
+        away.isEmpty() ? Optional.empty() : Optional.of(presence.describeAway(away)),
         // Sort by name, so that each machine keeps its position in the list.
         documents
             .nodeRows()
@@ -82,7 +82,7 @@ final class OverviewDocument {
         needs == 0 ? "" : MessageCatalog.of(needed),
         MessageCatalog.of(summary),
         needs == 0 ? "" : MessageCatalog.of(needed, "short"),
-        ReasonParts.brief(summary));
+        ReasonParts.shortMessage(summary));
   }
 
   /**
@@ -111,17 +111,17 @@ final class OverviewDocument {
   }
 
   private static Reason summary(List<Problem> problems, long ok, long total, long ageMillis) {
-    boolean needs = problems.stream().anyMatch(Problem::needsPerson);
+    boolean needs = problems.stream().anyMatch(Problem::needsAttention);
     Phrase phrase = needs ? Phrase.SOME_WELL : Phrase.NOTHING_NEEDS_YOU;
     if (needs && problems.get(0).reason.is(ProblemCode.REMOVED)) {
       phrase = Phrase.NO_ANSWERS;
     } else if (total == 1 && needs) {
       phrase = Phrase.ALONE;
-    } else if (total == 1 && problems.stream().anyMatch(Problem::isKnown)) {
+    } else if (total == 1 && problems.stream().anyMatch(Problem::isAcknowledged)) {
       phrase = Phrase.ALONE_AND_KNOWN;
     } else if (total == 1) {
       phrase = ok == 1 ? Phrase.ALONE_AND_WELL : Phrase.ALONE_AND_RECOVERING;
-    } else if (ok == total && problems.isEmpty() && ageMillis > FRESH_MILLIS) {
+    } else if (ok == total && problems.isEmpty() && ageMillis > REPORT_AGE_MILLIS_MAX) {
       return Phrase.WERE_WELL.reason().with("total", total).withSpan("span", ageMillis);
     } else if (ok == total && problems.isEmpty()) {
       phrase = total == 2 ? Phrase.BOTH_WELL : Phrase.ALL_WELL;

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record Senders(List<String> speakers, List<String> speakersUnreachable) implements Inlined {
   /** Returns the reachable senders, or the unreachable ones if none is reachable. */
-  public List<String> nearest() {
+  public List<String> preferReachable() {
     return speakers.isEmpty() ? speakersUnreachable : speakers;
   }
 }

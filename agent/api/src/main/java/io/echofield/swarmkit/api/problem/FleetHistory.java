@@ -23,14 +23,14 @@ import java.util.TreeSet;
 
 /**
  * Records when each machine, unhealthy reading and link entered its state, and on which link each
- * machine was last reachable. {@link Kept} carries this across restarts. Confined to the driver
- * thread.
+ * machine was last reachable. {@link SavedState} carries this across restarts. Confined to the
+ * driver thread.
  */
 public final class FleetHistory {
   private static final String MISSING = "missing";
 
   /** Time after a node's start by which all its links and checks have started. */
-  private static final long START_MILLIS = 60_000;
+  private static final long STARTUP_MILLIS = 60_000;
 
   /** Longest absence that is treated as a restart, across which the machine's problems continue. */
   private static final long RESTART_MILLIS = 600_000;
@@ -44,137 +44,144 @@ public final class FleetHistory {
   /**
    * A period in which a machine or link has one state.
    *
-   * @param watched whether this node observed the start of the period
+   * @param startObserved whether this node observed the start of the period
    */
-  public record Spell(String state, long sinceMillis, boolean watched) {}
+  public record StatePeriod(String state, long sinceMillis, boolean startObserved) {}
 
   /**
    * The part of the history that is persisted across restarts.
    *
-   * @param spells the periods, keyed by a machine's {@code KEY}, by {@code KEY READING} or by
+   * @param periods the periods, keyed by a machine's {@code KEY}, by {@code KEY READING} or by
    *     {@code link NAME}
    */
-  public record Kept(SortedMap<String, Spell> spells, SortedMap<Author, LinkName> lastLinks) {}
+  public record SavedState(
+      SortedMap<String, StatePeriod> periods, SortedMap<Author, LinkName> lastLinks) {}
 
   private final LastLinks links = new LastLinks();
   private final AlertIndex alertIndex = new AlertIndex();
 
   /** Periods restored from an earlier process that no observation has contradicted yet. */
-  private final SortedMap<String, Spell> earlier = new TreeMap<>();
+  private final SortedMap<String, StatePeriod> restoredPeriods = new TreeMap<>();
 
   /** The machines that were reachable at the last snapshot, as seen by this process. */
-  private final Set<String> heard = new TreeSet<>();
+  private final Set<String> reachableKeys = new TreeSet<>();
 
-  private SortedMap<String, Spell> spells = new TreeMap<>();
-  private SortedMap<String, Spell> before = spells;
-  private List<Object> states = List.of();
+  private SortedMap<String, StatePeriod> periods = new TreeMap<>();
+  private SortedMap<String, StatePeriod> previousPeriods = periods;
+  private List<Object> previousStates = List.of();
   private boolean changed = true;
   private long startedMillis;
   private long clockOffsetMillis;
 
   /** Restores what an earlier process stored. */
-  public void recall(Kept kept) {
-    earlier.putAll(kept.spells());
-    earlier.values().removeIf(spell -> !WallTime.isPossible(spell.sinceMillis()));
-    links.recall(kept.lastLinks());
+  public void restore(SavedState saved) {
+    restoredPeriods.putAll(saved.periods());
+    restoredPeriods.values().removeIf(period -> !WallTime.isPossible(period.sinceMillis()));
+    links.recall(saved.lastLinks());
   }
 
   /** Takes a snapshot; returns what to store if a state changed since the last call. */
-  public Optional<Kept> glance(SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
-    List<PeerView> unused = look(node, statuses, nowMillis);
+  public Optional<SavedState> recordStateChanges(
+      SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
+    List<PeerView> unused = update(node, statuses, nowMillis);
     if (!changed) {
       return Optional.empty();
     }
     changed = false;
-    SortedMap<String, Spell> all = new TreeMap<>(spells);
-    all.putAll(earlier);
+    SortedMap<String, StatePeriod> all = new TreeMap<>(periods);
+    all.putAll(restoredPeriods);
     SortedMap<Author, LinkName> last = links.all();
     last.keySet().removeIf(machine -> !all.containsKey(machine.toString()));
-    return Optional.of(new Kept(all, last));
+    return Optional.of(new SavedState(all, last));
   }
 
   /**
    * Records all states, and returns the peers with the start times of their states taken from this
    * history.
    */
-  List<PeerView> look(SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
+  List<PeerView> update(SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
     startedMillis = nowMillis - node.uptimeSeconds() * 1_000;
-    boolean settled = nowMillis - startedMillis > START_MILLIS;
+    boolean settled = nowMillis - startedMillis > STARTUP_MILLIS;
     links.follow(node);
-    before = spells;
-    spells = new TreeMap<>();
-    followClock(node.now());
+    previousPeriods = periods;
+    periods = new TreeMap<>();
+    adjustForClockStep(node.now());
     List<Object> seen = new ArrayList<>();
     List<PeerView> views = new ArrayList<>();
     for (PeerView view : node.board().views(nowMillis)) {
       String key = AlertedMachine.idOf(view).toString();
       // Only messages received since the start are evidence; a stored report or initial silence is
       // not.
-      boolean isNews = view.peer().filter(p -> p.heardWallMillis() > startedMillis).isPresent();
-      boolean isThere = view.state().isThere();
-      if (isThere) {
+      boolean isFresh = view.peer().filter(p -> p.heardWallMillis() > startedMillis).isPresent();
+      boolean isReachable = view.state().isThere();
+      if (isReachable) {
         view.report()
-            .ifPresent(report -> seen.add(readings(key, report, heard.contains(key), nowMillis)));
+            .ifPresent(
+                report ->
+                    seen.add(recordReadings(key, report, reachableKeys.contains(key), nowMillis)));
       }
-      if (isThere && view.report().filter(FleetHistory::isStarting).isPresent()) {
+      if (isReachable && view.report().filter(FleetHistory::isStarting).isPresent()) {
         keepReadings(key, view.report());
-      } else if (!isThere && nowMillis - view.sinceWallMillis() < RESTART_MILLIS) {
+      } else if (!isReachable && nowMillis - view.sinceWallMillis() < RESTART_MILLIS) {
         keepReadings(key, Optional.empty());
       }
-      Spell now =
-          new Spell(
-              isThere ? view.state().word() : MISSING,
+      StatePeriod now =
+          new StatePeriod(
+              isReachable ? view.state().word() : MISSING,
               view.sinceWallMillis(),
-              isThere ? heard.contains(key) : isNews);
-      views.add(view.since(note(key, now, isNews).sinceMillis()));
+              isReachable ? reachableKeys.contains(key) : isFresh);
+      views.add(view.since(recordPeriod(key, now, isFresh).sinceMillis()));
       seen.add(List.of(key, view.state(), links.of(view)));
-      if (isNews && isThere) {
-        heard.add(key);
+      if (isFresh && isReachable) {
+        reachableKeys.add(key);
       } else {
-        heard.remove(key);
+        reachableKeys.remove(key);
       }
     }
     for (LinkStatus link : statuses) {
       boolean works = link.state() == LinkStatus.State.UP || link.state() == LinkStatus.State.AWAY;
       // A link that retries is still down.
-      Spell now =
-          lasting(key(link), new Spell(works ? "up" : "down", link.sinceWallMillis(), true));
+      StatePeriod now =
+          continuePeriod(
+              key(link), new StatePeriod(works ? "up" : "down", link.sinceWallMillis(), true));
       seen.add(
           List.of(
               link.name(),
-              note(key(link), now, true).state(),
+              recordPeriod(key(link), now, true).state(),
               link.state() == LinkStatus.State.UP));
     }
     if (node.report().isPresent()) {
       String key = node.self().toString();
       HealthReport report = node.report().get();
-      boolean watched = before.containsKey(key);
-      Spell now = lasting(key, new Spell(report.state().word(), nowMillis, watched));
+      boolean startObserved = previousPeriods.containsKey(key);
+      StatePeriod now =
+          continuePeriod(key, new StatePeriod(report.state().word(), nowMillis, startObserved));
       // The first reports may lack the readings of slow checks.
-      seen.add(note(key, now, settled).state());
-      seen.add(readings(key, report, watched, nowMillis));
+      seen.add(recordPeriod(key, now, settled).state());
+      seen.add(recordReadings(key, report, startObserved, nowMillis));
     }
     if (settled) {
-      changed |= earlier.keySet().retainAll(spells.keySet());
+      changed |= restoredPeriods.keySet().retainAll(periods.keySet());
     }
-    heard.retainAll(spells.keySet());
-    changed |= !seen.equals(states);
-    states = seen;
+    reachableKeys.retainAll(periods.keySet());
+    changed |= !seen.equals(previousStates);
+    previousStates = seen;
     return views;
   }
 
   /** Records a machine's bad readings, and returns their names and states. */
-  private List<String> readings(
-      String machine, HealthReport report, boolean watched, long nowMillis) {
+  private List<String> recordReadings(
+      String machine, HealthReport report, boolean startObserved, long nowMillis) {
     List<String> bad = new ArrayList<>();
     for (Reading reading : report.readings()) {
       if (reading.state() != HealthState.OK) {
         String key = machine + " " + reading.name();
         bad.add(
             key
-                + note(
+                + recordPeriod(
                         key,
-                        lasting(key, new Spell(reading.state().word(), nowMillis, watched)),
+                        continuePeriod(
+                            key, new StatePeriod(reading.state().word(), nowMillis, startObserved)),
                         true)
                     .state());
       }
@@ -183,37 +190,38 @@ public final class FleetHistory {
   }
 
   private static boolean isStarting(HealthReport report) {
-    return report.uptimeSeconds() * 1_000 < START_MILLIS;
+    return report.uptimeSeconds() * 1_000 < STARTUP_MILLIS;
   }
 
   /** Continues the periods of the readings that a restarting machine has not measured again yet. */
   private void keepReadings(String machine, Optional<HealthReport> report) {
     String prefix = machine + " ";
-    before
+    previousPeriods
         .subMap(prefix, prefix + Character.MAX_VALUE)
         .forEach(
-            (key, spell) -> {
+            (key, period) -> {
               if (report
                   .flatMap(first -> first.reading(key.substring(prefix.length())))
                   .isEmpty()) {
-                spells.put(key, spell);
+                periods.put(key, period);
               }
             });
   }
 
   /** Returns the previous period if the state is unchanged, otherwise {@code fresh}. */
-  private Spell lasting(String key, Spell fresh) {
-    Spell last = before.get(key);
+  private StatePeriod continuePeriod(String key, StatePeriod fresh) {
+    StatePeriod last = previousPeriods.get(key);
     return last != null && last.state().equals(fresh.state()) ? last : fresh;
   }
 
   /** Shifts the start times of the periods if the wall clock was stepped. */
-  private void followClock(Now now) {
+  private void adjustForClockStep(Now now) {
     long step = now.wallMillis() - now.monoMillis() - clockOffsetMillis;
     clockOffsetMillis += step;
     if (Math.abs(step) > STEP_MILLIS_MIN) {
-      before.replaceAll(
-          (key, one) -> new Spell(one.state(), one.sinceMillis() + step, one.watched()));
+      previousPeriods.replaceAll(
+          (key, one) ->
+              new StatePeriod(one.state(), one.sinceMillis() + step, one.startObserved()));
     }
   }
 
@@ -222,23 +230,25 @@ public final class FleetHistory {
    *
    * @param now the period as observed by this process; {@code watched} applies only if the state is
    *     new
-   * @param isNews whether the state is certain enough to end a period of an earlier process
+   * @param isFresh whether the state is certain enough to end a period of an earlier process
    */
-  private Spell note(String key, Spell now, boolean isNews) {
-    Spell old = earlier.get(key);
-    Spell last = before.get(key);
-    Spell spell = now;
+  private StatePeriod recordPeriod(String key, StatePeriod now, boolean isFresh) {
+    StatePeriod old = restoredPeriods.get(key);
+    StatePeriod last = previousPeriods.get(key);
+    StatePeriod period = now;
     if (old != null && old.state().equals(now.state())) {
-      spell = new Spell(now.state(), Math.min(old.sinceMillis(), now.sinceMillis()), old.watched());
+      period =
+          new StatePeriod(
+              now.state(), Math.min(old.sinceMillis(), now.sinceMillis()), old.startObserved());
     } else if (last != null && last.state().equals(now.state())) {
-      spell = new Spell(now.state(), now.sinceMillis(), last.watched());
+      period = new StatePeriod(now.state(), now.sinceMillis(), last.startObserved());
     }
-    if (isNews && old != null && !old.state().equals(now.state())) {
-      earlier.remove(key);
+    if (isFresh && old != null && !old.state().equals(now.state())) {
+      restoredPeriods.remove(key);
       changed = true;
     }
-    spells.put(key, spell);
-    return spell;
+    periods.put(key, period);
+    return period;
   }
 
   private static String key(LinkStatus link) {
@@ -246,18 +256,18 @@ public final class FleetHistory {
   }
 
   /** Returns the present period of a machine; this node has none before its first report. */
-  public Optional<Spell> of(Author machine) {
-    return Optional.ofNullable(spells.get(machine.toString()));
+  public Optional<StatePeriod> of(Author machine) {
+    return Optional.ofNullable(periods.get(machine.toString()));
   }
 
   /** Returns the present period of a bad reading. */
-  Optional<Spell> of(Author machine, Reading reading) {
-    return Optional.ofNullable(spells.get(machine + " " + reading.name()));
+  Optional<StatePeriod> of(Author machine, Reading reading) {
+    return Optional.ofNullable(periods.get(machine + " " + reading.name()));
   }
 
   /** Returns when a link last went up or down. */
   long sinceMillis(LinkStatus link) {
-    return spells.get(key(link)).sinceMillis();
+    return periods.get(key(link)).sinceMillis();
   }
 
   /** Returns when this node started, by its present clock. */

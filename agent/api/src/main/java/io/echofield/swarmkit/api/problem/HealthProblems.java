@@ -46,7 +46,7 @@ final class HealthProblems {
   private final BlockingJobs jobs;
   private final Map<Author, List<RepairInProgress>> repairs;
   private final List<StalledTask> stalledTasks = new ArrayList<>();
-  private final List<Problem> found = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
 
   /** What features know about readings, by the names of machine and reading. */
   private final Map<List<String>, Reason> detailedByReading = new HashMap<>();
@@ -61,10 +61,10 @@ final class HealthProblems {
             detailedByReading.put(List.of(reason.text("node"), reason.text("reading")), reason));
     this.snapshot = snapshot;
     this.node = snapshot.node();
-    boolean listed = node.ledger().index().recentNext();
-    this.repairs = listed ? RepairInProgress.all(node) : Map.of();
+    boolean isIndexed = node.ledger().index().recentNext();
+    this.repairs = isIndexed ? RepairInProgress.all(node) : Map.of();
     this.jobs = new BlockingJobs(node, snapshot.nowMillis());
-    if (listed) {
+    if (isIndexed) {
       stalledTasks.addAll(jobs.stalled(snapshot.info().incidents().silentAfterMillis()));
       stalledTasks.addAll(
           StalledTask.all(node, snapshot.nowMillis() - StalledTask.FAILED_SHOWN_MILLIS));
@@ -81,54 +81,56 @@ final class HealthProblems {
   }
 
   /** Returns the problem in this node's last health report, if any. */
-  Optional<Problem> own() {
-    return node.report().flatMap(report -> unwell(snapshot.self(), report, snapshot.nowMillis()));
+  Optional<Problem> ownProblem() {
+    return node.report()
+        .flatMap(report -> healthProblem(snapshot.self(), report, snapshot.nowMillis()));
   }
 
-  List<Problem> all(List<PeerView> peers) {
-    Optional<Problem> own = own();
+  List<Problem> findAll(List<PeerView> peers) {
+    Optional<Problem> own = ownProblem();
     for (Reason rule : new RuleReasons(node, snapshot.nowMillis()).summary()) {
-      own.ifPresentOrElse(problem -> problem.and(rule), () -> found.add(atWork(rule)));
+      own.ifPresentOrElse(
+          problem -> problem.addDetail(rule), () -> problems.add(activeRuleProblem(rule)));
     }
-    own.ifPresent(found::add);
+    own.ifPresent(problems::add);
     for (PeerView view : peers) {
       Optional<HealthReport> report = view.report();
       if (view.state().isThere() && report.isPresent()) {
         Problem.Machine machine = snapshot.machine(view);
-        unwell(machine, report.get(), view.reportedWallMillis()).ifPresent(found::add);
-        view.readings().forEach(reading -> pause(machine, view, reading).ifPresent(found::add));
+        healthProblem(machine, report.get(), view.reportedWallMillis()).ifPresent(problems::add);
+        view.readings().forEach(reading -> pause(machine, view, reading).ifPresent(problems::add));
       } else if (report.filter(last -> last.state() == HealthState.CRITICAL).isPresent()
-          && isVisited(view)) {
+          && isIntermittent(view)) {
         long reported = view.reportedWallMillis();
-        unwell(snapshot.machine(view), report.get(), reported)
+        healthProblem(snapshot.machine(view), report.get(), reported)
             .map(
                 problem ->
-                    problem.and(
+                    problem.addDetail(
                         Phrase.LAST_REPORT
                             .reason()
                             .withSpan("span", snapshot.nowMillis() - reported)))
-            .ifPresent(found::add);
+            .ifPresent(problems::add);
       }
     }
     for (TaskView job : jobs.notStopped()) {
       stalledTasks.removeIf(stalled -> stalled.task().equals(job.id().key()));
-      found.add(notStopped(job));
+      problems.add(jobNotStoppedProblem(job));
     }
-    stalledTasks.forEach(stalled -> found.add(waiting(stalled)));
-    return found;
+    stalledTasks.forEach(stalled -> problems.add(stalledTaskProblem(stalled)));
+    return problems;
   }
 
   /**
    * Returns whether a machine is only intermittently reachable, so that its last report is the best
    * information available.
    */
-  private boolean isVisited(PeerView view) {
+  private boolean isIntermittent(PeerView view) {
     return view.peer().filter(Peer::hasLeft).isEmpty()
         && (view.via().isPresent()
             || view.author().filter(snapshot.alertIndex()::comesAndGoes).isPresent());
   }
 
-  private Problem notStopped(TaskView job) {
+  private Problem jobNotStoppedProblem(TaskView job) {
     Problem.Machine machine = snapshot.machine(job.holder().orElseThrow());
     Reason reason =
         ProblemCode.JOB_NOT_STOPPED
@@ -137,37 +139,39 @@ final class HealthProblems {
             .with("task", job.id().key().brief())
             .with("node", machine.name());
     return new Problem(reason, List.of(machine))
-        .since(job.updated().wallMillis())
-        .about(Acknowledgement.task(job.id().key()), HealthState.DEGRADED);
+        .startedAt(job.updated().wallMillis())
+        .subject(Acknowledgement.task(job.id().key()), HealthState.DEGRADED);
   }
 
-  private Problem atWork(Reason rule) {
+  private Problem activeRuleProblem(Reason rule) {
     return new Problem(
             ProblemCode.RULE_AT_WORK.reason().with("rule", rule), List.of(snapshot.self()))
         .advise(Responsible.NOBODY, rule);
   }
 
-  private Optional<Problem> unwell(
+  private Optional<Problem> healthProblem(
       Problem.Machine machine, HealthReport report, long reportedMillis) {
     if (report.state() == HealthState.OK || report.state() == HealthState.OFFLINE) {
       return Optional.empty();
     }
-    List<Reading> unwell =
+    List<Reading> unhealthy =
         report.readings().stream().filter(reading -> reading.state() != HealthState.OK).toList();
     List<Reading> bad =
-        unwell.stream()
+        unhealthy.stream()
             .filter(reading -> !reading.name().equals(Turn.READING))
             .sorted(
                 Comparator.comparing(
                         (Reading each) ->
-                            snapshot.known(machine, each.name(), each.state()).isPresent())
+                            snapshot
+                                .acknowledgement(machine, each.name(), each.state())
+                                .isPresent())
                     .thenComparing(Reading::state, Comparator.reverseOrder())
                     // A duplicate node comes first: the other readings may be from either copy.
                     .thenComparing(each -> !each.equals(IncarnationDetector.DUPLICATE))
                     // Then a wrong clock: temporary load must not hide its advice.
                     .thenComparing(each -> !each.name().equals(PeerClocks.READING))
                     // Then lost files, which also cause the symptoms of a failing disk.
-                    .thenComparing(each -> !ReadingReasons.isLoss(each))
+                    .thenComparing(each -> !ReadingReasons.isFileLoss(each))
                     // Then the store: a node that cannot write does no work at all.
                     .thenComparing(each -> !each.name().startsWith("store_")))
             .toList();
@@ -186,29 +190,32 @@ final class HealthProblems {
             .filter(each -> bad.isEmpty() || each.reading().equals(bad.get(0).name()))
             .findFirst();
     ProblemCode generalCode =
-        unwell.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING;
+        unhealthy.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING;
     Reason reason =
         bad.isEmpty()
             ? generalCode.reason().with("node", machine.name())
             : withWaitingTasks(reasonOf(machine, bad.get(0)));
     boolean isSelf = machine.equals(snapshot.self());
-    String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
+    String diagnoseCommand =
+        isSelf ? "echofield why health" : "echofield why node " + machine.commandName();
     Problem problem = new Problem(reason, List.of(machine));
     Reason step =
         reason
-            .with("run_on", ifTakes(machine, RemoteCommands.ACTION.text()))
-            .with("restart_on", ifTakes(machine, Orders.RESTART));
-    problem.advise(Responsible.ON_SITE, step.with("look", look)).state(report.state().word());
+            .with("run_on", nameIfAccepts(machine, RemoteCommands.ACTION.text()))
+            .with("restart_on", nameIfAccepts(machine, Orders.RESTART));
+    problem
+        .advise(Responsible.ON_SITE, step.with("look", diagnoseCommand))
+        .state(report.state().word());
     for (Reading reading : bad) {
-      problem.about(reading.name(), reading.state());
+      problem.subject(reading.name(), reading.state());
       if (!reading.equals(bad.get(0))) {
         if (failedRun(machine.id(), reading).isPresent()) {
           continue; // The failed task is reported as a separate problem, which can be retried.
         }
-        problem.and(reasonOf(machine, reading));
+        problem.addDetail(reasonOf(machine, reading));
       }
       if (isSelf) {
-        cause(reading).ifPresent(problem::and);
+        cause(reading).ifPresent(problem::addDetail);
       }
     }
     boolean isDue =
@@ -216,51 +223,52 @@ final class HealthProblems {
             && !bad.isEmpty()
             && DueRepairs.covers(report, bad.get(0), snapshot.nowMillis() - reportedMillis);
     if (isDue) {
-      problem.and(Phrase.REPAIR_DUE.reason());
+      problem.addDetail(Phrase.REPAIR_DUE.reason());
     }
     Optional<RepairInProgress> refused = repair.filter(each -> isRefused(each, machine));
     if (refused.isPresent()) {
       String cause = refused.get().failure();
-      problem.and(
+      problem.addDetail(
           Phrase.REPAIR_REFUSED
               .reason()
               .with("action", refused.get().action())
               .with("cause", cause));
-      MissingConsent.notCovered(cause).ifPresent(word -> lacksConsent(problem, word, machine));
+      MissingConsent.forUncoveredService(cause)
+          .ifPresent(word -> addConsentAdvice(problem, word, machine));
     } else if (repair
         .map(each -> each.isFresh(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
-      problem.by(Responsible.NOBODY).state("running");
+      problem.assignTo(Responsible.NOBODY).state("running");
     } else if (reason.is(ProblemCode.SCHEDULE_LATE)
         || reason.is(ProblemCode.COLLECT_QUOTA)
         || reason.is(ProblemCode.COLLECT_LATE)
         || reason.is(ProblemCode.DUPLICATE_NODE)) {
-      problem.by(Responsible.YOU);
+      problem.assignTo(Responsible.YOU);
     } else if (reason.is(ProblemCode.DISK_LOW)) {
-      cleaning(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));
+      cleaningAdvice(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));
     } else if (reason.is(ProblemCode.SERVICE_DOWN)) {
-      MissingConsent.needed(node, machine.id(), "repairs=")
-          .ifPresent(words -> lacksConsent(problem, words, machine));
+      MissingConsent.forSharedSettings(node, machine.id(), "repairs=")
+          .ifPresent(words -> addConsentAdvice(problem, words, machine));
     }
     bad.stream()
         .findFirst()
         .flatMap(worst -> failedRun(machine.id(), worst))
-        .ifPresent(task -> withFailedRun(problem, task));
+        .ifPresent(task -> mergeFailedRun(problem, task));
     takeStalledRepair(machine.id(), bad.stream().findFirst())
         .filter(stalled -> refused.isEmpty() || stalled.kind() == StalledTask.For.APPROVAL)
         .ifPresentOrElse(
-            stalled -> withStalledTask(problem, stalled, machine),
+            stalled -> mergeStalledTask(problem, stalled, machine),
             // Only for peers: this node describes its own rules in more detail.
             () -> {
               if (!isSelf && refused.isEmpty()) {
-                repair.map(HealthProblems::underWay).ifPresent(problem::and);
+                repair.map(HealthProblems::describeRepair).ifPresent(problem::addDetail);
               }
             });
     bad.stream()
         .findFirst()
-        .flatMap(worst -> snapshot.memory().of(machine.id(), worst))
-        .or(() -> snapshot.memory().of(machine.id()))
-        .ifPresent(spell -> since(problem, spell));
+        .flatMap(worst -> snapshot.history().of(machine.id(), worst))
+        .or(() -> snapshot.history().of(machine.id()))
+        .ifPresent(period -> setStart(problem, period));
     return Optional.of(problem);
   }
 
@@ -272,15 +280,15 @@ final class HealthProblems {
   /** Whether a repair lacked consent at its last attempt, and still does. */
   private boolean isRefused(RepairInProgress repair, Problem.Machine machine) {
     return FailureText.read(repair.failure()).is(FailureText.Kind.NOT_COVERED)
-        && MissingConsent.notCovered(repair.failure())
-            .filter(word -> MissingConsent.isGiven(node, machine.id(), word, repair.failure()))
+        && MissingConsent.forUncoveredService(repair.failure())
+            .filter(word -> MissingConsent.isGranted(node, machine.id(), word, repair.failure()))
             .isEmpty();
   }
 
-  private static void since(Problem problem, FleetHistory.Spell spell) {
-    problem.since(spell.sinceMillis());
-    if (!spell.watched() && problem.needsPerson()) {
-      problem.and(Phrase.START_UNKNOWN.reason());
+  private static void setStart(Problem problem, FleetHistory.StatePeriod period) {
+    problem.startedAt(period.sinceMillis());
+    if (!period.startObserved() && problem.needsAttention()) {
+      problem.addDetail(Phrase.START_UNKNOWN.reason());
     }
   }
 
@@ -301,7 +309,7 @@ final class HealthProblems {
     return node.readOnly()
         .filter(why -> why.cause().reading().equals(reading.name()))
         .map(why -> why.reason())
-        .or(() -> amounts(reading))
+        .or(() -> usageDetail(reading))
         .or(() -> Optional.ofNullable(node.found().reasons().get(reading.name())))
         .filter(cause -> !cause.isEmpty())
         .map(
@@ -309,14 +317,14 @@ final class HealthProblems {
                 Phrase.READING_CAUSE.reason().with("reading", reading.name()).with("cause", cause));
   }
 
-  private Optional<String> amounts(Reading reading) {
+  private Optional<String> usageDetail(Reading reading) {
     return Resource.of(reading.name())
         .filter(resource -> resource.percentReading().equals(reading.name()))
         .flatMap(node.limits()::high)
         .map(Usage::detail);
   }
 
-  private static Reason underWay(RepairInProgress repair) {
+  private static Reason describeRepair(RepairInProgress repair) {
     return (repair.runs() ? Phrase.REPAIR_RUNS : Phrase.REPAIR_IS_NEXT)
         .reason()
         .with("action", repair.action())
@@ -327,16 +335,16 @@ final class HealthProblems {
    * Returns the machine's name for use in a command if it accepts this order from this node,
    * otherwise an empty string.
    */
-  private String ifTakes(Problem.Machine machine, String order) {
+  private String nameIfAccepts(Problem.Machine machine, String order) {
     boolean offered =
         node.profile(machine.id()).stream()
             .flatMap(profile -> profile.actions().stream())
             .anyMatch(action -> action.name().text().equals(order));
-    return offered && node.ledger().operator(node.self()) ? machine.typed() : "";
+    return offered && node.ledger().operator(node.self()) ? machine.commandName() : "";
   }
 
   /** Returns advice to run a cleaning action on the machine, if this node may request one. */
-  private Optional<Reason> cleaning(Problem.Machine machine) {
+  private Optional<Reason> cleaningAdvice(Problem.Machine machine) {
     boolean mayOrder = machine.id().equals(node.self()) || node.ledger().operator(node.self());
     return node.profile(machine.id()).stream()
         .filter(profile -> !node.roster().open() || machine.id().equals(node.self()))
@@ -349,7 +357,10 @@ final class HealthProblems {
         .findFirst()
         .map(
             name ->
-                Phrase.CLEAN.reason().with("action", name.text()).with("typed", machine.typed()));
+                Phrase.CLEAN
+                    .reason()
+                    .with("action", name.text())
+                    .with("typed", machine.commandName()));
   }
 
   /**
@@ -381,28 +392,31 @@ final class HealthProblems {
   }
 
   /** Merges a failed task into the problem of its schedule instead of reporting it separately. */
-  private void withFailedRun(Problem problem, StalledTask task) {
+  private void mergeFailedRun(Problem problem, StalledTask task) {
     stalledTasks.remove(task);
     Reason reason = reason(Phrase.FIRST_FAILED_RUN, task).with("cause", task.reason());
     problem
-        .and(reason)
-        .about(Acknowledgement.task(task.task()), HealthState.DEGRADED)
+        .addDetail(reason)
+        .subject(Acknowledgement.task(task.task()), HealthState.DEGRADED)
         .advise(task.mine() ? Responsible.YOU : Responsible.ON_SITE, reason)
-        .stuck(task.kind().word());
+        .blockedKind(task.kind().word());
   }
 
-  private void withStalledTask(Problem problem, StalledTask stalled, Problem.Machine machine) {
+  private void mergeStalledTask(Problem problem, StalledTask stalled, Problem.Machine machine) {
     Phrase phrase =
         switch (stalled.kind()) {
           case APPROVAL -> Phrase.REPAIR_ASKS;
           case REPAIR, BLOCKING -> Phrase.REPAIR_IN_VAIN;
           case FAILED -> Phrase.REPAIR_FAILED;
         };
-    mark(problem.and(reason(phrase, stalled)).stuck(stalled.kind().word()), stalled, machine);
+    addTaskAdvice(
+        problem.addDetail(reason(phrase, stalled)).blockedKind(stalled.kind().word()),
+        stalled,
+        machine);
   }
 
   /** Returns the problem of a task that belongs to no other problem. */
-  private Problem waiting(StalledTask stalled) {
+  private Problem stalledTaskProblem(StalledTask stalled) {
     Problem.Machine machine = snapshot.machine(stalled.machine());
     ProblemCode code =
         switch (stalled.kind()) {
@@ -420,14 +434,14 @@ final class HealthProblems {
                 code == ProblemCode.TASK_FAILED
                     ? stalled.group().map(TaskKey::brief).orElse("")
                     : "")
-            .with("cancel_on", code == ProblemCode.TASK_FAILED ? cancelOn(stalled) : "");
-    Problem problem = new Problem(reason, List.of(machine)).since(stalled.sinceMillis());
-    mark(problem, stalled, machine);
+            .with("cancel_on", code == ProblemCode.TASK_FAILED ? nodeToCancelOn(stalled) : "");
+    Problem problem = new Problem(reason, List.of(machine)).startedAt(stalled.sinceMillis());
+    addTaskAdvice(problem, stalled, machine);
     return problem;
   }
 
   /** Returns the task's creator if this node may not cancel it; otherwise an empty string. */
-  private String cancelOn(StalledTask stalled) {
+  private String nodeToCancelOn(StalledTask stalled) {
     return node.ledger()
         .task(stalled.task())
         .filter(task -> !stalled.mine())
@@ -442,8 +456,8 @@ final class HealthProblems {
         .with("rule", stalled.repair().map(RepairNote::condition).orElse(""));
   }
 
-  private void mark(Problem problem, StalledTask stalled, Problem.Machine machine) {
-    problem.about(Acknowledgement.task(stalled.task()), HealthState.DEGRADED);
+  private void addTaskAdvice(Problem problem, StalledTask stalled, Problem.Machine machine) {
+    problem.subject(Acknowledgement.task(stalled.task()), HealthState.DEGRADED);
     if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
       Phrase approve = stalled.repair().isPresent() ? Phrase.APPROVE : Phrase.APPROVE_ORDER;
       problem.advise(Responsible.YOU, reason(approve, stalled));
@@ -455,15 +469,15 @@ final class HealthProblems {
       node.ledger()
           .task(stalled.task())
           .flatMap(task -> MissingConsent.of(node, task, stalled.reason()))
-          .filter(word -> !MissingConsent.isGiven(node, machine.id(), word, stalled.reason()))
-          .ifPresent(word -> lacksConsent(problem, word, machine));
+          .filter(word -> !MissingConsent.isGranted(node, machine.id(), word, stalled.reason()))
+          .ifPresent(word -> addConsentAdvice(problem, word, machine));
     }
   }
 
-  private static void lacksConsent(Problem problem, String words, Problem.Machine machine) {
+  private static void addConsentAdvice(Problem problem, String words, Problem.Machine machine) {
     Reason missing =
         Phrase.CONSENT_MISSING.reason().with("consent", words).with("type_on", machine.name());
-    problem.and(missing).advise(Responsible.ON_SITE, missing);
+    problem.addDetail(missing).advise(Responsible.ON_SITE, missing);
   }
 
   /**

@@ -21,19 +21,20 @@ public final class MissingConsent {
   private MissingConsent() {}
 
   /** Returns the shell-quoted arguments for {@code config accept} that would allow the task. */
-  public static Optional<String> of(SwarmNode node, TaskView task, String stored) {
-    String reason = RepairNote.of(task).map(note -> note.outcome(stored).text()).orElse(stored);
+  public static Optional<String> of(SwarmNode node, TaskView task, String storedReason) {
+    String reason =
+        RepairNote.of(task).map(note -> note.outcome(storedReason).text()).orElse(storedReason);
     String service = task.spec().parameters().getOrDefault("service", "SERVICE");
     boolean restarts = task.body().action().text().equals(Orders.RESTART);
     FailureText failure = FailureText.read(reason);
     if (failure.is(Kind.NOT_COVERED)) {
-      return notCovered(reason);
+      return forUncoveredService(reason);
     } else if (failure.is(Kind.NO_SERVICE)
         || (restarts && failure.is(Kind.PARAMETER_NOT_LISTED, "service"))) {
-      return repairs(service, "");
+      return repairsKeyword(service, "");
     } else if (failure.is(Kind.NO_ORDERS)) {
       boolean given =
-          task.target().filter(machine -> isGiven(node, machine, "orders", reason)).isPresent();
+          task.target().filter(machine -> isGranted(node, machine, "orders", reason)).isPresent();
       return Optional.of(
           given ? "orders" : forOrder(task.body().action(), task.spec().parameters()));
     } else if (!failure.is(Kind.UNSUPPORTED)) {
@@ -42,7 +43,7 @@ public final class MissingConsent {
     return switch (task.body().action().text()) {
       case "upgrade" -> Optional.of(UpgradeConsent.WORD);
       case "run-command" -> Optional.of("scripts");
-      default -> task.target().flatMap(machine -> needed(node, machine, "scripts"));
+      default -> task.target().flatMap(machine -> forSharedSettings(node, machine, "scripts"));
     };
   }
 
@@ -55,13 +56,13 @@ public final class MissingConsent {
     if (service == null || !order.text().equals(Orders.RESTART)) {
       return "orders";
     }
-    return repairs(service, "").map(word -> "orders " + word).orElse("orders");
+    return repairsKeyword(service, "").map(keyword -> "orders " + keyword).orElse("orders");
   }
 
   /** Returns whether a machine has granted this consent since it refused a task for this reason. */
-  static boolean isGiven(SwarmNode node, Author machine, String word, String reason) {
-    String[] wanted = word.split("=", 2);
-    String all = FailureText.containsNotCovered(reason) ? "" : "*";
+  static boolean isGranted(SwarmNode node, Author machine, String keyword, String reason) {
+    String[] wanted = keyword.split("=", 2);
+    String wildcard = FailureText.containsNotCovered(reason) ? "" : "*";
     return node.profile(machine).flatMap(NodeProfile::consent).stream()
         .flatMap(consent -> consent.accepts().stream())
         .map(given -> List.of(given.split("[=,]")))
@@ -69,16 +70,16 @@ public final class MissingConsent {
         .anyMatch(
             given ->
                 given.size() == 1
-                    || given.contains(all)
+                    || given.contains(wildcard)
                     || given.contains(wanted[wanted.length - 1]));
   }
 
   /** Returns the word for a reason of {@link FailureText#notCovered}. */
-  static Optional<String> notCovered(String reason) {
-    return repairs(FailureText.read(reason).subject(), reason);
+  static Optional<String> forUncoveredService(String reason) {
+    return repairsKeyword(FailureText.read(reason).subject(), reason);
   }
 
-  private static Optional<String> repairs(String service, String refusal) {
+  private static Optional<String> repairsKeyword(String service, String refusal) {
     if (ManagedUnits.danger(service, refusal).isPresent()) {
       return Optional.empty();
     }
@@ -89,9 +90,9 @@ public final class MissingConsent {
    * Returns the shell-quoted consent keywords of one kind that shared settings require on a
    * machine.
    */
-  static Optional<String> needed(SwarmNode node, Author machine, String kind) {
+  static Optional<String> forSharedSettings(SwarmNode node, Author machine, String kind) {
     return node.profile(machine).orElse(NodeProfile.BLANK).needs().stream()
-        .filter(word -> word.startsWith(kind))
+        .filter(keyword -> keyword.startsWith(kind))
         .map(ShellWord::of)
         .reduce((one, other) -> one + " " + other);
   }

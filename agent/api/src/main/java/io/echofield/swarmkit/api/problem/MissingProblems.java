@@ -27,16 +27,16 @@ import java.util.TreeMap;
  */
 final class MissingProblems {
   /** How long a machine may take to appear or return before its absence needs attention. */
-  private static final long PATIENCE_MILLIS = 300_000;
+  private static final long GRACE_PERIOD_MILLIS = 300_000;
 
   /** Time after which a link that is still connecting is considered broken. */
-  private static final long CONNECT_MILLIS = 15_000;
+  private static final long CONNECT_TIMEOUT_MILLIS = 15_000;
 
   private final NodeSnapshot snapshot;
   private final Presence presence;
   private final List<LinkStatus> links;
-  private final Map<LinkName, LinkStatus> broken = new TreeMap<>();
-  private final List<Problem> found = new ArrayList<>();
+  private final Map<LinkName, LinkStatus> brokenLinks = new TreeMap<>();
+  private final List<Problem> problems = new ArrayList<>();
 
   MissingProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
@@ -51,20 +51,21 @@ final class MissingProblems {
       // A link that was down, even before a restart, is still down while it tries to reconnect.
       boolean stillDown =
           link.state() == LinkStatus.State.CONNECTING
-              && snapshot.nowMillis() - snapshot.memory().sinceMillis(link) > CONNECT_MILLIS;
+              && snapshot.nowMillis() - snapshot.history().sinceMillis(link)
+                  > CONNECT_TIMEOUT_MILLIS;
       if (link.isBroken(snapshot.nowMillis()) || stillDown) {
-        broken.put(link.name(), link);
+        brokenLinks.put(link.name(), link);
       }
     }
   }
 
-  List<Problem> all(List<PeerView> peers) {
-    List<PeerView> early = new ArrayList<>();
-    List<PeerView> lasting = new ArrayList<>();
+  List<Problem> findAll(List<PeerView> peers) {
+    List<PeerView> notSeenYet = new ArrayList<>();
+    List<PeerView> missing = new ArrayList<>();
     List<PeerView> down = new ArrayList<>();
     // Until the links are up after a start, an old report says nothing about its machine.
     boolean connects =
-        broken.isEmpty()
+        brokenLinks.isEmpty()
             && links.stream().anyMatch(link -> link.state() == LinkStatus.State.CONNECTING);
     for (PeerView view : peers) {
       if (view.state().isThere() || presence.isAway(view)) {
@@ -73,45 +74,46 @@ final class MissingProblems {
       OptionalLong late = presence.lateSince(view);
       if (late.isPresent()) {
         Reason reason = ProblemCode.LATE.reason().withTime("until", late.getAsLong());
-        found.add(problem(reason, List.of(view)).since(late.getAsLong()));
+        problems.add(problem(reason, List.of(view)).startedAt(late.getAsLong()));
       } else if (view.peer().isEmpty()
           ? view.author().isPresent() && isRecent(view, true)
-          : connects && isUnwatched(view)) {
-        early.add(view);
+          : connects && isStartUnobserved(view)) {
+        notSeenYet.add(view);
       } else if (view.state() == PeerState.SUSPECT && isRecent(view, false)) {
-        found.add(
+        problems.add(
             problem(ProblemCode.MAY_BE_GONE.reason().with("cause", view.reason()), List.of(view)));
       } else if (hasJustStarted(view)) {
-        found.add(problem(ProblemCode.JUST_STARTED.reason(), List.of(view)));
+        problems.add(problem(ProblemCode.JUST_STARTED.reason(), List.of(view)));
       } else if (view.peer().filter(Peer::hasLeft).isEmpty()) {
-        lasting.add(view);
+        missing.add(view);
       } else if (staysDown(view)) {
         down.add(view);
       } else if (isExpectedBack(view)) {
-        found.add(problem(ProblemCode.MAY_BE_RESTARTING.reason(), List.of(view)));
+        problems.add(problem(ProblemCode.MAY_BE_RESTARTING.reason(), List.of(view)));
       }
     }
     for (Absences.Group group :
-        new Absences(snapshot.memory().links(), any -> false).byCause(down)) {
+        new Absences(snapshot.history().links(), any -> false).byCause(down)) {
       long at = group.machines().get(0).sinceWallMillis();
-      found.add(problem(ProblemCode.SHUT_DOWN.reason().withTime("at", at), group.machines()));
+      problems.add(problem(ProblemCode.SHUT_DOWN.reason().withTime("at", at), group.machines()));
     }
-    if (!early.isEmpty()) {
-      found.add(problem(ProblemCode.NOT_HEARD_YET.reason(), early));
+    if (!notSeenYet.isEmpty()) {
+      problems.add(problem(ProblemCode.NOT_HEARD_YET.reason(), notSeenYet));
     }
-    Map<LinkName, LinkStatus> unblamed = new TreeMap<>(broken);
-    Absences absences = new Absences(snapshot.memory().links(), broken::containsKey);
-    for (Absences.Group group : absences.byCause(lasting)) {
-      Optional<LinkStatus> link = group.link().map(unblamed::remove);
-      found.add(
-          link.map(status -> cutOff(status, group)).orElseGet(() -> silent(group.machines())));
+    Map<LinkName, LinkStatus> unreportedLinks = new TreeMap<>(brokenLinks);
+    Absences absences = new Absences(snapshot.history().links(), brokenLinks::containsKey);
+    for (Absences.Group group : absences.byCause(missing)) {
+      Optional<LinkStatus> link = group.link().map(unreportedLinks::remove);
+      problems.add(
+          link.map(status -> cutOffProblem(status, group))
+              .orElseGet(() -> silentProblem(group.machines())));
     }
-    unblamed.values().forEach(link -> found.add(down(link)));
-    List<PeerView> behind = snapshot.differing();
+    unreportedLinks.values().forEach(link -> problems.add(linkDownProblem(link)));
+    List<PeerView> behind = snapshot.divergedPeers();
     if (!behind.isEmpty()) {
-      found.add(problem(ProblemCode.LEDGER_DIFFERS.reason(), behind).since(0));
+      problems.add(problem(ProblemCode.LEDGER_DIFFERS.reason(), behind).startedAt(0));
     }
-    return found;
+    return problems;
   }
 
   /**
@@ -130,13 +132,13 @@ final class MissingProblems {
   }
 
   /**
-   * Returns whether the peer's state began within the grace period or, with {@code orStarted}, this
-   * node started within it.
+   * Returns whether the peer's state began within the grace period or, with {@code
+   * includeOwnStart}, this node started within it.
    */
-  private boolean isRecent(PeerView view, boolean orStarted) {
+  private boolean isRecent(PeerView view, boolean includeOwnStart) {
     long since =
-        Math.max(view.sinceWallMillis(), orStarted ? snapshot.memory().startedMillis() : 0);
-    return snapshot.nowMillis() - since <= PATIENCE_MILLIS;
+        Math.max(view.sinceWallMillis(), includeOwnStart ? snapshot.history().startedMillis() : 0);
+    return snapshot.nowMillis() - since <= GRACE_PERIOD_MILLIS;
   }
 
   /** Returns whether a machine sent a message a moment ago and has not reported its health yet. */
@@ -158,50 +160,53 @@ final class MissingProblems {
     Reason named = reason.with("nodes", machines.stream().map(Problem.Machine::name).toList());
     Problem problem = new Problem(named, machines);
     if (!views.get(0).state().isThere()) {
-      problem.about(Acknowledgement.MISSING, HealthState.CRITICAL);
+      problem.subject(Acknowledgement.MISSING, HealthState.CRITICAL);
     }
     return problem
-        .advise(problem.who(), named.with("typed", machines.get(0).typed()))
-        .since(views.stream().mapToLong(PeerView::sinceWallMillis).min().orElseThrow());
+        .advise(problem.responsible(), named.with("typed", machines.get(0).commandName()))
+        .startedAt(views.stream().mapToLong(PeerView::sinceWallMillis).min().orElseThrow());
   }
 
-  private Problem cutOff(LinkStatus link, Absences.Group group) {
+  private Problem cutOffProblem(LinkStatus link, Absences.Group group) {
     return problem(reason(ProblemCode.CUT_OFF, link), group.machines())
-        .since(snapshot.memory().sinceMillis(link));
+        .startedAt(snapshot.history().sinceMillis(link));
   }
 
   /**
    * Returns the problem for a group of silent peers, given in the order in which they fell silent.
    */
-  private Problem silent(List<PeerView> views) {
+  private Problem silentProblem(List<PeerView> views) {
     PeerView first = views.get(0);
     if (first.peer().isEmpty()) {
       return problem(ProblemCode.NEVER_HEARD.reason(), views);
     }
     boolean gone = first.state() == PeerState.OFFLINE;
     Problem problem = problem((gone ? ProblemCode.GONE : ProblemCode.SILENT).reason(), views);
-    List<Optional<LinkName>> last = views.stream().map(snapshot.memory().links()::of).toList();
+    List<Optional<LinkName>> last = views.stream().map(snapshot.history().links()::of).toList();
     last.get(0)
         .filter(link -> last.stream().distinct().count() == 1)
         .filter(link -> !OwnLinks.has(link.text()))
-        .ifPresent(link -> problem.and(Phrase.LAST_LINK.reason().with("link", link.text())));
-    if (isUnwatched(first)) {
-      problem.and(Phrase.UNWATCHED.reason().with("self", snapshot.self().name()));
+        .ifPresent(link -> problem.addDetail(Phrase.LAST_LINK.reason().with("link", link.text())));
+    if (isStartUnobserved(first)) {
+      problem.addDetail(Phrase.UNWATCHED.reason().with("self", snapshot.self().name()));
     }
     return problem;
   }
 
-  private boolean isUnwatched(PeerView view) {
-    return view.author().flatMap(snapshot.memory()::of).filter(s -> !s.watched()).isPresent();
+  private boolean isStartUnobserved(PeerView view) {
+    return view.author()
+        .flatMap(snapshot.history()::of)
+        .filter(s -> !s.startObserved())
+        .isPresent();
   }
 
-  private Problem down(LinkStatus link) {
-    boolean alone = broken.size() == links.size();
+  private Problem linkDownProblem(LinkStatus link) {
+    boolean alone = brokenLinks.size() == links.size();
     return new Problem(
             reason(alone ? ProblemCode.LINK_DOWN : ProblemCode.SPARE_LINK_DOWN, link),
             List.of(snapshot.self()))
-        .about("link-" + link.name(), HealthState.DEGRADED)
-        .since(snapshot.memory().sinceMillis(link));
+        .subject("link-" + link.name(), HealthState.DEGRADED)
+        .startedAt(snapshot.history().sinceMillis(link));
   }
 
   private static Reason reason(ProblemCode code, LinkStatus link) {

@@ -19,7 +19,7 @@ public final class NodeSnapshot {
   private final SwarmNode node;
   private final AgentInfo info;
   private final List<LinkStatus> links;
-  private final FleetHistory memory;
+  private final FleetHistory history;
   private final List<PeerView> peers;
   private final NodeNames names;
   private final long nowMillis;
@@ -34,14 +34,14 @@ public final class NodeSnapshot {
       SwarmNode node,
       AgentInfo info,
       List<LinkStatus> links,
-      FleetHistory memory,
+      FleetHistory history,
       List<PeerView> peers,
       NodeNames names,
       long nowMillis) {
     this.node = node;
     this.info = info;
     this.links = links;
-    this.memory = memory;
+    this.history = history;
     this.peers = peers;
     this.names = names;
     this.nowMillis = nowMillis;
@@ -59,8 +59,8 @@ public final class NodeSnapshot {
     return links;
   }
 
-  public FleetHistory memory() {
-    return memory;
+  public FleetHistory history() {
+    return history;
   }
 
   public List<PeerView> peers() {
@@ -77,19 +77,24 @@ public final class NodeSnapshot {
 
   /** Takes a snapshot and records state changes in the fleet history. */
   public static NodeSnapshot of(
-      SwarmNode node, AgentInfo info, List<LinkStatus> links, FleetHistory memory, long nowMillis) {
-    boolean unused = memory.alertIndex().follow(node);
-    List<PeerView> peers = memory.look(node, links, nowMillis);
-    return new NodeSnapshot(node, info, links, memory, peers, new NodeNames(node), nowMillis);
+      SwarmNode node,
+      AgentInfo info,
+      List<LinkStatus> links,
+      FleetHistory history,
+      long nowMillis) {
+    boolean unused = history.alertIndex().follow(node);
+    List<PeerView> peers = history.update(node, links, nowMillis);
+    return new NodeSnapshot(node, info, links, history, peers, new NodeNames(node), nowMillis);
   }
 
   public AlertIndex alertIndex() {
-    return memory.alertIndex();
+    return history.alertIndex();
   }
 
   /** Returns a problem's acknowledgement, if it applies and the problem is no worse. */
-  public Optional<Acknowledgement> known(Problem.Machine machine, String about, HealthState level) {
-    return alertIndex().known(node, machine.id(), about, level, nowMillis);
+  public Optional<Acknowledgement> acknowledgement(
+      Problem.Machine machine, String subject, HealthState level) {
+    return alertIndex().known(node, machine.id(), subject, level, nowMillis);
   }
 
   public Problem.Machine self() {
@@ -99,11 +104,11 @@ public final class NodeSnapshot {
   public Problem.Machine machine(Author author) {
     return author.equals(node.self())
         ? self()
-        : new Problem.Machine(author, names.field(author), names.typed(author));
+        : new Problem.Machine(author, names.forJson(author), names.forCommand(author));
   }
 
   public Problem.Machine machine(PeerView view) {
-    return new Problem.Machine(AlertedMachine.idOf(view), label(view), names.typed(view));
+    return new Problem.Machine(AlertedMachine.idOf(view), label(view), names.forCommand(view));
   }
 
   /** Returns a peer's name, with the beginning of its key if this node has the same name. */
@@ -115,7 +120,7 @@ public final class NodeSnapshot {
   }
 
   /** Returns the reachable nodes whose ledgers remain different. */
-  public List<PeerView> differing() {
+  public List<PeerView> divergedPeers() {
     // A hash that is still being computed cannot be compared.
     if (!info.live() || !node.comparable() || !node.ledger().index().isHashAtHand()) {
       return List.of();

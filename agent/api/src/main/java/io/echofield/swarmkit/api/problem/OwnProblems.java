@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 /** Finds the problems of this node that are not covered by health readings or missing machines. */
 final class OwnProblems {
   /** How long refused frames are reported. */
-  private static final long REFUSED_MILLIS = 600_000;
+  private static final long REFUSAL_WINDOW_MILLIS = 600_000;
 
   private final NodeSnapshot snapshot;
   private final SwarmNode node;
-  private final List<Problem> found = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
 
   OwnProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
@@ -37,15 +37,15 @@ final class OwnProblems {
   }
 
   /**
-   * Returns all problems of this node, including {@code outside}, which were found outside the
-   * core.
+   * Returns all problems of this node, including {@code externalProblems}, which were found outside
+   * the core.
    */
-  List<Problem> all(List<Reason> outside) {
-    outside.stream()
+  List<Problem> findAll(List<Reason> externalProblems) {
+    externalProblems.stream()
         .filter(reason -> reason.code() != ProblemCode.BROKER_MISSING || hasOnlyFallbacks())
         .forEach(this::add);
 
-    folder(node.continuity(snapshot.nowMillis()));
+    checkDataFolder(node.continuity(snapshot.nowMillis()));
     if (node.roster().paused()) {
       add(pauseOfSwarm());
     }
@@ -55,7 +55,7 @@ final class OwnProblems {
     if (node.forgedEntries() > 0) {
       add(ProblemCode.FORGED_ENTRIES.reason().with("count", node.forgedEntries()));
     }
-    node.entriesAhead().forEach(this::clockAhead);
+    node.entriesAhead().forEach(this::checkClockAhead);
     long unread = node.ledger().index().unreadEntries();
     if (node.ledger().index().lacksRoom()) {
       add(ProblemCode.INDEX_LACKS_ROOM.reason());
@@ -65,21 +65,21 @@ final class OwnProblems {
               .reason()
               .with("percent", 100 - unread * 100 / node.ledger().arrivals()));
     }
-    long lately = snapshot.nowMillis() - REFUSED_MILLIS;
+    long windowStartMillis = snapshot.nowMillis() - REFUSAL_WINDOW_MILLIS;
     node.rejections()
         .counts()
         .forEach(
             (refusal, count) -> {
-              if (node.rejections().since(refusal, lately)
+              if (node.rejections().since(refusal, windowStartMillis)
                   && !refusal.equals(FrameCodec.OWN_PAST)) {
-                add(refused(node, refusal, lately).with("count", count));
+                add(refusalReason(node, refusal, windowStartMillis).with("count", count));
               }
             });
-    found.addAll(sameNames());
+    problems.addAll(duplicateNames());
     if (!snapshot.info().live() && !snapshot.peers().isEmpty()) {
       add(ProblemCode.NOT_RUNNING.reason());
     }
-    return found;
+    return problems;
   }
 
   /**
@@ -96,7 +96,7 @@ final class OwnProblems {
    * Reports entries with future timestamps, naming both machines, unless one of them already
    * reports a wrong clock.
    */
-  private void clockAhead(EntriesAhead.Found entries) {
+  private void checkClockAhead(EntriesAhead.Found entries) {
     Problem.Machine peer = snapshot.machine(entries.last().author());
     Optional<HealthReport> theirs =
         node.board().viewIfThere(peer.id(), snapshot.nowMillis()).flatMap(PeerView::report);
@@ -110,19 +110,19 @@ final class OwnProblems {
               .with("peer", peer.name())
               .with("count", entries.count())
               .with("offset", ReadingText.clockOffset(entries.aheadMillis()));
-      found.add(new Problem(reason, List.of(peer)));
+      problems.add(new Problem(reason, List.of(peer)));
     }
   }
 
   private void add(Reason reason) {
-    found.add(problem(reason));
+    problems.add(problem(reason));
   }
 
   private Problem problem(Reason reason) {
     return new Problem(reason.with("node", snapshot.self().name()), List.of(snapshot.self()));
   }
 
-  private void folder(ContinuityView view) {
+  private void checkDataFolder(ContinuityView view) {
     // Once the health report includes the duplicate node, it is reported from there, as for any
     // peer.
     boolean reported =
@@ -130,19 +130,19 @@ final class OwnProblems {
             .filter(report -> report.readings().contains(IncarnationDetector.DUPLICATE))
             .isPresent();
     view.shown()
-        .filter(shown -> !reported)
+        .filter(discontinuity -> !reported)
         .ifPresent(
-            shown ->
-                found.add(
-                    problem(code(shown).reason().with("detail", shown.detail()))
-                        .since(shown.sinceWallMillis())));
+            discontinuity ->
+                problems.add(
+                    problem(code(discontinuity).reason().with("detail", discontinuity.detail()))
+                        .startedAt(discontinuity.sinceWallMillis())));
     if (!view.fault().isEmpty()) {
       add(ProblemCode.CONTINUITY_UNWRITTEN.reason().with("cause", view.fault()));
     }
   }
 
-  private static ProblemCode code(ContinuityBreak shown) {
-    return switch (shown.kind()) {
+  private static ProblemCode code(ContinuityBreak discontinuity) {
+    return switch (discontinuity.kind()) {
       case RESTORED -> ProblemCode.FOLDER_RESTORED;
       case COPIED -> ProblemCode.FOLDER_COPIED;
       case LOST_PARTS -> ProblemCode.STORE_PARTS_LOST;
@@ -169,7 +169,7 @@ final class OwnProblems {
   }
 
   /** Returns the problem for refused frames, naming the known senders since {@code sinceMillis}. */
-  static Reason refused(SwarmNode node, String refusal, long sinceMillis) {
+  static Reason refusalReason(SwarmNode node, String refusal, long sinceMillis) {
     List<Author> senders = node.rejections().senders(refusal, sinceMillis);
     List<String> members = new ArrayList<>();
     List<String> removed = new ArrayList<>();
@@ -198,7 +198,7 @@ final class OwnProblems {
    * Returns a problem for each name that several nodes share. Machines cloned from one image work,
    * because their keys differ, but users confuse them.
    */
-  List<Problem> sameNames() {
+  List<Problem> duplicateNames() {
     if (!snapshot.info().live()) {
       return List.of();
     }

@@ -14,7 +14,7 @@ public final class PeerPauses {
    * Tolerance for matching a reported end of a pause to an announced one. Reports use whole minutes
    * and a different clock.
    */
-  private static final long NEAR_MILLIS = 5 * 60_000;
+  private static final long TOLERANCE_MILLIS = 5 * 60_000;
 
   private final AlertIndex alertIndex;
 
@@ -31,20 +31,21 @@ public final class PeerPauses {
 
   /** Returns the pause that a reading stands for; empty for any other reading. */
   Optional<Reason> of(PeerView view, Reading reading) {
-    boolean whole = reading.name().equals(HealthReport.PAUSE);
-    if (!whole && !reading.name().endsWith("_" + HealthReport.PAUSE)) {
+    boolean isMachinePause = reading.name().equals(HealthReport.PAUSE);
+    if (!isMachinePause && !reading.name().endsWith("_" + HealthReport.PAUSE)) {
       return Optional.empty();
     }
     long end =
         reading.milli() == 0 ? 0 : view.reportedWallMillis() + reading.milli() / 1_000 * 60_000;
-    Optional<Announcement> said =
+    Optional<Announcement> announcement =
         view.author()
             .flatMap(alertIndex::pause)
-            .filter(each -> whole && Math.abs(each.untilMillis() - end) < NEAR_MILLIS);
+            .filter(
+                each -> isMachinePause && Math.abs(each.untilMillis() - end) < TOLERANCE_MILLIS);
     return Optional.of(
         ReadingReasons.pause(
             reading.name().replaceFirst("_?" + HealthReport.PAUSE + "$", ""),
-            said.map(Announcement::untilMillis).orElse(end),
-            said.map(Announcement::reason).orElse("")));
+            announcement.map(Announcement::untilMillis).orElse(end),
+            announcement.map(Announcement::reason).orElse("")));
   }
 }

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 /** Determines which machines are expected to be away. Called on the driver thread. */
 public final class Presence {
   /** Silence after which a machine without an alert, such as a ship at sea, is considered away. */
-  private static final long AWAY_MILLIS = 24 * 3_600_000L;
+  private static final long AWAY_AFTER_MILLIS = 24 * 3_600_000L;
 
   /**
    * Maximum number of announced absences that are listed by name. Beyond that, only a count is
    * shown.
    */
-  private static final int NAMED_MAX = 3;
+  private static final int LISTED_NAMES_MAX = 3;
 
   private final AlertIndex alertIndex;
   private final long nowMillis;
@@ -58,13 +58,13 @@ public final class Presence {
    * seen since.
    */
   OptionalLong lateSince(PeerView view) {
-    long heard = view.peer().map(Peer::heardWallMillis).orElse(0L);
+    long lastSeenMillis = view.peer().map(Peer::heardWallMillis).orElse(0L);
     if (view.state().isThere()) {
       return OptionalLong.empty();
     }
     return view.author().flatMap(alertIndex::away).stream()
         .mapToLong(Announcement::untilMillis)
-        .filter(until -> until <= nowMillis && until > heard)
+        .filter(until -> until <= nowMillis && until > lastSeenMillis)
         .findFirst();
   }
 
@@ -72,7 +72,7 @@ public final class Presence {
   public boolean isAway(PeerView view) {
     boolean longGone =
         view.peer().filter(peer -> !alertIndex.isMissed(peer.author())).isPresent()
-            && nowMillis - view.sinceWallMillis() > AWAY_MILLIS;
+            && nowMillis - view.sinceWallMillis() > AWAY_AFTER_MILLIS;
     boolean expected =
         view.author()
             .filter(id -> awayUntil(id).isPresent() || alertIndex.comesAndGoes(id))
@@ -101,8 +101,8 @@ public final class Presence {
   }
 
   /** Returns the row that names the machines of which {@link #isAway} is true. */
-  public Away away(List<PeerView> away) {
-    List<Reason> said = new ArrayList<>();
+  public Away describeAway(List<PeerView> away) {
+    List<Reason> sentences = new ArrayList<>();
     List<PeerView> others = new ArrayList<>();
     for (PeerView view : away) {
       Reason named = Phrase.AWAY_UNTIL.reason().with("node", view.label());
@@ -110,16 +110,16 @@ public final class Presence {
           .map(this::awayUntil)
           .orElse(OptionalLong.empty())
           .ifPresentOrElse(
-              until -> said.add(named.withTime("until", until)), () -> others.add(view));
+              until -> sentences.add(named.withTime("until", until)), () -> others.add(view));
     }
-    if (said.size() > NAMED_MAX) {
-      Reason counted = Phrase.AWAY_ANNOUNCED.reason().with("count", said.size());
-      said.clear();
-      said.add(counted);
+    if (sentences.size() > LISTED_NAMES_MAX) {
+      Reason counted = Phrase.AWAY_ANNOUNCED.reason().with("count", sentences.size());
+      sentences.clear();
+      sentences.add(counted);
     }
     if (!others.isEmpty()) {
       long newest = others.stream().mapToLong(PeerView::sinceWallMillis).max().getAsLong();
-      said.add(
+      sentences.add(
           (others.size() == 1 ? Phrase.AWAY_LONG : Phrase.AWAY_LONG_MANY)
               .reason()
               .with("node", others.get(0).label())
@@ -128,6 +128,6 @@ public final class Presence {
     }
     return new Away(
         away.stream().map(PeerView::label).toList(),
-        said.stream().map(MessageCatalog::of).collect(Collectors.joining(" ")));
+        sentences.stream().map(MessageCatalog::of).collect(Collectors.joining(" ")));
   }
 }

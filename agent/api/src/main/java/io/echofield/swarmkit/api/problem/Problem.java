@@ -36,9 +36,9 @@ public final class Problem {
   /**
    * A machine that has a problem.
    *
-   * @param typed the name to use in a shell command
+   * @param commandName the name to use in a shell command
    */
-  public record Machine(Author id, String name, String typed) {}
+  public record Machine(Author id, String name, String commandName) {}
 
   public final Reason reason;
   public final List<Machine> machines;
@@ -47,16 +47,16 @@ public final class Problem {
    * The marks of this problem: each affected subject, such as a reading, with its severity, the
    * worst first. Subjects are the same on all nodes.
    */
-  public final Map<String, HealthState> marks = new LinkedHashMap<>();
+  public final Map<String, HealthState> severityBySubject = new LinkedHashMap<>();
 
   private final List<Reason> details = new ArrayList<>();
   private List<Problem> parts = List.of();
   private Reason advice;
-  private Responsible who;
+  private Responsible responsible;
   private String state;
-  private String stuck;
+  private String blockedKind;
   private long sinceMillis;
-  private Optional<Reason> known = Optional.empty();
+  private Optional<Reason> acknowledgement = Optional.empty();
 
   /**
    * Creates a problem with the default state and advice of its reason.
@@ -68,22 +68,22 @@ public final class Problem {
     this.reason = reason;
     this.machines = List.copyOf(machines);
     this.advice = reason;
-    this.who = code.who();
+    this.responsible = code.responsible();
     this.state = code.state();
-    this.stuck = code.stuck();
+    this.blockedKind = code.blockedKind();
   }
 
   /**
    * Adds an affected subject, such as a reading. If none is added, the problem's code is the
    * subject.
    */
-  Problem about(String subject, HealthState level) {
-    marks.put(subject, level);
+  Problem subject(String subject, HealthState level) {
+    severityBySubject.put(subject, level);
     return this;
   }
 
   /** Sets when the problem began, by this node's clock. */
-  Problem since(long wallMillis) {
+  Problem startedAt(long wallMillis) {
     sinceMillis = wallMillis;
     return this;
   }
@@ -94,66 +94,66 @@ public final class Problem {
     return this;
   }
 
-  Problem stuck(String how) {
-    stuck = how;
+  Problem blockedKind(String kind) {
+    blockedKind = kind;
     return this;
   }
 
-  Problem and(Reason detail) {
+  Problem addDetail(Reason detail) {
     details.add(detail);
     return this;
   }
 
   /** Replaces the next step and the command. */
   Problem advise(Responsible actor, Reason step) {
-    who = actor;
+    responsible = actor;
     advice = step;
     return this;
   }
 
-  Problem by(Responsible actor) {
-    who = actor;
+  Problem assignTo(Responsible actor) {
+    responsible = actor;
     return this;
   }
 
   /**
-   * Marks the problem as acknowledged on the node named {@code by}, which removes it from the
+   * Marks the problem as acknowledged on the node named {@code nodeName}, which removes it from the
    * headline.
    */
-  void known(Acknowledgement said, String by) {
-    known =
+  void acknowledge(Acknowledgement source, String nodeName) {
+    acknowledgement =
         Optional.of(
             Phrase.KNOWN
                 .reason()
-                .withTime("until", said.untilMillis())
-                .with("by", by)
-                .with("note", said.note()));
+                .withTime("until", source.untilMillis())
+                .with("by", nodeName)
+                .with("note", source.note()));
   }
 
   /** Merges similar problems, given the worst first, into one. */
-  static Problem joined(List<Problem> alike) {
-    return joined(alike, alike.get(0).reason);
+  static Problem merge(List<Problem> similar) {
+    return merge(similar, similar.get(0).reason);
   }
 
   /**
    * Merges similar problems into one, with {@code reason} instead of the worst problem's reason.
    */
-  static Problem joined(List<Problem> alike, Reason reason) {
-    Problem worst = alike.get(0);
+  static Problem merge(List<Problem> similar, Reason reason) {
+    Problem worst = similar.get(0);
     List<Machine> machines =
-        alike.stream().flatMap(each -> each.machines.stream()).distinct().toList();
+        similar.stream().flatMap(each -> each.machines.stream()).distinct().toList();
     // Name all machines only for a task problem: a reading has a different value on each machine.
     List<String> names = machines.stream().map(Machine::name).toList();
     Problem all =
-        new Problem(worst.stuck.isEmpty() ? reason : reason.with("node", names), machines);
-    all.parts = alike.stream().flatMap(each -> each.parts().stream()).toList();
-    all.marks.putAll(worst.marks);
+        new Problem(worst.blockedKind.isEmpty() ? reason : reason.with("node", names), machines);
+    all.parts = similar.stream().flatMap(each -> each.parts().stream()).toList();
+    all.severityBySubject.putAll(worst.severityBySubject);
     all.details.addAll(worst.details);
-    all.known = worst.known;
-    return all.advise(worst.who, worst.advice)
+    all.acknowledgement = worst.acknowledgement;
+    return all.advise(worst.responsible, worst.advice)
         .state(worst.state)
-        .stuck(worst.stuck)
-        .since(alike.stream().mapToLong(each -> each.sinceMillis).min().orElseThrow());
+        .blockedKind(worst.blockedKind)
+        .startedAt(similar.stream().mapToLong(each -> each.sinceMillis).min().orElseThrow());
   }
 
   /** Returns the problems that were merged into this one, or just this problem. */
@@ -162,30 +162,30 @@ public final class Problem {
   }
 
   private int rank() {
-    if (needsPerson()) {
+    if (needsAttention()) {
       return 0;
     }
-    return isKnown() ? 1 : 2;
+    return isAcknowledged() ? 1 : 2;
   }
 
-  public boolean isKnown() {
-    return known.isPresent();
+  public boolean isAcknowledged() {
+    return acknowledgement.isPresent();
   }
 
-  public boolean needsPerson() {
-    return who() != Responsible.NOBODY;
+  public boolean needsAttention() {
+    return responsible() != Responsible.NOBODY;
   }
 
-  public Responsible who() {
-    return isKnown() ? Responsible.NOBODY : who;
+  public Responsible responsible() {
+    return isAcknowledged() ? Responsible.NOBODY : responsible;
   }
 
   public String state() {
     return state;
   }
 
-  String stuck() {
-    return stuck;
+  String blockedKind() {
+    return blockedKind;
   }
 
   /** Returns the consent that the suggested command grants, or an empty string. */
@@ -194,8 +194,8 @@ public final class Problem {
   }
 
   /** Returns the main subject of this problem. */
-  public String about() {
-    return marks.keySet().iterator().next();
+  public String subject() {
+    return severityBySubject.keySet().iterator().next();
   }
 
   public List<String> names() {
@@ -204,7 +204,7 @@ public final class Problem {
 
   /** Returns an ID for this problem, which is usually but not always unique. */
   String id() {
-    return reason.code().word() + "/" + machines.get(0).typed() + "/" + about();
+    return reason.code().word() + "/" + machines.get(0).commandName() + "/" + subject();
   }
 
   /** Returns this problem as an element of the JSON list {@code problems}. */
@@ -216,16 +216,17 @@ public final class Problem {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" "));
     boolean heals =
-        who == Responsible.NOBODY && ((ProblemKind) reason.code()).who() != Responsible.NOBODY;
+        responsible == Responsible.NOBODY
+            && ((ProblemKind) reason.code()).responsible() != Responsible.NOBODY;
     Optional<Reason> step = heals ? Optional.empty() : Optional.of(advice);
-    String ack = "echofield ack " + machines.get(0).typed() + " " + about();
+    String ack = "echofield ack " + machines.get(0).commandName() + " " + subject();
     return new ProblemRow(
         id,
         reason.code().word(),
-        about(),
+        subject(),
         state,
         names(),
-        who().word(),
+        responsible().word(),
         Documents.knownTime(sinceMillis),
         Documents.age(sinceMillis, nowMillis),
         MessageCatalog.fields(reason),
@@ -235,10 +236,10 @@ public final class Problem {
         step.flatMap(one -> ReasonParts.part(one, "next")),
         step.flatMap(one -> ReasonParts.part(one, MessageCatalog.COMMAND)),
         step.flatMap(one -> Documents.unlessEmpty(one.text("type_on"))),
-        !needsPerson(),
-        Documents.unlessEmpty(stuck),
-        needsPerson() ? Optional.of(ack) : Optional.empty(),
-        known.map(said -> MessageCatalog.fields(said).get("until").toString()),
-        known.map(MessageCatalog::of));
+        !needsAttention(),
+        Documents.unlessEmpty(blockedKind),
+        needsAttention() ? Optional.of(ack) : Optional.empty(),
+        acknowledgement.map(source -> MessageCatalog.fields(source).get("until").toString()),
+        acknowledgement.map(MessageCatalog::of));
   }
 }

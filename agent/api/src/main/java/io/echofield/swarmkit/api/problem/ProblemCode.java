@@ -113,21 +113,21 @@ public enum ProblemCode implements ProblemKind {
   FRAMES_OF_REMOVED(NOBODY, "degraded"),
   FRAMES_REFUSED(NOBODY, "degraded");
 
-  private final Responsible who;
+  private final Responsible responsible;
   private final String state;
 
-  ProblemCode(Responsible who) {
-    this(who, who == NOBODY ? "running" : "degraded");
+  ProblemCode(Responsible responsible) {
+    this(responsible, responsible == NOBODY ? "running" : "degraded");
   }
 
-  ProblemCode(Responsible who, String state) {
-    this.who = who;
+  ProblemCode(Responsible responsible, String state) {
+    this.responsible = responsible;
     this.state = state;
   }
 
   @Override
-  public Responsible who() {
-    return who;
+  public Responsible responsible() {
+    return responsible;
   }
 
   @Override
@@ -136,7 +136,7 @@ public enum ProblemCode implements ProblemKind {
   }
 
   @Override
-  public String stuck() {
+  public String blockedKind() {
     return switch (this) {
       case NEEDS_APPROVAL -> "approval";
       case TRIED_IN_VAIN -> "repair";

@@ -8,17 +8,17 @@ import io.echofield.swarmkit.core.text.Reason;
  */
 public interface ProblemKind extends Reason.Code {
   /** Returns who must act on the problem. */
-  default Responsible who() {
+  default Responsible responsible() {
     return Responsible.YOU;
   }
 
   /** Returns the state, which selects the problem's icon and its position in the list. */
   default String state() {
-    return who() == Responsible.NOBODY ? "running" : "degraded";
+    return responsible() == Responsible.NOBODY ? "running" : "degraded";
   }
 
   /** Returns what the problem blocks, for the JSON field {@code stuck}, or an empty string. */
-  default String stuck() {
+  default String blockedKind() {
     return "";
   }
 }

@@ -55,7 +55,7 @@ public record ProblemRow(
 
     @Override
     public WithCommand withOptions(String options) {
-      return new WithCommand(problem.withOptions(options), problem.completed(next, options));
+      return new WithCommand(problem.withOptions(options), problem.appendOptions(next, options));
     }
   }
 
@@ -74,8 +74,8 @@ public record ProblemRow(
         details,
         what,
         why,
-        next.map(text -> completed(text, options)),
-        command.map(text -> completed(text, options)),
+        next.map(text -> appendOptions(text, options)),
+        command.map(text -> appendOptions(text, options)),
         typeOn,
         byItself,
         stuck,
@@ -84,7 +84,7 @@ public record ProblemRow(
         known);
   }
 
-  private String completed(String text, String options) {
+  private String appendOptions(String text, String options) {
     boolean isForHere = typeOn.isEmpty() && command.orElse("").startsWith("echofield ");
     if (!isForHere || !text.endsWith(command.get())) {
       return text;

@@ -24,7 +24,7 @@ public final class ReadingReasons {
   }
 
   /** Whether a reading says that files of the data folder are gone. */
-  public static boolean isLoss(Reading reading) {
+  public static boolean isFileLoss(Reading reading) {
     return reading.name().equals("key_files_lost") || reading.name().equals("ledger_files_lost");
   }
 
@@ -112,8 +112,8 @@ public final class ReadingReasons {
         : code.reason().with("says", ReadingText.of(reading));
   }
 
-  private static Reason ofCheck(ProblemCode code, String reading, String ending) {
-    return code.reason().with("check", reading.substring(0, reading.length() - ending.length()));
+  private static Reason ofCheck(ProblemCode code, String reading, String suffix) {
+    return code.reason().with("check", reading.substring(0, reading.length() - suffix.length()));
   }
 
   /**

@@ -33,14 +33,14 @@ final class UntakenTasks {
     this.jobs = new BlockingJobs(node, snapshot.nowMillis());
   }
 
-  List<Problem> all() {
+  List<Problem> findAll() {
     return Stream.of(WaitCode.WAIT_REFUSED, WaitCode.WAIT_LABEL)
         .flatMap(code -> node.waiting(code).stream().limit(TASKS_MAX))
         .flatMap(key -> node.ledger().task(key).stream())
         .filter(task -> task.target().isEmpty() && node.ledger().governs(node.self(), task))
         .filter(task -> jobs.isOverdue(task, snapshot.info().incidents().silentAfterMillis()))
         .filter(task -> !awaitsNewMember(task))
-        .filter(task -> others().noneMatch(member -> mayTake(member, task)))
+        .filter(task -> otherMembers().noneMatch(member -> mayClaim(member, task)))
         .map(this::problem)
         .toList();
   }
@@ -58,13 +58,13 @@ final class UntakenTasks {
   }
 
   /** Returns the other members. An open swarm has none: each node runs only its own tasks. */
-  private Stream<Author> others() {
+  private Stream<Author> otherMembers() {
     return node.roster().members().stream()
         .map(Member::author)
         .filter(one -> !one.equals(node.self()));
   }
 
-  private boolean mayTake(Author member, TaskView task) {
+  private boolean mayClaim(Author member, TaskView task) {
     if (node.profile(member).filter(known -> !known.partial()).isEmpty()) {
       return NodeSettings.namedBy(task.body().labels())
           .map(node.nameOf(member)::equals)
@@ -81,7 +81,7 @@ final class UntakenTasks {
             .with("labels", task.body().labels())
             .with("task", task.id().key().brief());
     return new Problem(reason, List.of(snapshot.self()))
-        .since(task.updated().wallMillis())
-        .about(Acknowledgement.task(task.id().key()), HealthState.DEGRADED);
+        .startedAt(task.updated().wallMillis())
+        .subject(Acknowledgement.task(task.id().key()), HealthState.DEGRADED);
   }
 }

@@ -28,9 +28,9 @@ public record MemberAnswer(State state, String detail) {
    * Maximum wait for answers. Reachable members answer within about 2 s, unless the link is slow or
    * their release is too old.
    */
-  private static final long AWAITED_MILLIS_MAX = 8_000;
+  private static final long TIMEOUT_MILLIS = 8_000;
 
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_INTERVAL_MILLIS = 200;
 
   /** What the member did with the record. Stored as the first word of the note. */
   public enum State {
@@ -60,7 +60,7 @@ public record MemberAnswer(State state, String detail) {
    * Returns the newest answer of each member. Reads the live entries, because a task's state has
    * only the newest 64 notes of all members together. Confined to the driver thread.
    */
-  public static Map<Author, MemberAnswer> to(TaskKey record, SwarmNode node) {
+  public static Map<Author, MemberAnswer> latestByMember(TaskKey record, SwarmNode node) {
     Map<Author, MemberAnswer> answers = new TreeMap<>();
     node.ledger().reader().live(record).stream()
         .map(StoredEntry::entry)
@@ -70,18 +70,19 @@ public record MemberAnswer(State state, String detail) {
   }
 
   /** Writes this node's answer, unless the ledger has it. Returns false if the node refused. */
-  public boolean give(TaskKey record, NodeClient client) {
-    return client.ask(
+  public boolean publish(TaskKey record, NodeClient client) {
+    return client.query(
             node ->
-                !node.ledger().mayWrite(node.self()) || equals(to(record, node).get(node.self())))
+                !node.ledger().mayWrite(node.self())
+                    || equals(latestByMember(record, node).get(node.self())))
         || !client.command(new Command.AddNote(record, note()), "answer").isError();
   }
 
   /** Waits for up to a few seconds while {@code isMissing} reports an outstanding answer. */
   public static void await(BooleanSupplier isMissing) {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(AWAITED_MILLIS_MAX);
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
     while (System.nanoTime() - end < 0 && isMissing.getAsBoolean()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL_MILLIS));
     }
   }
 }

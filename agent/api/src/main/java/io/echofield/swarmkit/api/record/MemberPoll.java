@@ -68,15 +68,15 @@ public final class MemberPoll {
   }
 
   /** Returns the other members of which there is no verified answer. */
-  public List<Author> missing() {
-    Set<Author> able =
+  public List<Author> membersWithoutAnswer() {
+    Set<Author> responders =
         answers()
             .filter(node.ledger()::isVerified)
             .map(Entry::author)
             .collect(Collectors.toCollection(TreeSet::new));
     return node.roster().members().stream()
         .map(member -> member.author())
-        .filter(member -> !member.equals(node.self()) && !able.contains(member))
+        .filter(member -> !member.equals(node.self()) && !responders.contains(member))
         .toList();
   }
 

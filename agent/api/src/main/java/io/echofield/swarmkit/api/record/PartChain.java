@@ -16,32 +16,35 @@ import java.util.function.Function;
  * Splits a text that does not fit into one entry among the parameters of several tasks, and joins
  * it again. Each part may name the next one.
  *
- * @param values the names of the parameters that hold the text's chunks in each part, in order
- * @param characters the length of each chunk; the text must be ASCII
- * @param next the parameter with the key of the next part
+ * @param chunkParameters the names of the parameters that hold the text's chunks in each part, in
+ *     order
+ * @param chunkLength the length of each chunk; the text must be ASCII
+ * @param nextParameter the parameter with the key of the next part
  * @param partsMax the maximum number of parts that a reader follows
  */
-public record PartChain(List<String> values, int characters, String next, int partsMax) {
+public record PartChain(
+    List<String> chunkParameters, int chunkLength, String nextParameter, int partsMax) {
   /**
    * The result of reading a chain from the ledger.
    *
    * @param keys the keys of the parts, including the first missing one
    * @param text empty while a part is missing or not verified
    */
-  public record Found(List<TaskKey> keys, Optional<String> text) {}
+  public record ReadResult(List<TaskKey> keys, Optional<String> text) {}
 
   /**
    * Splits a text and returns the parameters of each part. There is at least one part, and there
    * may be more than {@link #partsMax}.
    */
-  public List<SortedMap<String, String>> cut(String text) {
+  public List<SortedMap<String, String>> split(String text) {
     List<SortedMap<String, String>> parts = new ArrayList<>();
-    for (int i = 0; i == 0 || i * characters < text.length(); i++) {
-      if (i % values.size() == 0) {
+    for (int i = 0; i == 0 || i * chunkLength < text.length(); i++) {
+      if (i % chunkParameters.size() == 0) {
         parts.add(new TreeMap<>());
       }
-      String piece = text.substring(i * characters, Math.min(text.length(), (i + 1) * characters));
-      parts.get(parts.size() - 1).put(values.get(i % values.size()), piece);
+      String piece =
+          text.substring(i * chunkLength, Math.min(text.length(), (i + 1) * chunkLength));
+      parts.get(parts.size() - 1).put(chunkParameters.get(i % chunkParameters.size()), piece);
     }
     return parts;
   }
@@ -49,7 +52,8 @@ public record PartChain(List<String> values, int characters, String next, int pa
   /** Reassembles the text from its parts. */
   public String join(List<SortedMap<String, String>> parts) {
     StringBuilder text = new StringBuilder();
-    parts.forEach(part -> values.forEach(name -> text.append(part.getOrDefault(name, ""))));
+    parts.forEach(
+        part -> chunkParameters.forEach(name -> text.append(part.getOrDefault(name, ""))));
     return text.toString();
   }
 
@@ -60,20 +64,21 @@ public record PartChain(List<String> values, int characters, String next, int pa
   public Map<String, String> writeRest(
       List<SortedMap<String, String>> parts, Function<Map<String, String>, TaskKey> write) {
     for (int i = parts.size() - 1; i > 0; i--) {
-      parts.get(i - 1).put(next, write.apply(parts.get(i)).bytes().hex());
+      parts.get(i - 1).put(nextParameter, write.apply(parts.get(i)).bytes().hex());
     }
     return parts.get(0);
   }
 
   /** Reads the chain that begins in a task. */
-  public Found follow(TaskView first, Function<TaskKey, Optional<TaskView>> tasks) {
+  public ReadResult follow(TaskView first, Function<TaskKey, Optional<TaskView>> tasks) {
     TaskKey own = first.id().key();
     return follow(
         own, first.creator(), key -> key.equals(own) ? Optional.of(first) : tasks.apply(key));
   }
 
   /** Reads the chain that begins at this key, accepting only parts written by {@code author}. */
-  public Found follow(TaskKey first, Author author, Function<TaskKey, Optional<TaskView>> tasks) {
+  public ReadResult follow(
+      TaskKey first, Author author, Function<TaskKey, Optional<TaskView>> tasks) {
     List<TaskKey> keys = new ArrayList<>();
     List<SortedMap<String, String>> parts = new ArrayList<>();
     Optional<TaskKey> key = Optional.of(first);
@@ -81,12 +86,12 @@ public record PartChain(List<String> values, int characters, String next, int pa
       keys.add(key.get());
       Optional<SortedMap<String, String>> part = part(tasks.apply(key.get()), author);
       if (part.isEmpty()) {
-        return new Found(keys, Optional.empty());
+        return new ReadResult(keys, Optional.empty());
       }
       parts.add(part.get());
-      key = key(part.get().getOrDefault(next, ""));
+      key = parseKey(part.get().getOrDefault(nextParameter, ""));
     }
-    return new Found(keys, Optional.of(join(parts)));
+    return new ReadResult(keys, Optional.of(join(parts)));
   }
 
   /** Returns the parameters of a part, if it is verified and this author wrote it. */
@@ -96,7 +101,7 @@ public record PartChain(List<String> values, int characters, String next, int pa
   }
 
   /** Parses the hex key of a part; empty if it is malformed. */
-  public static Optional<TaskKey> key(String hex) {
+  public static Optional<TaskKey> parseKey(String hex) {
     return hex.matches("[0-9a-f]{16}")
         ? Optional.of(new TaskKey(Bytes.ofHex(hex)))
         : Optional.empty();

@@ -40,8 +40,8 @@ final class RecordEnvelope {
       long number,
       MessageLite value,
       Function<Map<String, String>, TaskKey> write) {
-    String letters = Base64.getUrlEncoder().withoutPadding().encodeToString(value.toByteArray());
-    Map<String, String> head = CHAIN.writeRest(CHAIN.cut(letters), write);
+    String base64 = Base64.getUrlEncoder().withoutPadding().encodeToString(value.toByteArray());
+    Map<String, String> head = CHAIN.writeRest(CHAIN.split(base64), write);
     head.put(InternalTasks.RECORD_TYPE, type);
     head.put(SUBJECT, subject);
     head.put(RecordType.NUMBER, Long.toString(number));
@@ -50,14 +50,14 @@ final class RecordEnvelope {
 
   /** Returns the type name if the task is the head of a record, otherwise an empty string. */
   static String type(TaskView task) {
-    return ofHead(task, InternalTasks.RECORD_TYPE);
+    return headParameter(task, InternalTasks.RECORD_TYPE);
   }
 
   static String subject(TaskView task) {
-    return ofHead(task, SUBJECT);
+    return headParameter(task, SUBJECT);
   }
 
-  private static String ofHead(TaskView task, String parameter) {
+  private static String headParameter(TaskView task, String parameter) {
     return InternalTasks.isTyped(task.body())
         ? task.body().spec().parameters().getOrDefault(parameter, "")
         : "";
@@ -65,26 +65,26 @@ final class RecordEnvelope {
 
   static <T> Optional<T> value(
       TaskView head, Function<TaskKey, Optional<TaskView>> tasks, Parser<T> parser) {
-    Optional<String> letters = CHAIN.follow(head, tasks).text();
+    Optional<String> base64 = CHAIN.follow(head, tasks).text();
     try {
-      return letters.isEmpty()
+      return base64.isEmpty()
           ? Optional.empty()
-          : Optional.of(parser.parseFrom(Base64.getUrlDecoder().decode(letters.get())));
+          : Optional.of(parser.parseFrom(Base64.getUrlDecoder().decode(base64.get())));
     } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
       return Optional.empty(); // Ignore a malformed value: any member can write one.
     }
   }
 
   /**
-   * Formats a record as {@code TYPE SUBJECT: DESCRIPTION}. {@code words} is empty if the value
-   * cannot be read.
+   * Formats a record as {@code TYPE SUBJECT: DESCRIPTION}. {@code description} is empty if the
+   * value cannot be read.
    */
-  static String summary(TaskView task, Optional<String> words) {
+  static String summary(TaskView task, Optional<String> description) {
     return type(task).isEmpty()
         ? "a part of a record"
         : (type(task) + " " + subject(task)).strip()
             + ": "
-            + words.orElse("a record that this node cannot read");
+            + description.orElse("a record that this node cannot read");
   }
 
   /**
@@ -93,11 +93,12 @@ final class RecordEnvelope {
    *
    * @param wanted the tasks that the known types retain
    */
-  static Set<TaskKey> needed(NodeClient client, List<RecordType<?>> known, Set<TaskKey> wanted) {
+  static Set<TaskKey> tasksToRetain(
+      NodeClient client, List<RecordType<?>> knownTypes, Set<TaskKey> wanted) {
     // Keep a part until its head is known and can be dropped: the head may not have arrived yet.
     Set<TaskKey> needed = new HashSet<>();
     List<StoredRecord<Head>> heads = new ArrayList<>();
-    client.eachTask(
+    client.forEachTask(
         InternalTasks.RECORD,
         (node, task) -> {
           if (!task.counts() || !InternalTasks.isTyped(task.body())) {
@@ -105,25 +106,27 @@ final class RecordEnvelope {
           }
           needed.add(task.id().key());
           if (!type(task).isEmpty()) {
-            PartChain.Found parts = CHAIN.follow(task, node.ledger()::task);
-            boolean isRead = known.stream().anyMatch(type -> type.read(node, task).isPresent());
-            Head head = new Head(type(task), parts.keys(), parts.text().isPresent(), isRead);
-            heads.add(RecordType.stored(node, task, RecordType.number(task), head));
+            PartChain.ReadResult parts = CHAIN.follow(task, node.ledger()::task);
+            boolean isReadable =
+                knownTypes.stream().anyMatch(type -> type.read(node, task).isPresent());
+            Head head = new Head(type(task), parts.keys(), parts.text().isPresent(), isReadable);
+            heads.add(RecordType.toStoredRecord(node, task, RecordType.number(task), head));
           }
         });
     heads.sort(RecordVersion.NEWEST_FIRST);
     Set<List<Object>> replaced = new HashSet<>();
     for (StoredRecord<Head> head : heads) {
-      List<Object> place = List.of(head.value().type(), head.subject(), head.author());
-      if (!wanted.contains(head.key()) && (head.value().isRead() || replaced.contains(place))) {
+      List<Object> recordId = List.of(head.value().type(), head.subject(), head.author());
+      if (!wanted.contains(head.key())
+          && (head.value().isReadable() || replaced.contains(recordId))) {
         head.value().tasks().forEach(needed::remove);
       }
       if (head.value().isComplete()) {
-        replaced.add(place);
+        replaced.add(recordId);
       }
     }
     return needed;
   }
 
-  private record Head(String type, List<TaskKey> tasks, boolean isComplete, boolean isRead) {}
+  private record Head(String type, List<TaskKey> tasks, boolean isComplete, boolean isReadable) {}
 }

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
  * The parameters of a released type's record, for its summary. Any node may have written them, so
  * each value may be missing or unknown.
  *
- * @param by the name of the author
+ * @param authorName the name of the author
  */
-public record RecordFacts(Map<String, String> all, String by, NodeNames names) {
+public record RecordFacts(Map<String, String> parameters, String authorName, NodeNames names) {
   private static final Pattern KEY = Pattern.compile("\\b[0-9a-f]{" + 2 * Author.BYTES + "}\\b");
 
   static RecordFacts of(SwarmNode node, TaskView task) {
@@ -25,17 +25,17 @@ public record RecordFacts(Map<String, String> all, String by, NodeNames names) {
 
   /** Returns the value of a parameter, or an empty string if it is missing. */
   public String get(String name) {
-    return all.getOrDefault(name, "");
+    return parameters.getOrDefault(name, "");
   }
 
   /** Returns a parameter's value with a prefix, or an empty string if the parameter is missing. */
-  public String after(String words, String name) {
-    return all.containsKey(name) ? words + all.get(name) : "";
+  public String withPrefix(String prefix, String name) {
+    return parameters.containsKey(name) ? prefix + parameters.get(name) : "";
   }
 
   /** Returns a parameter's value with node keys replaced by node names. */
-  public String named(String name, String ifMissing) {
-    return withNames(all.getOrDefault(name, ifMissing), names);
+  public String getWithNames(String name, String ifMissing) {
+    return withNames(parameters.getOrDefault(name, ifMissing), names);
   }
 
   /** Replaces the node keys in a text by node names. */

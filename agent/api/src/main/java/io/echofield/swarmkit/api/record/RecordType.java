@@ -63,7 +63,7 @@ public record RecordType<T>(
     /**
      * Returns the tasks that a floor must not prune now. Must not be called on the driver thread.
      */
-    Collection<TaskKey> needed(NodeClient client);
+    Collection<TaskKey> tasksToRetain(NodeClient client);
   }
 
   /**
@@ -71,10 +71,10 @@ public record RecordType<T>(
    * stays in the ledger however old it is.
    *
    * @param name up to 32 letters a-z, digits and hyphens; it is stored, so it can never change
-   * @param words returns a short human-readable description of a value
+   * @param describer returns a short human-readable description of a value
    */
   public static <T extends MessageLite> RecordType<T> of(
-      String name, Parser<T> parser, Writers writers, Function<T, String> words) {
+      String name, Parser<T> parser, Writers writers, Function<T, String> describer) {
     if (!ActionName.isLegal(name)) {
       throw new IllegalArgumentException(
           "a record type's name must have 1 to 32 letters a-z, digits and hyphens, but was "
@@ -88,7 +88,7 @@ public record RecordType<T>(
         true,
         reader,
         (node, task) ->
-            RecordEnvelope.summary(task, reader.read(task, node.ledger()::task).map(words)),
+            RecordEnvelope.summary(task, reader.read(task, node.ledger()::task).map(describer)),
         Optional.empty());
   }
 
@@ -112,7 +112,7 @@ public record RecordType<T>(
   public static RecordType<Void> part(ActionName action, String summary) {
     return RecordType.<Void>released(
             action.text(), Writers.MEMBERS, (task, tasks) -> Optional.empty(), facts -> summary)
-        .keeping(client -> List.of());
+        .withRetention(client -> List.of());
   }
 
   /** Returns this type with a {@link #NUMBER} in each record. */
@@ -121,12 +121,12 @@ public record RecordType<T>(
   }
 
   /** Returns a copy of this type with a custom retention rule. */
-  public RecordType<T> keeping(Retention rule) {
+  public RecordType<T> withRetention(Retention rule) {
     return new RecordType<>(action, name, writers, hasNumbers, reader, summary, Optional.of(rule));
   }
 
   /** Whether a task has this type, whoever wrote it. */
-  public boolean has(TaskView task) {
+  public boolean matches(TaskView task) {
     return name.isEmpty()
         ? task.body().action().equals(action) && !InternalTasks.isTyped(task.body())
         : RecordEnvelope.type(task).equals(name);
@@ -143,18 +143,21 @@ public record RecordType<T>(
     long number = hasNumbers ? number(task) : 0;
     // Ignore the maximum number from a removed author: a stolen key must not prevent the remaining
     // operators from writing a higher one.
-    boolean isLast = number == RecordVersion.NUMBER_MAX && !node.ledger().mayWrite(author);
-    if (!has(task)
+    boolean blocksSuccessors =
+        number == RecordVersion.NUMBER_MAX && !node.ledger().mayWrite(author);
+    if (!matches(task)
         || !task.counts()
         || !isWriter(node, author)
         || (hasNumbers && number == 0)
-        || isLast) {
+        || blocksSuccessors) {
       return Optional.empty();
     }
-    return reader.read(task, node.ledger()::task).map(value -> stored(node, task, number, value));
+    return reader
+        .read(task, node.ledger()::task)
+        .map(value -> toStoredRecord(node, task, number, value));
   }
 
-  static <T> StoredRecord<T> stored(SwarmNode node, TaskView task, long number, T value) {
+  static <T> StoredRecord<T> toStoredRecord(SwarmNode node, TaskView task, long number, T value) {
     return new StoredRecord<>(
         task.id().key(),
         task.creator(),
@@ -178,7 +181,7 @@ public record RecordType<T>(
   public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
     TaskFilter filter = TaskFilter.of(action);
     return node.ledger().index().records(filter, Optional.empty(), tasksMax).stream()
-        .flatMap(place -> node.ledger().task(place.task()).stream())
+        .flatMap(sortKey -> node.ledger().task(sortKey.task()).stream())
         .flatMap(task -> read(node, task).stream())
         .sorted(RecordVersion.NEWEST_FIRST)
         .toList();

@@ -25,7 +25,7 @@ public record RecordTypes(List<RecordType<?>> all) {
   /** Returns a human-readable summary of an internal task. Must be called on the driver thread. */
   public String summary(SwarmNode node, TaskView task) {
     return all.stream()
-        .filter(type -> type.has(task))
+        .filter(type -> type.matches(task))
         .findFirst()
         .map(type -> type.summary().apply(node, task))
         .orElseGet(() -> RecordEnvelope.summary(task, Optional.empty()));
@@ -35,15 +35,15 @@ public record RecordTypes(List<RecordType<?>> all) {
    * Returns the finished tasks that a floor must not prune. Must not be called on the driver
    * thread.
    */
-  public Set<TaskKey> needed(NodeClient client) {
+  public Set<TaskKey> tasksToRetain(NodeClient client) {
     Set<TaskKey> needed = new HashSet<>();
     for (RecordType<?> type : all) {
       type.retention()
           .ifPresentOrElse(
-              rule -> needed.addAll(rule.needed(client)),
+              rule -> needed.addAll(rule.tasksToRetain(client)),
               () -> new Records(client).current(type).forEach(one -> needed.add(one.key())));
     }
-    needed.addAll(RecordEnvelope.needed(client, all, needed));
+    needed.addAll(RecordEnvelope.tasksToRetain(client, all, needed));
     return needed;
   }
 }

@@ -31,7 +31,7 @@ public interface RecordVersion {
   TaskKey key();
 
   /** Returns the number for the successor of the newest record. */
-  static long after(Optional<? extends RecordVersion> newest) {
+  static long nextNumber(Optional<? extends RecordVersion> newest) {
     return Math.min(NUMBER_MAX, newest.map(RecordVersion::number).orElse(0L) + 1);
   }
 }

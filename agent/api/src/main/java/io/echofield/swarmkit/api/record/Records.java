@@ -36,14 +36,14 @@ public final class Records {
    * member. They are sorted by subject, then by the name of the author.
    */
   public <T> List<StoredRecord<T>> current(RecordType<T> type) {
-    boolean ofEach = type.writers() == RecordType.Writers.MEMBERS;
+    boolean isPerMember = type.writers() == RecordType.Writers.MEMBERS;
     List<StoredRecord<T>> all = new ArrayList<>();
-    client.untilAllTasks(node -> node.ledger().index().listNext());
-    client.eachRecord(
+    client.repeatUntilIndexed(node -> node.ledger().index().listNext());
+    client.forEachRecord(
         type.action(),
         (node, task) -> {
           type.read(node, task)
-              .filter(one -> !ofEach || node.ledger().mayWrite(one.author()))
+              .filter(one -> !isPerMember || node.ledger().mayWrite(one.author()))
               .ifPresent(all::add);
           return !InternalTasks.isPart(task);
         });
@@ -55,16 +55,16 @@ public final class Records {
       Set<Author> newer = authors.computeIfAbsent(one.subject(), subject -> new HashSet<>());
       if (!newer.add(one.author())) {
         replaced.add(one.key());
-      } else if (ofEach || newer.size() == 1) {
+      } else if (isPerMember || newer.size() == 1) {
         current.add(one);
       }
     }
     // Mark replaced records as outdated, so that the cost of the next call does not grow with
     // history.
-    client.inSlices(replaced, (node, slice) -> slice.forEach(node.ledger().index()::outdate));
+    client.forEachSlice(replaced, (node, slice) -> slice.forEach(node.ledger().index()::outdate));
     current.sort(
         Comparator.<StoredRecord<T>, String>comparing(StoredRecord::subject)
-            .thenComparing(StoredRecord::by));
+            .thenComparing(StoredRecord::authorName));
     return current;
   }
 
@@ -77,14 +77,14 @@ public final class Records {
    * @throws CallRefusal if this node may not write the type, or cannot write
    */
   public <T extends MessageLite> void write(RecordType<T> type, String subject, T value) {
-    Author self = client.ask(SwarmNode::self);
+    Author self = client.query(SwarmNode::self);
     // A machine that has just joined gets the roster a moment later.
     MemberAnswer.await(
         () ->
-            client.ask(
+            client.query(
                 node ->
                     !node.ledger().mayWrite(self) && !node.roster().revoked().containsKey(self)));
-    if (!client.ask(node -> node.ledger().mayWrite(self) && type.isWriter(node, self))) {
+    if (!client.query(node -> node.ledger().mayWrite(self) && type.isWriter(node, self))) {
       throw new CallRefusal(
           Exit.DENIED,
           "only "
@@ -110,7 +110,8 @@ public final class Records {
           facts -> client.write(type.command(facts)).key();
       TaskKey unused =
           task.apply(
-              RecordEnvelope.head(type.name(), subject, RecordVersion.after(present), value, task));
+              RecordEnvelope.head(
+                  type.name(), subject, RecordVersion.nextNumber(present), value, task));
     }
   }
 }

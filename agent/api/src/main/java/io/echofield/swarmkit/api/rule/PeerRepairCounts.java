@@ -22,22 +22,22 @@ public final class PeerRepairCounts {
 
   private static final int LINES_MAX = 5;
 
-  private record Cure(String reading, Author node, String action) {}
+  private record RepairKey(String reading, Author node, String action) {}
 
-  private record Count(int helped, int tried, long lastMillis) {
-    Count and(boolean cured, long wallMillis) {
+  private record Count(int successes, int attempts, long lastMillis) {
+    Count plusAttempt(boolean cured, long wallMillis) {
       return new Count(
-          helped + (cured ? 1 : 0),
-          tried + 1,
+          successes + (cured ? 1 : 0),
+          attempts + 1,
           cured ? Math.max(lastMillis, wallMillis) : lastMillis);
     }
   }
 
-  private final SortedMap<Cure, Count> cures =
+  private final SortedMap<RepairKey, Count> countByRepair =
       new TreeMap<>(
-          Comparator.comparing(Cure::reading)
-              .thenComparing(Cure::node)
-              .thenComparing(Cure::action));
+          Comparator.comparing(RepairKey::reading)
+              .thenComparing(RepairKey::node)
+              .thenComparing(RepairKey::action));
 
   /** Counts the actions of a task if a rule of another node created it. */
   public void add(TaskView task, Author self) {
@@ -52,22 +52,26 @@ public final class PeerRepairCounts {
         task.results().flatMap(result -> note.outcome(result.text()).action().stream()).toList();
     boolean cured = RepairNote.cured(task).isPresent();
     for (int i = 0; i < taken.size(); i++) {
-      Cure cure = new Cure(note.reading(), task.creator(), taken.get(i));
-      Count count = cures.getOrDefault(cure, new Count(0, 0, 0));
+      RepairKey repairKey = new RepairKey(note.reading(), task.creator(), taken.get(i));
+      Count count = countByRepair.getOrDefault(repairKey, new Count(0, 0, 0));
       boolean helped = cured && i == taken.size() - 1;
-      cures.put(cure, count.and(helped, task.updated().wallMillis()));
+      countByRepair.put(repairKey, count.plusAttempt(helped, task.updated().wallMillis()));
     }
   }
 
   /** Returns one line for each action that fixed this problem on some node. */
   public List<String> lines(String reading, SwarmNode node, long nowMillis) {
     List<String> lines = new ArrayList<>();
-    cures.forEach(
-        (cure, count) -> {
-          if (cure.reading().equals(reading) && count.helped() > 0 && lines.size() < LINES_MAX) {
-            Reason helped = RuleReasons.helped(cure.action(), count.helped(), count.tried());
-            Reason last = RuleReasons.last(helped, count.lastMillis(), nowMillis);
-            lines.add(MessageCatalog.of(last.with("node", node.nameOf(cure.node())), "elsewhere"));
+    countByRepair.forEach(
+        (repairKey, count) -> {
+          if (repairKey.reading().equals(reading)
+              && count.successes() > 0
+              && lines.size() < LINES_MAX) {
+            Reason helped =
+                RuleReasons.successRate(repairKey.action(), count.successes(), count.attempts());
+            Reason last = RuleReasons.withLastRepairAge(helped, count.lastMillis(), nowMillis);
+            lines.add(
+                MessageCatalog.of(last.with("node", node.nameOf(repairKey.node())), "elsewhere"));
           }
         });
     return lines;

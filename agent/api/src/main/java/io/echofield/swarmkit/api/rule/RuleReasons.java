@@ -31,7 +31,7 @@ public final class RuleReasons {
   private static final long WEEK_MILLIS = 7 * 86_400_000L;
 
   /** Number of successful repairs per week that suggests that the root cause persists. */
-  private static final int CURES_MANY = 3;
+  private static final int FREQUENT_REPAIRS_MIN = 3;
 
   private final SwarmNode node;
   private final Healer healer;
@@ -49,9 +49,11 @@ public final class RuleReasons {
     long acted = state.run() - episode.state().acted();
     Reason reason =
         switch (episode.phase()) {
-          case CALM -> calm(episode);
+          case CALM -> idleReason(episode);
           case OPEN ->
-              here(episode).map(why -> waits(episode, why)).orElseGet(RuleCode.RULE_WAITS::reason);
+              localWaitReason(episode)
+                  .map(why -> waitReason(episode, why))
+                  .orElseGet(RuleCode.RULE_WAITS::reason);
           case ACTS -> RuleCode.RULE_ACTS.reason();
           case VERIFIES ->
               RuleCode.RULE_VERIFIES
@@ -79,7 +81,7 @@ public final class RuleReasons {
   }
 
   /** Returns a reason if repairs wait because most nodes have the same problem. */
-  public Optional<Reason> common() {
+  public Optional<Reason> widespreadProblem() {
     return healer.episodes().stream()
         .map(this::of)
         .filter(reason -> reason.is(RuleCode.RULE_SHARED_TROUBLE))
@@ -92,7 +94,7 @@ public final class RuleReasons {
    * problem share one reason.
    */
   public List<Reason> summary() {
-    List<Reason> all = new ArrayList<>(common().stream().toList());
+    List<Reason> all = new ArrayList<>(widespreadProblem().stream().toList());
     for (Episode episode : healer.episodes()) {
       Reason reason = of(episode);
       boolean hasNotified =
@@ -104,7 +106,7 @@ public final class RuleReasons {
         all.add(reason);
       }
     }
-    healer.episodes().forEach(episode -> often(episode).ifPresent(all::add));
+    healer.episodes().forEach(episode -> frequentRepairs(episode).ifPresent(all::add));
     return all;
   }
 
@@ -112,11 +114,11 @@ public final class RuleReasons {
     return episode.task().flatMap(node.ledger()::task);
   }
 
-  private Optional<Reason> here(Episode episode) {
+  private Optional<Reason> localWaitReason(Episode episode) {
     return episode.task().flatMap(node::waitingFor);
   }
 
-  private Reason calm(Episode episode) {
+  private Reason idleReason(Episode episode) {
     long pause = episode.state().notBefore() - state.run();
     if (pause > 0) {
       return RuleCode.RULE_FLAPS.reason().withSpan("in", pause);
@@ -134,16 +136,17 @@ public final class RuleReasons {
   }
 
   /**
-   * Explains why a rule is waiting. {@code here} is why this node does not start the rule's task.
+   * Explains why a rule is waiting. {@code localReason} is why this node does not start the rule's
+   * task.
    */
-  private Reason waits(Episode episode, Reason here) {
-    if (here.is(WaitCode.WAIT_APPROVAL)) {
+  private Reason waitReason(Episode episode, Reason localReason) {
+    if (localReason.is(WaitCode.WAIT_APPROVAL)) {
       return RuleCode.RULE_ASKS.reason();
-    } else if (here.is(WaitCode.WAIT_OTHERS_UNWELL)) {
-      return new Reason(RuleCode.RULE_SHARED_TROUBLE, here.fields());
+    } else if (localReason.is(WaitCode.WAIT_OTHERS_UNWELL)) {
+      return new Reason(RuleCode.RULE_SHARED_TROUBLE, localReason.fields());
     }
-    Optional<Healer.Held> longest = longest(episode, here);
-    Reason why = longest.map(Healer.Held::reason).orElse(here);
+    Optional<Healer.Held> longest = longestDelay(episode, localReason);
+    Reason why = longest.map(Healer.Held::reason).orElse(localReason);
     Optional<ActionName> instead =
         longest.flatMap(held -> healer.instead(episode, held, true, state.run()));
     if (instead.isPresent()) {
@@ -158,7 +161,7 @@ public final class RuleReasons {
   }
 
   /** Returns the pause or limit that delays the action longest, if it waits for one of them now. */
-  private Optional<Healer.Held> longest(Episode episode, Reason here) {
+  private Optional<Healer.Held> longestDelay(Episode episode, Reason localReason) {
     List<Healer.Held> timed =
         Stream.of(
                 healer.early(episode, state.run()),
@@ -167,22 +170,22 @@ public final class RuleReasons {
             .flatMap(Optional::stream)
             .filter(held -> held.untilRun() < Long.MAX_VALUE)
             .toList();
-    return timed.stream().map(Healer.Held::reason).anyMatch(here::equals)
+    return timed.stream().map(Healer.Held::reason).anyMatch(localReason::equals)
         ? timed.stream().max(Comparator.comparingLong(Healer.Held::untilRun))
         : Optional.empty();
   }
 
   /** Returns a reason if the rule repaired its problem many times in the last week. */
-  public Optional<Reason> often(Episode episode) {
+  public Optional<Reason> frequentRepairs(Episode episode) {
     int cures = healer.cures(episode, state.run());
     Reason often = RuleCode.RULE_REPAIRS_OFTEN.reason().with("times", cures);
-    return cures < CURES_MANY
+    return cures < FREQUENT_REPAIRS_MIN
         ? Optional.empty()
         : Optional.of(often.with("trouble", episode.rule().trouble().text()));
   }
 
   /** Returns how often each action of the rule helped in the last week. */
-  public List<Reason> tried(Episode episode) {
+  public List<Reason> actionOutcomes(Episode episode) {
     List<Reason> tried = new ArrayList<>();
     actionRuns().stream()
         .filter(past -> past.rule().equals(episode.rule().name()))
@@ -190,17 +193,20 @@ public final class RuleReasons {
             Collectors.groupingBy(past -> past.action().text(), TreeMap::new, Collectors.toList()))
         .forEach(
             (action, actionRuns) ->
-                tried.add(last(helped(action, cured(actionRuns), actionRuns.size()), actionRuns)));
+                tried.add(
+                    withLastRepairAge(
+                        successRate(action, countSuccesses(actionRuns), actionRuns.size()),
+                        actionRuns)));
     return tried;
   }
 
   /** Counts all repairs of the last week. */
-  public Reason week() {
+  public Reason weeklySummary() {
     List<ActionRun> actionRuns = actionRuns();
     Reason week = RuleCode.WEEK_WITH_REPAIRS.reason().with("tried", actionRuns.size());
     return actionRuns.isEmpty()
         ? RuleCode.WEEK_WITHOUT_REPAIRS.reason()
-        : last(week.with("helped", cured(actionRuns)), actionRuns);
+        : withLastRepairAge(week.with("helped", countSuccesses(actionRuns)), actionRuns);
   }
 
   /** Returns the repairs of the last week whose outcome is known. */
@@ -218,23 +224,23 @@ public final class RuleReasons {
     return actionRuns;
   }
 
-  private static long cured(List<ActionRun> actionRuns) {
+  private static long countSuccesses(List<ActionRun> actionRuns) {
     return actionRuns.stream().filter(ActionRun::cured).count();
   }
 
-  static Reason helped(String action, long helped, long tried) {
+  static Reason successRate(String action, long helped, long tried) {
     RuleCode code =
         tried == 1 && helped == 1 ? RuleCode.ACTION_HELPED_ONCE : RuleCode.ACTION_HELPED;
     return code.reason().with("action", action).with("helped", helped).with("tried", tried);
   }
 
-  private Reason last(Reason reason, List<ActionRun> actionRuns) {
+  private Reason withLastRepairAge(Reason reason, List<ActionRun> actionRuns) {
     long ago = state.run() - actionRuns.get(actionRuns.size() - 1).run();
-    return last(reason, state.wallMillis() - ago, nowMillis);
+    return withLastRepairAge(reason, state.wallMillis() - ago, nowMillis);
   }
 
   /** Adds how long ago the last repair was, unless the clock was not set then. */
-  static Reason last(Reason reason, long wallMillis, long nowMillis) {
+  static Reason withLastRepairAge(Reason reason, long wallMillis, long nowMillis) {
     return WallTime.isPossible(wallMillis)
         ? reason.withSpan("ago", nowMillis - wallMillis)
         : reason;

@@ -23,15 +23,15 @@ import java.util.regex.Pattern;
  */
 final class ActionDocuments {
   /** Text that needs no quotes in a shell. */
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
+  private static final Pattern SHELL_SAFE = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
 
   private final SwarmNode node;
-  private final KnownActions own;
+  private final KnownActions ownActions;
   private final OrderCommands commands;
 
-  ActionDocuments(SwarmNode node, KnownActions own, OrderCommands commands) {
+  ActionDocuments(SwarmNode node, KnownActions ownActions, OrderCommands commands) {
     this.node = node;
-    this.own = own;
+    this.ownActions = ownActions;
     this.commands = commands;
   }
 
@@ -50,13 +50,14 @@ final class ActionDocuments {
           name + " has not reported its actions: it was never reachable, or runs an older version",
           "type on " + name + ": echofield task actions");
     }
-    ActionCatalog catalog = self ? own.catalog() : ActionProfiles.catalog(profile.orElseThrow());
+    ActionCatalog catalog =
+        self ? ownActions.catalog() : ActionProfiles.catalog(profile.orElseThrow());
     List<ActionList.ActionRow> actions =
         catalog.actions().stream()
             .filter(action -> !action.ownRulesOnly())
             .map(action -> row(action, catalog.isOrder(action.name()), self ? "" : " --on " + name))
             .toList();
-    boolean complete = self ? own.complete() : !profile.orElseThrow().partial();
+    boolean complete = self ? ownActions.complete() : !profile.orElseThrow().partial();
     return new ActionList(
         name,
         profile.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty),
@@ -64,23 +65,23 @@ final class ActionDocuments {
         actions);
   }
 
-  private ActionList.ActionRow row(Action action, boolean order, String on) {
+  private ActionList.ActionRow row(Action action, boolean order, String targetOption) {
     List<ActionList.ParameterRow> parameters = new ArrayList<>();
-    StringBuilder example = new StringBuilder("echofield task add " + action.name() + on);
+    StringBuilder example = new StringBuilder("echofield task add " + action.name() + targetOption);
     for (Parameter parameter : action.variable()) {
-      Optional<String> usual = parameter.defaultValue();
+      Optional<String> defaultValue = parameter.defaultValue();
       parameters.add(
           new ActionList.ParameterRow(
               parameter.name(),
               parameter.kind().allowed(),
-              usual.isEmpty(),
-              usual,
+              defaultValue.isEmpty(),
+              defaultValue,
               ActionHelp.of(parameter)));
       example.append(" --param ").append(parameter.name()).append('=').append(sample(parameter));
     }
     String help = ActionHelp.of(action);
-    Optional<String> special = on.isEmpty() ? Optional.empty() : commands.example(action);
-    String command = special.map(line -> line + on).orElseGet(example::toString);
+    Optional<String> special = targetOption.isEmpty() ? Optional.empty() : commands.example(action);
+    String command = special.map(line -> line + targetOption).orElseGet(example::toString);
     return new ActionList.ActionRow(
         action.name().text(), help, action.risk().needsOperator(), order, parameters, command);
   }
@@ -90,7 +91,7 @@ final class ActionDocuments {
     return parameter
         .defaultValue()
         .or(() -> Optional.of(parameter.kind().sample()))
-        .filter(value -> PLAIN.matcher(value).matches())
+        .filter(value -> SHELL_SAFE.matcher(value).matches())
         .orElse("VALUE");
   }
 }

@@ -27,7 +27,8 @@ public final class EntryDocuments {
   TaskHistory history(TaskKey key, List<StoredEntry> page, int limit, boolean isArchived) {
     TaskSentences sentences = new TaskSentences(names);
     List<EntryRow> entries = new ArrayList<>();
-    page.forEach(stored -> entries.add(entry(stored, Optional.of(sentences.next(stored.entry())))));
+    page.forEach(
+        stored -> entries.add(entry(stored, Optional.of(sentences.describe(stored.entry())))));
     Optional<Long> next =
         page.size() < limit ? Optional.empty() : Optional.of(page.get(limit - 1).arrival());
     return new TaskHistory(key.toString(), entries, next, Documents.unlessFalse(isArchived));
@@ -41,20 +42,20 @@ public final class EntryDocuments {
   private EntryRow entry(StoredEntry stored, Optional<String> sentence) {
     Entry entry = stored.entry();
     String id = entry.id().toString().substring(0, 16);
-    return new EntryRow(remark(entry), entry.seq(), id, proven(stored), sentence);
+    return new EntryRow(remark(entry), entry.seq(), id, isVerified(stored), sentence);
   }
 
   Remark remark(Entry entry) {
-    Said said = entry.body().accept(new Wording());
+    Description description = entry.body().accept(new Describer());
     return new Remark(
         Documents.time(entry.hlc().wallMillis()),
-        names.field(entry.author()),
-        said.kind(),
-        said.text(),
-        Optional.of(said.plain()).filter(plain -> !plain.equals(said.text())));
+        names.forJson(entry.author()),
+        description.kind(),
+        description.text(),
+        Optional.of(description.plain()).filter(plain -> !plain.equals(description.text())));
   }
 
-  private boolean proven(StoredEntry stored) {
+  private boolean isVerified(StoredEntry stored) {
     Entry entry = stored.entry();
     return entry.body().isSkind()
         ? node.ledger().proven(stored)
@@ -65,67 +66,67 @@ public final class EntryDocuments {
    * The description of an entry. {@code plain} is the human-readable text, without protocol
    * numbers.
    */
-  private record Said(String kind, String text, String plain) {
-    Said(String kind, String text) {
+  private record Description(String kind, String text, String plain) {
+    Description(String kind, String text) {
       this(kind, text, text);
     }
   }
 
-  private final class Wording implements Body.Visitor<Said> {
+  private final class Describer implements Body.Visitor<Description> {
     @Override
-    public Said create(Body.Create create) {
-      return new Said(
-          "create", create.action() + " on " + create.target().map(names::field).orElse("any"));
+    public Description create(Body.Create create) {
+      return new Description(
+          "create", create.action() + " on " + create.target().map(names::forJson).orElse("any"));
     }
 
     @Override
-    public Said edit(Body.Edit edit) {
-      return new Said("edit", "version " + edit.spec().version());
+    public Description edit(Body.Edit edit) {
+      return new Description("edit", "version " + edit.spec().version());
     }
 
     @Override
-    public Said life(Body.Life life) {
-      String place = "gen " + life.gen() + " term " + life.term();
+    public Description life(Body.Life life) {
+      String attempt = "gen " + life.gen() + " term " + life.term();
       String kind = life.phase().name().toLowerCase(Locale.ROOT);
-      return new Said(
+      return new Description(
           kind,
-          life.reason().isEmpty() ? place : place + ": " + life.reason(),
+          life.reason().isEmpty() ? attempt : attempt + ": " + life.reason(),
           RepairNote.plain(life.reason()));
     }
 
     @Override
-    public Said cancel(Body.Cancel cancel) {
-      return new Said("cancel", cancel.reason());
+    public Description cancel(Body.Cancel cancel) {
+      return new Description("cancel", cancel.reason());
     }
 
     @Override
-    public Said reopen(Body.Reopen reopen) {
-      return new Said("reopen", "gen " + reopen.gen(), "");
+    public Description reopen(Body.Reopen reopen) {
+      return new Description("reopen", "gen " + reopen.gen(), "");
     }
 
     @Override
-    public Said approve(Body.Approve approve) {
-      return new Said("approve", "gen " + approve.gen(), "");
+    public Description approve(Body.Approve approve) {
+      return new Description("approve", "gen " + approve.gen(), "");
     }
 
     @Override
-    public Said note(Body.Note note) {
-      return new Said("note", note.text(), TaskSentences.plain(note.text(), names));
+    public Description note(Body.Note note) {
+      return new Description("note", note.text(), TaskSentences.formatNote(note.text(), names));
     }
 
     @Override
-    public Said result(Body.Result result) {
-      return new Said("result", result.text());
+    public Description result(Body.Result result) {
+      return new Description("result", result.text());
     }
 
     @Override
-    public Said epochStart(Body.EpochStart epochStart) {
-      return new Said("epoch-start", epochStart.cause().name().toLowerCase(Locale.ROOT));
+    public Description epochStart(Body.EpochStart epochStart) {
+      return new Description("epoch-start", epochStart.cause().name().toLowerCase(Locale.ROOT));
     }
 
     @Override
-    public Said roster(Body.RosterItem roster) {
-      return new Said("roster", "version " + roster.version());
+    public Description roster(Body.RosterItem roster) {
+      return new Description("roster", "version " + roster.version());
     }
   }
 }

@@ -37,7 +37,7 @@ final class NamedTasks {
   }
 
   /** A reference to a task. {@code archived} holds its entries if it is in the archive. */
-  private record Found(String id, Optional<List<StoredEntry>> archived) {
+  private record TaskRef(String id, Optional<List<StoredEntry>> archived) {
     TaskView task(SwarmNode node) {
       return archived.flatMap(node.ledger()::taskOf).orElseGet(() -> new Lookup(node).task(id));
     }
@@ -46,23 +46,23 @@ final class NamedTasks {
   TaskShow show(Arguments arguments) {
     return read(
         arguments,
-        found ->
-            group(found)
+        ref ->
+            group(ref)
                 .map(Group::show)
                 .orElseGet(
-                    () ->
-                        ask(found, (docs, task) -> docs.show(task, found.archived().isPresent()))));
+                    () -> query(ref, (docs, task) -> docs.show(task, ref.archived().isPresent()))));
   }
 
-  Record why(Arguments arguments) {
+  Record explain(Arguments arguments) {
     return read(
         arguments,
-        found ->
-            group(found)
-                .<Record>map(Group::why)
+        ref ->
+            group(ref)
+                .<Record>map(Group::explain)
                 .orElseGet(
                     () ->
-                        ask(found, (docs, task) -> docs.why(task, found.archived().isPresent()))));
+                        query(
+                            ref, (docs, task) -> docs.explain(task, ref.archived().isPresent()))));
   }
 
   TaskHistory history(Arguments arguments) {
@@ -70,93 +70,92 @@ final class NamedTasks {
     int limit = TaskListing.limit(arguments);
     return read(
         arguments,
-        found ->
-            ask(
-                found,
-                (docs, task) -> docs.history(task.id().key(), found.archived(), after, limit)));
+        ref ->
+            query(
+                ref, (docs, task) -> docs.history(task.id().key(), ref.archived(), after, limit)));
   }
 
   TaskChanged cancel(Arguments arguments) {
     String reason = arguments.optionalText("reason").orElse("");
-    Found found = changeable(arguments);
-    return group(found)
+    TaskRef ref = findModifiable(arguments);
+    return group(ref)
         .map(group -> group.cancel(reason))
         .orElseGet(
             () -> {
-              TaskChanged unused = run(found, task -> new Command.CancelTask(task, reason));
-              return ask(found, TaskDocuments::cancelled);
+              TaskChanged unused = run(ref, task -> new Command.CancelTask(task, reason));
+              return query(ref, TaskDocuments::cancelResult);
             });
   }
 
   /**
-   * Applies {@code ofGroup} if the ID names a group, otherwise runs {@code command} on the single
-   * task.
+   * Applies {@code groupOperation} if the ID names a group, otherwise runs {@code command} on the
+   * single task.
    */
   TaskChanged change(
       Arguments arguments,
-      Function<Group, TaskChanged> ofGroup,
+      Function<Group, TaskChanged> groupOperation,
       Function<TaskKey, Command> command) {
-    Found found = changeable(arguments);
-    return group(found).map(ofGroup).orElseGet(() -> run(found, command));
+    TaskRef ref = findModifiable(arguments);
+    return group(ref).map(groupOperation).orElseGet(() -> run(ref, command));
   }
 
   /** Returns the group that a new task is to wait for; empty if the ID is that of a single task. */
   Optional<Group> predecessor(String id) {
-    Found found = find(id);
-    if (found.archived().isPresent()) {
+    TaskRef ref = find(id);
+    if (ref.archived().isPresent()) {
       throw new CallRefusal(
           Exit.FAILED,
           "task " + id + " is archived, so no task can wait for it",
           "omit --after; for its result: echofield task show " + id);
     }
-    return group(found);
+    return group(ref);
   }
 
-  private Found find(String id) {
-    return new Found(id, sources.archive().find(id));
+  private TaskRef find(String id) {
+    return new TaskRef(id, sources.archive().find(id));
   }
 
-  private Optional<Group> group(Found found) {
-    TaskView head = client.ask(found::task);
-    return found.archived().isPresent()
+  private Optional<Group> group(TaskRef ref) {
+    TaskView head = client.query(ref::task);
+    return ref.archived().isPresent()
         ? sources.groups().find(head, sources.archive())
         : sources.groups().find(head);
   }
 
-  private <T> T read(Arguments arguments, Function<Found, T> answer) {
-    Found found = find(arguments.text("id"));
+  private <T> T read(Arguments arguments, Function<TaskRef, T> answer) {
+    TaskRef ref = find(arguments.text("id"));
     try {
-      return answer.apply(found);
+      return answer.apply(ref);
     } catch (CallRefusal e) {
       // Retry, because the task may have been archived since the first lookup.
-      Found moved = found.archived().isPresent() ? found : find(found.id());
-      if (moved.equals(found)) {
+      TaskRef moved = ref.archived().isPresent() ? ref : find(ref.id());
+      if (moved.equals(ref)) {
         throw e;
       }
       return answer.apply(moved);
     }
   }
 
-  private Found changeable(Arguments arguments) {
-    Found found = find(arguments.text("id"));
-    if (found.archived().isPresent()) {
-      String id = client.ask(found::task).id().key().brief();
+  private TaskRef findModifiable(Arguments arguments) {
+    TaskRef ref = find(arguments.text("id"));
+    if (ref.archived().isPresent()) {
+      String id = client.query(ref::task).id().key().brief();
       throw new CallRefusal(
           Exit.FAILED,
           "task " + id + " is archived and cannot be changed",
           "to run it again, add it again; see: echofield task show " + id);
     }
-    return found;
+    return ref;
   }
 
-  private TaskChanged run(Found found, Function<TaskKey, Command> command) {
-    TaskId id = client.ask(found::task).id();
+  private TaskChanged run(TaskRef ref, Function<TaskKey, Command> command) {
+    TaskId id = client.query(ref::task).id();
     client.command(command.apply(id.key()), "task").orRefuse();
     return new TaskChanged(
         id.toString(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  private <T> T ask(Found found, BiFunction<TaskDocuments, TaskView, T> document) {
-    return client.ask(node -> document.apply(documents.apply(node), found.task(node)));
+  private <T> T query(TaskRef ref, BiFunction<TaskDocuments, TaskView, T> document) {
+    return client.query(node -> document.apply(documents.apply(node), ref.task(node)));
   }
 }

@@ -55,7 +55,7 @@ final class RepairTimeline {
   }
 
   /** Returns a message that explains why the rule fired. */
-  String fired() {
+  String describeTrigger() {
     Reason fired = RuleCode.RULE_FIRED.reason().with("node", node.nameOf(task.creator()));
     return MessageCatalog.of(fired.with("when", note.condition()).with("seen", note.seen()));
   }
@@ -69,13 +69,13 @@ final class RepairTimeline {
   }
 
   /** The details of one attempt, collected from its entries. */
-  private static final class Said {
+  private static final class AttemptDetails {
     final String time;
     Optional<String> action = Optional.empty();
     Optional<String> failure = Optional.empty();
     Optional<String> result = Optional.empty();
 
-    Said(StoredEntry first) {
+    AttemptDetails(StoredEntry first) {
       time = Documents.time(first.entry().hlc().wallMillis());
     }
 
@@ -88,30 +88,35 @@ final class RepairTimeline {
 
   /** Returns the attempts in the order in which they began. */
   private List<TaskWhy.Attempt> attempts(Reason reason) {
-    SortedMap<Long, Said> all = new TreeMap<>();
+    SortedMap<Long, AttemptDetails> all = new TreeMap<>();
     for (StoredEntry stored : node.ledger().reader().history(task.id().key(), 0, ENTRIES_MAX)) {
       if (stored.entry().body() instanceof Body.Life life) {
-        Said said = all.computeIfAbsent(order(life.gen(), life.term()), any -> new Said(stored));
+        AttemptDetails details =
+            all.computeIfAbsent(
+                attemptKey(life.gen(), life.term()), any -> new AttemptDetails(stored));
         String text = life.phase() == Phase.FAILED ? life.reason() : "";
-        said.failure = said.read(note.outcome(text)).or(() -> said.failure);
+        details.failure = details.read(note.outcome(text)).or(() -> details.failure);
       } else if (stored.entry().body() instanceof Body.Result result) {
-        Said said =
-            all.computeIfAbsent(order(result.gen(), result.term()), any -> new Said(stored));
-        said.result = said.read(note.outcome(result.text())).or(() -> said.result);
+        AttemptDetails details =
+            all.computeIfAbsent(
+                attemptKey(result.gen(), result.term()), any -> new AttemptDetails(stored));
+        details.result = details.read(note.outcome(result.text())).or(() -> details.result);
       }
     }
     List<TaskWhy.Attempt> attempts = new ArrayList<>();
     String action = "";
-    for (Map.Entry<Long, Said> each : all.entrySet()) {
-      Said said = each.getValue();
-      action = said.action.orElse(next(action));
-      String usual = outcome(each.getKey() == order(task.gen(), task.term()), reason);
-      attempts.add(new TaskWhy.Attempt(action, said.failure.orElse(usual), said.result, said.time));
+    for (Map.Entry<Long, AttemptDetails> each : all.entrySet()) {
+      AttemptDetails details = each.getValue();
+      action = details.action.orElse(guessAction(action));
+      String defaultOutcome = outcome(each.getKey() == attemptKey(task.gen(), task.term()), reason);
+      attempts.add(
+          new TaskWhy.Attempt(
+              action, details.failure.orElse(defaultOutcome), details.result, details.time));
     }
     return attempts;
   }
 
-  private static long order(int gen, int term) {
+  private static long attemptKey(int gen, int term) {
     return ((long) gen << 32) + term;
   }
 
@@ -119,8 +124,8 @@ final class RepairTimeline {
    * Returns the action of an attempt whose entries do not name it yet: most likely the rule's next
    * step.
    */
-  private String next(String before) {
-    int step = Math.min(note.steps().indexOf(before) + 1, note.steps().size() - 1);
+  private String guessAction(String previousAction) {
+    int step = Math.min(note.steps().indexOf(previousAction) + 1, note.steps().size() - 1);
     return episode.map(Episode::action).map(ActionName::text).orElse(note.steps().get(step));
   }
 

@@ -42,10 +42,10 @@ enum StoredFailure implements Reason.Code {
   FAILED_OTHERWISE;
 
   /** Classifies a stored failure text, with more specific codes for commands and upgrades. */
-  static Reason read(ActionName action, String stored, boolean isOver) {
-    Reason kind = read(stored, isOver);
+  static Reason classify(ActionName action, String storedText, boolean isExpired) {
+    Reason kind = classify(storedText, isExpired);
     if (action.equals(RemoteCommands.ACTION)) {
-      if (FailureText.read(stored)
+      if (FailureText.read(storedText)
           .is(FailureText.Kind.PARAMETER_UNDECLARED, CommandInput.PARAMETER)) {
         return FAILED_NO_INPUT.reason();
       } else if (kind.is(FAILED_UNSUPPORTED)) {
@@ -59,22 +59,22 @@ enum StoredFailure implements Reason.Code {
   }
 
   /**
-   * Classifies a stored failure text. {@code isOver} is true if the task's latest start time has
+   * Classifies a stored failure text. {@code isExpired} is true if the task's latest start time has
    * passed.
    */
-  static Reason read(String stored, boolean isOver) {
-    FailureText text = FailureText.read(stored);
-    StoredFailure code = code(text.kind(), stored);
-    if (code != FAILED_OTHERWISE && !text.subject().isEmpty()) {
-      return code.reason().with("parameter", text.subject());
+  static Reason classify(String storedText, boolean isExpired) {
+    FailureText pattern = FailureText.read(storedText);
+    StoredFailure code = code(pattern.kind(), storedText);
+    if (code != FAILED_OTHERWISE && !pattern.subject().isEmpty()) {
+      return code.reason().with("parameter", pattern.subject());
     }
-    return (isOver ? FAILED_TOO_LATE : code).reason();
+    return (isExpired ? FAILED_TOO_LATE : code).reason();
   }
 
-  private static StoredFailure code(FailureText.Kind kind, String stored) {
-    if (ScriptEnd.isKilled(stored)) {
+  private static StoredFailure code(FailureText.Kind kind, String storedText) {
+    if (ScriptEnd.isKilled(storedText)) {
       return FAILED_SCRIPT_LATE;
-    } else if (ScriptEnd.isEnded(stored)) {
+    } else if (ScriptEnd.isEnded(storedText)) {
       return FAILED_SCRIPT;
     }
     return switch (kind) {

@@ -28,5 +28,5 @@ public interface TaskArchive {
    * Returns at most {@code limit} tasks, the newest first. {@code after} is the cursor from the
    * previous page.
    */
-  ListPage<TaskView> page(Predicate<TaskView> wanted, Optional<String> after, int limit);
+  ListPage<TaskView> page(Predicate<TaskView> filter, Optional<String> after, int limit);
 }

@@ -44,7 +44,7 @@ public final class TaskCalls {
   private final AlertIndex alertIndex;
   private final TaskSources sources;
   private final TaskRequests requests;
-  private final NamedTasks named;
+  private final NamedTasks namedTasks;
 
   /** Creates the handlers. {@code actions} are the actions that this node can run. */
   public TaskCalls(
@@ -59,7 +59,7 @@ public final class TaskCalls {
     this.actions = actions;
     this.sources = sources;
     this.requests = new TaskRequests(client);
-    this.named = new NamedTasks(client, sources, this::documentsOf);
+    this.namedTasks = new NamedTasks(client, sources, this::documentsOf);
   }
 
   /** Returns the calls about tasks. */
@@ -73,22 +73,25 @@ public final class TaskCalls {
             a -> addOrCheck(a, sources.groups()::check, one -> run(one, Command.CheckTask::new))),
         Call.ofRecord(TaskSignatures.ACTIONS, this::actions),
         Call.ofRecord(TaskSignatures.LIST, listing::list),
-        Call.ofRecord(TaskSignatures.SHOW, named::show),
-        Call.ofRecord(TaskSignatures.HISTORY, named::history),
-        Call.ofRecord(TaskSignatures.WHY, named::why),
-        change(TaskSignatures.CANCEL, named::cancel),
-        change(TaskSignatures.RETRY, a -> named.change(a, Group::retry, Command.RetryTask::new)),
-        change(TaskSignatures.REOPEN, a -> named.change(a, Group::reopen, Command.ReopenTask::new)),
-        change(
+        Call.ofRecord(TaskSignatures.SHOW, namedTasks::show),
+        Call.ofRecord(TaskSignatures.HISTORY, namedTasks::history),
+        Call.ofRecord(TaskSignatures.WHY, namedTasks::explain),
+        mutatingCall(TaskSignatures.CANCEL, namedTasks::cancel),
+        mutatingCall(
+            TaskSignatures.RETRY, a -> namedTasks.change(a, Group::retry, Command.RetryTask::new)),
+        mutatingCall(
+            TaskSignatures.REOPEN,
+            a -> namedTasks.change(a, Group::reopen, Command.ReopenTask::new)),
+        mutatingCall(
             TaskSignatures.APPROVE,
-            a -> named.change(a, Group::approve, Command.ApproveTask::new)));
+            a -> namedTasks.change(a, Group::approve, Command.ApproveTask::new)));
   }
 
   /** The task that a dry run would change. */
   private record Affected(String id, ReportedStatus status) {}
 
   /** Returns a call that changes one task. Its dry run finds that task. */
-  private static Call change(CallSignature signature, Call.RecordHandler answer) {
+  private static Call mutatingCall(CallSignature signature, Call.RecordHandler answer) {
     return Call.ofRecord(signature, answer)
         .withDryRun(
             (calls, arguments) -> {
@@ -96,7 +99,7 @@ public final class TaskCalls {
               TaskRow task = JsonRecords.read(TaskShow.class, shown.document()).row();
               return shown.isError()
                   ? shown
-                  : signature.would().with(new Affected(task.id(), task.status())).ok();
+                  : signature.dryRunAnswer().with(new Affected(task.id(), task.status())).ok();
             });
   }
 
@@ -111,7 +114,7 @@ public final class TaskCalls {
           "this node was removed from the swarm, so no machine runs its new tasks",
           "join again with a new invitation: echofield join CODE");
     }
-    Optional<Group> earlier = arguments.optionalText("after").flatMap(named::predecessor);
+    Optional<Group> earlier = arguments.optionalText("after").flatMap(namedTasks::predecessor);
     if (MachineChoice.of(arguments).isSeveral()) {
       return group.apply(arguments);
     } else if (arguments.optionalText("batch").isPresent()) {
@@ -134,7 +137,7 @@ public final class TaskCalls {
     if (name.isEmpty() || !sources.isAwaited(name.get())) {
       return arguments;
     }
-    Map<String, String> labels = arguments.texts("labels");
+    Map<String, String> labels = arguments.stringMap("labels");
     labels.put(NodeSettings.NODE_LABEL, name.get());
     Map<String, Object> waiting = new TreeMap<>(arguments.values());
     waiting.remove("on");
@@ -143,7 +146,7 @@ public final class TaskCalls {
   }
 
   private TaskAdded add(Arguments arguments) {
-    return requests.answer(arguments, () -> run(arguments, task -> task));
+    return requests.addOnce(arguments, () -> run(arguments, task -> task));
   }
 
   /**
@@ -151,19 +154,19 @@ public final class TaskCalls {
    * only with the argument {@code check}, because released clients add such tasks.
    */
   private TaskAdded run(Arguments arguments, Function<Command.AddTask, Command> command) {
-    Command.AddTask add = client.ask(node -> addTask(arguments, node));
-    TaskCheck.Found found =
+    Command.AddTask add = client.query(node -> addTask(arguments, node));
+    TaskCheck.Result checkResult =
         arguments.flag("unchecked")
-            ? TaskCheck.Found.GOOD
-            : client.ask(node -> new TaskCheck(node, actions).check(add));
-    if (found.bad() && (found.exit() == Exit.USAGE || arguments.flag("check"))) {
-      throw new CallRefusal(found.exit(), found.fault(), found.next());
+            ? TaskCheck.Result.OK
+            : client.query(node -> new TaskCheck(node, actions).check(add));
+    if (checkResult.isError() && (checkResult.exit() == Exit.USAGE || arguments.flag("check"))) {
+      throw new CallRefusal(checkResult.exit(), checkResult.error(), checkResult.nextStep());
     }
     Optional<TaskId> id = client.execute(command.apply(add));
     boolean isRefused =
-        client.ask(
+        client.query(
             node -> node.roster().open() && !add.target().orElse(node.self()).equals(node.self()));
-    String checkMessage = found.bad() ? found.fault() : found.notice();
+    String checkMessage = checkResult.isError() ? checkResult.error() : checkResult.notice();
     String notice = isRefused ? REFUSED_IN_OPEN_SWARM : checkMessage;
     return new TaskAdded(id.map(TaskId::toString), Documents.unlessEmpty(notice), Optional.empty());
   }
@@ -172,26 +175,26 @@ public final class TaskCalls {
    * Builds the task that the arguments describe, but targeted at this node. Must be called on the
    * driver thread.
    */
-  public Command.AddTask forSelf(Arguments arguments, SwarmNode node) {
+  public Command.AddTask localTask(Arguments arguments, SwarmNode node) {
     Map<String, Object> own = new TreeMap<>(arguments.values());
     own.keySet().removeAll(List.of("on", "any", "labels"));
     return addTask(new Arguments(own), node);
   }
 
   /** Returns whether a node can run a task, as far as is known. Confined to the driver thread. */
-  public TaskCheck.Found check(Command.AddTask task, Author target, SwarmNode node) {
+  public TaskCheck.Result check(Command.AddTask task, Author target, SwarmNode node) {
     return new TaskCheck(node, actions)
         .check(new Command.AddTask(task.action(), target, task.spec(), task.exclusive()));
   }
 
   private ActionList actions(Arguments arguments) {
-    return client.ask(
+    return client.query(
         node ->
             new ActionDocuments(node, actions, sources.commands())
-                .of(named(arguments.optionalText("node"), node)));
+                .of(resolveNode(arguments.optionalText("node"), node)));
   }
 
-  private Author named(Optional<String> name, SwarmNode node) {
+  private Author resolveNode(Optional<String> name, SwarmNode node) {
     return name.map(typed -> new Lookup(node).node(typed, info.node())).orElse(node.self());
   }
 
@@ -206,13 +209,13 @@ public final class TaskCalls {
               + "\"");
     }
     List<String> labels = new ArrayList<>();
-    arguments.texts("labels").forEach((name, value) -> labels.add(name + "=" + value));
+    arguments.stringMap("labels").forEach((name, value) -> labels.add(name + "=" + value));
     boolean any = arguments.flag("any") || !labels.isEmpty();
     Optional<String> on = arguments.optionalText("on");
     if (any && on.isPresent()) {
       throw new IllegalArgumentException("a task is either for one node or for any node");
     }
-    Optional<Author> target = any ? Optional.empty() : Optional.of(named(on, node));
+    Optional<Author> target = any ? Optional.empty() : Optional.of(resolveNode(on, node));
     return new Command.AddTask(
         new ActionName(text),
         target,
@@ -238,7 +241,7 @@ public final class TaskCalls {
         (int) arguments.number("priority", Spec.PRIORITY_DEFAULT, 0, 9),
         expires == 0 ? 0 : secondsSince2020 + expires,
         (int) arguments.number("attempts", 1, 1, Spec.ATTEMPTS_MAX),
-        arguments.texts("params"));
+        arguments.stringMap("params"));
   }
 
   /** Returns a builder of task documents, valid for one step on the driver thread. */

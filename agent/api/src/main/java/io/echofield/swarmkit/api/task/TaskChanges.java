@@ -33,23 +33,23 @@ public final class TaskChanges {
    * Maximum backlog of entries that is reported. A larger one means that the node is receiving an
    * entire ledger, whose old changes are skipped.
    */
-  static final int BEHIND_MAX = 10_000;
+  static final int BACKLOG_MAX = 10_000;
 
   /** The arrival number of the last entry that was read. */
-  private long arrival;
+  private long lastArrival;
 
-  private boolean current;
+  private boolean caughtUp;
 
   /** The ID of the ledger's first entry, used to detect that the node has joined another swarm. */
-  private Optional<EntryId> first;
+  private Optional<EntryId> firstEntryId;
 
   /** Creates a reader that starts at the current end of the ledger. */
   public TaskChanges(SwarmNode node) {
-    arrival = node.ledger().arrivals();
-    first = first(node);
+    lastArrival = node.ledger().arrivals();
+    firstEntryId = readFirstEntryId(node);
   }
 
-  private static Optional<EntryId> first(SwarmNode node) {
+  private static Optional<EntryId> readFirstEntryId(SwarmNode node) {
     LedgerReader reader = node.ledger().reader();
     // In a closed swarm, use the first roster entry: a floor may prune any other entry.
     return (node.roster().open() ? reader.arrivals(0, 1) : reader.history(TaskKey.ROSTER, 0, 1))
@@ -60,10 +60,10 @@ public final class TaskChanges {
    * Resumes after a restart of the node. If the ledger was replaced, rewinds to its beginning and
    * returns true.
    */
-  public boolean restarted(SwarmNode node) {
-    boolean other = !first(node).equals(first);
-    arrival = other ? 0 : arrival;
-    first = first(node);
+  public boolean onRestart(SwarmNode node) {
+    boolean other = !readFirstEntryId(node).equals(firstEntryId);
+    lastArrival = other ? 0 : lastArrival;
+    firstEntryId = readFirstEntryId(node);
     return other;
   }
 
@@ -71,20 +71,22 @@ public final class TaskChanges {
   public List<Map<String, Object>> next(SwarmNode node) {
     long newest = node.ledger().arrivals();
     // After a store failure, the ledger may also have fewer entries than before.
-    if (newest < arrival || newest - arrival > BEHIND_MAX) {
-      arrival = newest;
+    if (newest < lastArrival || newest - lastArrival > BACKLOG_MAX) {
+      lastArrival = newest;
     }
     List<StoredEntry> entries =
-        newest == arrival ? List.of() : node.ledger().reader().arrivals(arrival, ENTRIES_MAX);
-    arrival = entries.isEmpty() ? newest : entries.get(entries.size() - 1).arrival();
-    current = arrival == newest;
-    first = first.or(() -> first(node));
+        newest == lastArrival
+            ? List.of()
+            : node.ledger().reader().arrivals(lastArrival, ENTRIES_MAX);
+    lastArrival = entries.isEmpty() ? newest : entries.get(entries.size() - 1).arrival();
+    caughtUp = lastArrival == newest;
+    firstEntryId = firstEntryId.or(() -> readFirstEntryId(node));
     return changes(node, entries);
   }
 
   /** Returns whether {@link #next} has reached the newest entry. */
-  public boolean isCurrent() {
-    return current;
+  public boolean isCaughtUp() {
+    return caughtUp;
   }
 
   private static List<Map<String, Object>> changes(SwarmNode node, List<StoredEntry> entries) {
@@ -92,23 +94,24 @@ public final class TaskChanges {
     Map<TaskKey, TaskStatus> last = new LinkedHashMap<>();
     for (StoredEntry stored : entries) {
       Entry entry = stored.entry();
-      Optional<Step> step = step(entry.body());
+      Optional<Transition> transition = transitionOf(entry.body());
       Optional<TaskView> task =
-          step.isEmpty() ? Optional.empty() : entry.key().flatMap(node.ledger()::task);
+          transition.isEmpty() ? Optional.empty() : entry.key().flatMap(node.ledger()::task);
       if (task.filter(TaskChanges::isShown).isPresent() && node.ledger().counts(entry)) {
         TaskKey key = task.get().id().key();
         last.putIfAbsent(key, task.get().status());
-        if (step.get().gen() == task.get().gen()) {
-          last.put(key, step.get().status());
-          Optional<Author> by = Optional.of(entry.author());
-          changes.add(document(node, task.get(), step.get(), by, entry.hlc().wallMillis()));
+        if (transition.get().gen() == task.get().gen()) {
+          last.put(key, transition.get().status());
+          Optional<Author> author = Optional.of(entry.author());
+          changes.add(
+              document(node, task.get(), transition.get(), author, entry.hlc().wallMillis()));
         }
       }
     }
-    for (Map.Entry<TaskKey, TaskStatus> said : last.entrySet()) {
-      TaskView task = node.ledger().task(said.getKey()).orElseThrow();
-      if (task.status() != said.getValue()) {
-        Step now = new Step(task.gen(), task.status(), task.reason());
+    for (Map.Entry<TaskKey, TaskStatus> reported : last.entrySet()) {
+      TaskView task = node.ledger().task(reported.getKey()).orElseThrow();
+      if (task.status() != reported.getValue()) {
+        Transition now = new Transition(task.gen(), task.status(), task.reason());
         changes.add(document(node, task, now, task.holder(), task.updated().wallMillis()));
       }
     }
@@ -120,16 +123,20 @@ public final class TaskChanges {
   }
 
   private static Row document(
-      SwarmNode node, TaskView task, Step step, Optional<Author> by, long wallMillis) {
+      SwarmNode node,
+      TaskView task,
+      Transition transition,
+      Optional<Author> author,
+      long wallMillis) {
     return Documents.of(
         "task.event",
         new TaskEvent(
             task.id().toString(),
             task.body().action().text(),
-            ReportedStatus.of(step.status()),
+            ReportedStatus.of(transition.status()),
             task.target().map(node::nameOf).orElse("any"),
-            by.map(node::nameOf),
-            step.reason(),
+            author.map(node::nameOf),
+            transition.reason(),
             Documents.time(wallMillis)));
   }
 
@@ -144,19 +151,19 @@ public final class TaskChanges {
       String time) {}
 
   /** The status that an entry gives its task if no later entry replaces it. */
-  private record Step(int gen, TaskStatus status, String reason) {}
+  private record Transition(int gen, TaskStatus status, String reason) {}
 
-  private static Optional<Step> step(Body body) {
+  private static Optional<Transition> transitionOf(Body body) {
     if (body instanceof Body.Life life) {
       TaskStatus status = TaskStatus.valueOf(life.phase().name());
-      return Optional.of(new Step(life.gen(), status, life.reason()));
+      return Optional.of(new Transition(life.gen(), status, life.reason()));
     } else if (body instanceof Body.Cancel cancel) {
-      return Optional.of(new Step(cancel.gen(), TaskStatus.CANCELLED, cancel.reason()));
+      return Optional.of(new Transition(cancel.gen(), TaskStatus.CANCELLED, cancel.reason()));
     } else if (body instanceof Body.Reopen reopen) {
-      return Optional.of(new Step(reopen.gen(), TaskStatus.OPEN, ""));
+      return Optional.of(new Transition(reopen.gen(), TaskStatus.OPEN, ""));
     }
     return body instanceof Body.Create
-        ? Optional.of(new Step(0, TaskStatus.OPEN, ""))
+        ? Optional.of(new Transition(0, TaskStatus.OPEN, ""))
         : Optional.empty();
   }
 }

@@ -37,102 +37,107 @@ import java.util.TreeSet;
  * information is not an error: other nodes may run another version. Called on the driver thread.
  */
 public final class TaskCheck {
-  private static final String ALL = "echofield task actions";
-  private static final String ANYWAY = "or add it anyway with --unchecked";
+  private static final String LIST_ACTIONS_COMMAND = "echofield task actions";
+  private static final String UNCHECKED_ADVICE = "or add it anyway with --unchecked";
 
   private final SwarmNode node;
-  private final KnownActions own;
+  private final KnownActions ownActions;
 
-  public TaskCheck(SwarmNode node, KnownActions own) {
+  public TaskCheck(SwarmNode node, KnownActions ownActions) {
     this.node = node;
-    this.own = own;
+    this.ownActions = ownActions;
   }
 
   /**
    * The result of a check.
    *
    * @param exit the exit code; {@link Exit#OK} if there is no error
-   * @param fault why no node could run the task; empty if one may
-   * @param next the suggested next step after an error
+   * @param error why no node could run the task; empty if one may
+   * @param nextStep the suggested next step after an error
    * @param notice a warning that does not prevent adding the task; may be empty
    */
-  public record Found(int exit, String fault, String next, String notice) {
-    static final Found GOOD = notice("");
+  public record Result(int exit, String error, String nextStep, String notice) {
+    static final Result OK = notice("");
 
     /** Returns the result for an invalid task. */
-    static Found wrong(String fault, String next) {
-      return new Found(Exit.USAGE, fault, next, "");
+    static Result invalid(String error, String nextStep) {
+      return new Result(Exit.USAGE, error, nextStep, "");
     }
 
     /** Returns the result for a task that its node would refuse. */
-    static Found denied(String fault, String next) {
-      return new Found(Exit.DENIED, fault, next + "; " + ANYWAY, "");
+    static Result denied(String error, String nextStep) {
+      return new Result(Exit.DENIED, error, nextStep + "; " + UNCHECKED_ADVICE, "");
     }
 
-    static Found notice(String text) {
-      return new Found(Exit.OK, "", "", text);
+    static Result notice(String text) {
+      return new Result(Exit.OK, "", "", text);
     }
 
-    public boolean bad() {
-      return !fault.isEmpty();
+    public boolean isError() {
+      return !error.isEmpty();
     }
   }
 
-  Found check(Command.AddTask task) {
-    return task.target().map(target -> forOne(task, target)).orElseGet(() -> forAny(task));
+  Result check(Command.AddTask task) {
+    return task.target()
+        .map(target -> checkTargeted(task, target))
+        .orElseGet(() -> checkAnyNode(task));
   }
 
-  private Found forOne(Command.AddTask task, Author target) {
-    Found found = asReported(task, target);
-    return !found.equals(Found.GOOD) && isArriving(task, target) ? Found.GOOD : found;
+  private Result checkTargeted(Command.AddTask task, Author target) {
+    Result result = checkAgainstProfile(task, target);
+    return !result.equals(Result.OK) && isActionInTransit(task, target) ? Result.OK : result;
   }
 
-  private boolean isArriving(Command.AddTask task, Author target) {
+  private boolean isActionInTransit(Command.AddTask task, Author target) {
     return task.spec().parameters().isEmpty()
         && isOperator()
         && !offers(target, task.action())
-        && own.arriving().include(node, target, task.action());
+        && ownActions.arriving().include(node, target, task.action());
   }
 
   private boolean offers(Author target, ActionName action) {
     Optional<KnownActions> known =
-        target.equals(node.self()) ? Optional.of(own) : node.profile(target).map(TaskCheck::told);
+        target.equals(node.self())
+            ? Optional.of(ownActions)
+            : node.profile(target).map(TaskCheck::reportedActions);
     return known.flatMap(actions -> actions.catalog().action(action)).isPresent();
   }
 
-  private Found asReported(Command.AddTask task, Author target) {
+  private Result checkAgainstProfile(Command.AddTask task, Author target) {
     String name = node.nameOf(target);
     if (RemoteCommands.is(task.action(), task.spec().parameters())) {
       if (new PeerAbilities(node, target).isFirstRelease()) {
-        return Found.wrong(
+        return Result.invalid(
             name + " has an earlier release, which runs no commands", "upgrade it first");
       } else if (!offers(target, task.action())
           && (target.equals(node.self())
-              ? own.complete()
-              : node.profile(target).filter(told -> !told.partial()).isPresent())) {
-        return Found.wrong(
+              ? ownActions.complete()
+              : node.profile(target).filter(reported -> !reported.partial()).isPresent())) {
+        return Result.invalid(
             name + " does not accept commands",
             "on " + name + ", run sudo echofield config accept scripts");
       } else if (CommandInput.isRequired(task.spec().parameters())
           && !new PeerAbilities(node, target)
               .takes(task.action(), CommandInput.PARAMETER)
               .orElse(true)) {
-        return Found.wrong(name + " has an earlier release without --stdin", "upgrade it first");
+        return Result.invalid(name + " has an earlier release without --stdin", "upgrade it first");
       }
     }
     if (target.equals(node.self())) {
-      return OrderAdvice.ofOwn(task, name, own)
-          .orElseGet(() -> withMode(look(task, name, own, ""), task, target));
+      return OrderAdvice.forThisNode(task, name, ownActions)
+          .orElseGet(() -> withModeNotice(checkAction(task, name, ownActions, ""), task, target));
     } else if (node.roster().open()) {
-      return openSwarm(name + " will refuse it");
+      return deniedInOpenSwarm(name + " will refuse it");
     }
     Optional<NodeProfile> profile = node.profile(target);
     if (profile.isEmpty()) {
-      return Found.notice(name + " has not reported its actions, so this was not checked");
+      return Result.notice(name + " has not reported its actions, so this was not checked");
     }
-    KnownActions known = told(profile.get());
-    return OrderAdvice.of(task, name, known, isAway(target) && isOperator(), profile.get().needs())
-        .orElseGet(() -> withMode(look(task, name, known, " " + name), task, target));
+    KnownActions known = reportedActions(profile.get());
+    return OrderAdvice.forPeer(
+            task, name, known, isAway(target) && isOperator(), profile.get().needs())
+        .orElseGet(() -> withModeNotice(checkAction(task, name, known, " " + name), task, target));
   }
 
   private boolean isAway(Author target) {
@@ -147,47 +152,49 @@ public final class TaskCheck {
     return report.filter(last -> last.pauseEndMillis().isPresent()).isPresent();
   }
 
-  private static Found openSwarm(String fault) {
-    return Found.denied(
-        fault + ": in an open swarm each node runs only its own tasks",
+  private static Result deniedInOpenSwarm(String error) {
+    return Result.denied(
+        error + ": in an open swarm each node runs only its own tasks",
         "close the swarm: echofield swarm create NAME");
   }
 
   /** Adds a notice if a pause or the target's remediation mode affects the task. */
-  private Found withMode(Found found, Command.AddTask task, Author target) {
+  private Result withModeNotice(Result result, Command.AddTask task, Author target) {
     Optional<NodeProfile> profile = node.profile(target);
     Optional<RemedyMode> mode = profile.map(NodeProfile::remediation).flatMap(RemedyMode::ofWord);
-    if (!found.equals(Found.GOOD) || mode.isEmpty()) {
-      return found;
+    if (!result.equals(Result.OK) || mode.isEmpty()) {
+      return result;
     }
     String name = node.nameOf(target);
     boolean isOrder =
-        (target.equals(node.self()) ? own : told(profile.get())).catalog().isOrder(task.action());
-    boolean changes = isOrder || changes(task.action(), profile.get());
+        (target.equals(node.self()) ? ownActions : reportedActions(profile.get()))
+            .catalog()
+            .isOrder(task.action());
+    boolean changes = isOrder || hasSideEffects(task.action(), profile.get());
     if (isPaused(target)) {
-      return Found.notice(name + " is paused: the task waits until the pause ends");
+      return Result.notice(name + " is paused: the task waits until the pause ends");
     } else if (changes && node.roster().paused()) {
-      return Found.notice("the swarm is paused: the task waits until the pause ends");
+      return Result.notice("the swarm is paused: the task waits until the pause ends");
     }
     return switch (mode.get()) {
       case OFF ->
-          Found.notice(
+          Result.notice(
               "remediation is off on " + name + ": the task waits until remediation.mode is set");
       case DRY_RUN ->
           changes && !isOrder
-              ? Found.notice(
+              ? Result.notice(
                   name
                       + " is in dry-run mode: orders run, but this only reports what it would do;"
                       + " set remediation.mode: auto there")
-              : found;
+              : result;
       case APPROVE ->
           changes
-              ? Found.notice(
+              ? Result.notice(
                   name
                       + " runs changes only after approval: the task waits for echofield task"
                       + " approve")
-              : found;
-      case AUTO -> found;
+              : result;
+      case AUTO -> result;
     };
   }
 
@@ -195,71 +202,74 @@ public final class TaskCheck {
    * Returns whether an action changes something. Profiles have no risk class, but most actions have
    * the same on all nodes.
    */
-  private boolean changes(ActionName action, NodeProfile profile) {
-    return own.catalog()
+  private boolean hasSideEffects(ActionName action, NodeProfile profile) {
+    return ownActions
+        .catalog()
         .action(action)
         .map(known -> known.risk() != RiskClass.R0)
         .orElseGet(
             () ->
                 profile.actions().stream()
-                    .anyMatch(told -> told.name().equals(action) && told.operators()));
+                    .anyMatch(reported -> reported.name().equals(action) && reported.operators()));
   }
 
   /**
    * Checks an any-node task. Reports an error only if the actions of all candidates are known and
    * none can run it.
    */
-  private Found forAny(Command.AddTask task) {
+  private Result checkAnyNode(Command.AddTask task) {
     SortedSet<String> names = new TreeSet<>();
-    Optional<Found> fault = Optional.empty();
+    Optional<Result> error = Optional.empty();
     boolean anyFits = false;
     boolean isPartial = false;
-    for (Author author : takers()) {
+    for (Author author : candidates()) {
       boolean self = author.equals(node.self());
       Optional<NodeProfile> profile = node.profile(author);
       if (!self && profile.isEmpty()) {
-        if (has(task, author, NodeProfile.BLANK)) {
-          return Found.GOOD;
+        if (hasLabels(task, author, NodeProfile.BLANK)) {
+          return Result.OK;
         }
         isPartial = true;
-      } else if (fits(task, author, profile.orElse(NodeProfile.BLANK))) {
-        KnownActions known = self ? own : told(profile.orElseThrow());
+      } else if (mayHaveLabels(task, author, profile.orElse(NodeProfile.BLANK))) {
+        KnownActions known = self ? ownActions : reportedActions(profile.orElseThrow());
         String name = node.nameOf(author);
-        Found found = look(task, name, known, self ? "" : " " + name);
-        if (!found.bad() || isArriving(task, author)) {
-          return Found.GOOD;
+        Result result = checkAction(task, name, known, self ? "" : " " + name);
+        if (!result.isError() || isActionInTransit(task, author)) {
+          return Result.OK;
         }
         anyFits = true;
         names.addAll(names(known));
         // Prefer the error from a node that has the action, because it is more specific.
-        boolean better = fault.isEmpty() && known.catalog().action(task.action()).isPresent();
-        fault = better ? Optional.of(found) : fault;
+        boolean better = error.isEmpty() && known.catalog().action(task.action()).isPresent();
+        error = better ? Optional.of(result) : error;
       }
     }
     if (!anyFits) {
-      return forNobody(task);
+      return checkUnmatchedLabels(task);
     } else if (isPartial) {
-      return Found.GOOD;
+      return Result.OK;
     }
-    String who = task.labels().isEmpty() ? "" : " with " + String.join(" and ", task.labels());
-    return fault.orElseGet(() -> unknown("no known node" + who + " has an", task, names, ""));
+    String messagePrefix =
+        task.labels().isEmpty() ? "" : " with " + String.join(" and ", task.labels());
+    return error.orElseGet(
+        () -> unknownAction("no known node" + messagePrefix + " has an", task, names, ""));
   }
 
   /** Handles a task whose labels no possible node is known to have. */
-  private Found forNobody(Command.AddTask task) {
+  private Result checkUnmatchedLabels(Command.AddTask task) {
     Optional<String> refusing =
         node.board().peers().stream()
             .map(Peer::author)
             .filter(peer -> node.roster().open() && !peer.equals(node.self()))
-            .filter(peer -> has(task, peer, node.profile(peer).orElse(NodeProfile.BLANK)))
+            .filter(peer -> hasLabels(task, peer, node.profile(peer).orElse(NodeProfile.BLANK)))
             .map(node::nameOf)
             .findFirst();
     return refusing
-        .map(name -> openSwarm("it is for " + name + ", which will refuse it"))
-        .orElseGet(() -> Found.notice(nobody(task.labels())));
+        .map(name -> deniedInOpenSwarm("it is for " + name + ", which will refuse it"))
+        .orElseGet(() -> Result.notice(noCandidateMessage(task.labels())));
   }
 
-  private static String nobody(List<String> labels) {
+  private static String noCandidateMessage(List<String> labels) {
     return NodeSettings.namedBy(labels)
         .map(name -> name + " has not been reachable yet: the task waits for it")
         .orElse(
@@ -269,26 +279,27 @@ public final class TaskCheck {
   /**
    * Returns the nodes that may run this node's tasks, itself first: in an open swarm only itself.
    */
-  private List<Author> takers() {
-    TreeSet<Author> takers = new TreeSet<>();
+  private List<Author> candidates() {
+    TreeSet<Author> candidates = new TreeSet<>();
     if (!node.roster().open()) {
-      node.roster().members().forEach(member -> takers.add(member.author()));
-      node.board().peers().stream().map(Peer::author).forEach(takers::add);
+      node.roster().members().forEach(member -> candidates.add(member.author()));
+      node.board().peers().stream().map(Peer::author).forEach(candidates::add);
     }
-    takers.remove(node.self());
+    candidates.remove(node.self());
     List<Author> all = new ArrayList<>(List.of(node.self()));
-    all.addAll(takers);
+    all.addAll(candidates);
     return all;
   }
 
-  private boolean fits(Command.AddTask task, Author author, NodeProfile profile) {
+  private boolean mayHaveLabels(Command.AddTask task, Author author, NodeProfile profile) {
     // A truncated profile may have lost its labels, so assume that they match.
-    boolean cut = profile.partial() && profile.labels().isEmpty() && !author.equals(node.self());
-    return cut || has(task, author, profile);
+    boolean isTruncated =
+        profile.partial() && profile.labels().isEmpty() && !author.equals(node.self());
+    return isTruncated || hasLabels(task, author, profile);
   }
 
   /** Returns whether a node is known to have all labels of the task. */
-  private boolean has(Command.AddTask task, Author author, NodeProfile profile) {
+  private boolean hasLabels(Command.AddTask task, Author author, NodeProfile profile) {
     SortedMap<String, String> labels = new TreeMap<>(profile.labels());
     labels.putIfAbsent("node", node.nameOf(author));
     return task.labels().stream()
@@ -299,27 +310,32 @@ public final class TaskCheck {
             });
   }
 
-  private static KnownActions told(NodeProfile profile) {
+  private static KnownActions reportedActions(NodeProfile profile) {
     return new KnownActions(ActionProfiles.catalog(profile), !profile.partial());
   }
 
   /**
-   * Checks the action and its parameters. {@code of} is appended to the suggested command that
-   * lists the actions.
+   * Checks the action and its parameters. {@code nodeArgument} is appended to the suggested command
+   * that lists the actions.
    */
-  private Found look(Command.AddTask task, String name, KnownActions known, String of) {
+  private Result checkAction(
+      Command.AddTask task, String name, KnownActions known, String nodeArgument) {
     Optional<Action> action = known.catalog().action(task.action());
     if (action.isEmpty()) {
-      return known.complete() ? unknown(name + " has no", task, names(known), of) : Found.GOOD;
+      return known.complete()
+          ? unknownAction(name + " has no", task, names(known), nodeArgument)
+          : Result.OK;
     }
-    Found fault = look(action.get(), task.spec().parameters(), ALL + of);
-    boolean refused = !of.isEmpty() && action.get().risk().needsOperator() && !isOperator();
-    return !fault.bad() && refused
-        ? Found.denied(
+    Result error =
+        checkAction(action.get(), task.spec().parameters(), LIST_ACTIONS_COMMAND + nodeArgument);
+    boolean refused =
+        !nodeArgument.isEmpty() && action.get().risk().needsOperator() && !isOperator();
+    return !error.isError() && refused
+        ? Result.denied(
             "%s runs %s for operators only, and this node is not one"
                 .formatted(name, task.action()),
-            "ask " + operators())
-        : fault;
+            "ask " + operatorAdvice())
+        : error;
   }
 
   private static List<String> names(KnownActions known) {
@@ -329,48 +345,50 @@ public final class TaskCheck {
         .toList();
   }
 
-  private static Found unknown(
-      String who, Command.AddTask task, Collection<String> names, String of) {
-    return Found.wrong(
-        who + " action \"" + task.action() + "\"", meant(task.action().text(), names) + ALL + of);
+  private static Result unknownAction(
+      String messagePrefix, Command.AddTask task, Collection<String> names, String nodeArgument) {
+    return Result.invalid(
+        messagePrefix + " action \"" + task.action() + "\"",
+        suggestion(task.action().text(), names) + LIST_ACTIONS_COMMAND + nodeArgument);
   }
 
-  private static String meant(String typed, Collection<String> known) {
+  private static String suggestion(String typed, Collection<String> known) {
     return DidYouMean.of(typed, known)
         .map(word -> "did you mean \"" + word + "\"? All: ")
         .orElse("all: ");
   }
 
   /** Returns what is wrong with the parameters; unknown ones come first. */
-  private static Found look(Action action, Map<String, String> given, String all) {
+  private static Result checkAction(Action action, Map<String, String> given, String all) {
     List<String> names = action.variable().stream().map(Parameter::name).toList();
     for (String name : given.keySet()) {
       if (!names.contains(name)) {
         return names.isEmpty()
-            ? Found.wrong(action.name() + " takes no parameters", "omit --param " + name)
-            : Found.wrong(
-                action.name() + " has no parameter \"" + name + "\"", meant(name, names) + all);
+            ? Result.invalid(action.name() + " takes no parameters", "omit --param " + name)
+            : Result.invalid(
+                action.name() + " has no parameter \"" + name + "\"",
+                suggestion(name, names) + all);
       }
     }
     for (Parameter parameter : action.variable()) {
       String value = given.get(parameter.name());
       if (value == null && parameter.defaultValue().isEmpty()) {
-        return Found.wrong(
+        return Result.invalid(
             action.name() + " needs the parameter " + parameter.name(),
             "add --param " + parameter.name() + "=..., " + parameter.kind().allowed());
       }
-      Optional<String> fault = Optional.ofNullable(value).flatMap(parameter.kind()::fault);
-      if (fault.isPresent()) {
-        return Found.wrong(
-            "%s %s, but this is \"%s\"".formatted(parameter.name(), fault.get(), value),
+      Optional<String> error = Optional.ofNullable(value).flatMap(parameter.kind()::fault);
+      if (error.isPresent()) {
+        return Result.invalid(
+            "%s %s, but this is \"%s\"".formatted(parameter.name(), error.get(), value),
             "see " + all);
       }
     }
-    return Found.GOOD;
+    return Result.OK;
   }
 
   /** Returns the end of the advice "ask ...", naming an operator if one is known. */
-  private String operators() {
+  private String operatorAdvice() {
     return node.roster().members().stream()
         .filter(member -> member.may(Capability.OPERATOR))
         .map(member -> node.nameOf(member.author()))

@@ -38,7 +38,7 @@ public record TaskCounts(
    */
   static final int TASKS_MAX = 100;
 
-  private static final Set<TaskStatus> UNDER_WAY =
+  private static final Set<TaskStatus> ACTIVE_STATUSES =
       EnumSet.of(TaskStatus.OPEN, TaskStatus.CLAIMED, TaskStatus.RUNNING);
 
   /**
@@ -46,30 +46,31 @@ public record TaskCounts(
    * thread.
    */
   public static TaskCounts of(SwarmNode node, boolean internal, long nowMillis) {
-    Map<TaskStatus, Long> by = node.ledger().index().statuses(internal);
+    Map<TaskStatus, Long> countByStatus = node.ledger().index().statuses(internal);
     List<TaskView> newest =
         node.ledger().index().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
             .filter(TaskSortKey::unsettled)
-            .flatMap(place -> node.ledger().task(place.task()).stream())
-            .filter(task -> UNDER_WAY.contains(task.status()))
+            .flatMap(sortKey -> node.ledger().task(sortKey.task()).stream())
+            .filter(task -> ACTIVE_STATUSES.contains(task.status()))
             .filter(task -> internal || !InternalTasks.has(task))
             .toList();
     TaskOrder order = new TaskOrder(node, nowMillis);
-    long expired = newest.stream().filter(order::expired).count();
+    long expired = newest.stream().filter(order::isExpired).count();
     long blocked =
         newest.stream()
-            .filter(task -> !order.expired(task) && order.blocker(task).isPresent())
+            .filter(task -> !order.isExpired(task) && order.blocker(task).isPresent())
             .count();
     return new TaskCounts(
-        by.get(TaskStatus.OPEN),
-        by.get(TaskStatus.CLAIMED),
-        by.get(TaskStatus.RUNNING),
-        by.get(TaskStatus.FAILED),
-        by.get(TaskStatus.DONE),
-        by.get(TaskStatus.CANCELLED),
+        countByStatus.get(TaskStatus.OPEN),
+        countByStatus.get(TaskStatus.CLAIMED),
+        countByStatus.get(TaskStatus.RUNNING),
+        countByStatus.get(TaskStatus.FAILED),
+        countByStatus.get(TaskStatus.DONE),
+        countByStatus.get(TaskStatus.CANCELLED),
         node.ledger().index().givenUpTasks(),
         expired,
         blocked,
-        Optional.of(UNDER_WAY.stream().mapToLong(by::get).sum() - expired - blocked));
+        Optional.of(
+            ACTIVE_STATUSES.stream().mapToLong(countByStatus::get).sum() - expired - blocked));
   }
 }

@@ -59,13 +59,13 @@ public final class TaskDocuments {
   /**
    * Returns rows for the tasks with these sort keys, without those that no longer match the filter.
    */
-  public List<TaskRow> rows(List<TaskSortKey> places, TaskFilter filter) {
+  public List<TaskRow> rows(List<TaskSortKey> sortKeys, TaskFilter filter) {
     List<TaskRow> rows = new ArrayList<>();
-    for (TaskSortKey place : places) {
+    for (TaskSortKey sortKey : sortKeys) {
       node.ledger()
-          .task(place.task())
+          .task(sortKey.task())
           .filter(filter::fits)
-          .filter(task -> !isByRemoved(task))
+          .filter(task -> !isFromRemovedMember(task))
           .filter(task -> filter.action().isPresent() || !InternalTasks.isPart(task))
           .map(this::row)
           .ifPresent(rows::add);
@@ -78,7 +78,7 @@ public final class TaskDocuments {
    * with the same action. {@code task.show} has them in full.
    */
   public TaskRow row(TaskView task) {
-    return row(task, shortened(task.spec().parameters()), Optional.empty());
+    return row(task, truncate(task.spec().parameters()), Optional.empty());
   }
 
   /** Builds the row of a task. If present, {@code progress} replaces the default explanation. */
@@ -88,16 +88,16 @@ public final class TaskDocuments {
     String why =
         Stream.of(Optional.of(reason), reason.cause("waits"), doubleRun(task))
             .flatMap(Optional::stream)
-            .map(ReasonParts::brief)
+            .map(ReasonParts::shortMessage)
             .collect(Collectors.joining(" "));
     return new TaskRow(
         task.id().toString(),
         task.body().action().text(),
         ReportedStatus.of(task.status()),
-        task.target().map(names::field).orElse("any"),
+        task.target().map(names::forJson).orElse("any"),
         task.body().labels(),
-        task.holder().map(names::field),
-        names.field(task.creator()),
+        task.holder().map(names::forJson),
+        names.forJson(task.creator()),
         Optional.of(new TaskRow.Attempts(task.attempts(), task.gen(), task.term())),
         task.spec().priority(),
         Documents.time(task.create().hlc().wallMillis()),
@@ -112,9 +112,9 @@ public final class TaskDocuments {
                 parts.command(),
                 task.counts(),
                 task.doubleRun(),
-                order.expired(task))),
+                order.isExpired(task))),
         Optional.empty(),
-        cancelling(task),
+        cancellingFlag(task),
         ReasonParts.part(reason, "remark"),
         order.blocker(task).map(earlier -> blocker(task, earlier)),
         Optional.empty(),
@@ -123,25 +123,27 @@ public final class TaskDocuments {
 
   private TaskRow.Blocker blocker(TaskView task, TaskView earlier) {
     return new TaskRow.Blocker(
-        earlier.id().toString(), ReasonParts.part(reasons.blocked(task, earlier), "blocked"));
+        earlier.id().toString(),
+        ReasonParts.part(reasons.explainBlocked(task, earlier), "blocked"));
   }
 
   /** Returns the parameters in their order, truncated to {@link #PARAMETERS_CHARS_MAX}. */
-  static Map<String, String> shortened(Map<String, String> parameters) {
+  static Map<String, String> truncate(Map<String, String> parameters) {
     Map<String, String> shortened = new LinkedHashMap<>();
-    int room = PARAMETERS_CHARS_MAX;
+    int remaining = PARAMETERS_CHARS_MAX;
     for (Map.Entry<String, String> each : parameters.entrySet()) {
-      room -= each.getKey().length();
-      if (room <= 0) {
+      remaining -= each.getKey().length();
+      if (remaining <= 0) {
         break;
       }
       String value = each.getValue();
-      if (value.length() > room) {
-        int end = Character.isHighSurrogate(value.charAt(room - 1)) ? room - 1 : room;
+      if (value.length() > remaining) {
+        int end =
+            Character.isHighSurrogate(value.charAt(remaining - 1)) ? remaining - 1 : remaining;
         value = value.substring(0, end);
       }
       shortened.put(each.getKey(), value);
-      room -= value.length();
+      remaining -= value.length();
     }
     return shortened;
   }
@@ -149,7 +151,7 @@ public final class TaskDocuments {
   /**
    * Returns whether a removed member added the task after its removal. No node runs such a task.
    */
-  private boolean isByRemoved(TaskView task) {
+  private boolean isFromRemovedMember(TaskView task) {
     return !task.counts() && node.roster().revoked().containsKey(task.creator());
   }
 
@@ -168,7 +170,7 @@ public final class TaskDocuments {
             task.spec().attemptsMax(),
             task.body().exclusive(),
             task.after().map(TaskId::toString),
-            task.starters().stream().map(names::field).toList(),
+            task.starters().stream().map(names::forJson).toList(),
             lease(task).map(TaskWhy.Lease::leaseUntil));
     TaskShow.Details details =
         new TaskShow.Details(
@@ -196,28 +198,28 @@ public final class TaskDocuments {
   }
 
   /** Answers {@code why.task}. For a repair, the messages of its rule replace those of the task. */
-  public TaskWhy why(TaskView task, boolean isArchived) {
+  public TaskWhy explain(TaskView task, boolean isArchived) {
     Reason reason = reasons.of(task);
     String why =
         MessageCatalog.of(reason)
             + doubleRun(task).map(MessageCatalog::of).map(" "::concat).orElse("");
-    String next = ReasonParts.next(reason);
+    String next = ReasonParts.nextSteps(reason);
     Optional<RepairTimeline> timeline = RepairTimeline.of(node, task);
     Optional<Reason> rule = timeline.flatMap(repair -> repair.ruleState(nowMillis));
     Optional<String> now =
         progress(task)
             .map(text -> "Transfer: " + text + ".")
-            .or(() -> rule.map(ReasonParts::brief))
+            .or(() -> rule.map(ReasonParts::shortMessage))
             .or(() -> timeline.isPresent() ? ReasonParts.part(reason, "now") : Optional.empty());
     return new TaskWhy(
         task.id().toString(),
         ReportedStatus.of(task.status()),
-        order.expired(task),
-        cancelling(task),
+        order.isExpired(task),
+        cancellingFlag(task),
         Optional.empty(),
-        timeline.map(RepairTimeline::fired).orElse(why),
+        timeline.map(RepairTimeline::describeTrigger).orElse(why),
         ReasonParts.of(reason),
-        Optional.of(new TaskSentences(names).next(task.create())),
+        Optional.of(new TaskSentences(names).describe(task.create())),
         Documents.knownTime(task.updated().wallMillis()),
         lease(task),
         node.waitingFor(task.id().key()).map(MessageCatalog::of),
@@ -231,7 +233,7 @@ public final class TaskDocuments {
   }
 
   /** Returns the state of a task that has just been cancelled. */
-  TaskChanged cancelled(TaskView task) {
+  TaskChanged cancelResult(TaskView task) {
     TaskRow row = row(task);
     ReasonParts state =
         new ReasonParts(row.code(), row.findings().orElseThrow().fields(), Optional.empty());
@@ -249,12 +251,12 @@ public final class TaskDocuments {
                     lease.lost()));
   }
 
-  private Optional<Boolean> cancelling(TaskView task) {
+  private Optional<Boolean> cancellingFlag(TaskView task) {
     return Documents.unlessFalse(Cancelling.is(task, node.roster(), nowMillis));
   }
 
   private Optional<Reason> doubleRun(TaskView task) {
-    List<String> starters = task.starters().stream().map(names::field).toList();
+    List<String> starters = task.starters().stream().map(names::forJson).toList();
     return task.doubleRun()
         ? Optional.of(TaskCode.TASK_RAN_TWICE.reason().with("nodes", starters))
         : Optional.empty();

@@ -17,7 +17,7 @@ public interface TaskGroups {
   interface Group {
     TaskShow show();
 
-    TaskWhy.OfGroup why();
+    TaskWhy.OfGroup explain();
 
     TaskChanged cancel(String reason);
 

@@ -56,21 +56,21 @@ final class TaskListing {
       return fromArchive(arguments, limit);
     }
     // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
-    client.untilAllTasks(node -> node.ledger().index().listNext());
+    client.repeatUntilIndexed(node -> node.ledger().index().listNext());
     Optional<String> after = arguments.optionalText("after");
     boolean internal = !arguments.flag("hide_internal");
-    boolean foldsGroups =
+    boolean collapsesGroups =
         !internal
             && Stream.of("status", "node", "action", "search")
                 .flatMap(name -> arguments.optionalText(name).stream())
                 .allMatch(String::isBlank)
             && after.filter(text -> TaskSortKey.parse(text).isEmpty()).isEmpty();
     ListPage<TaskRow> page =
-        foldsGroups
+        collapsesGroups
             ? sources.groups().page(after.flatMap(TaskSortKey::parse), limit)
             : fromLedger(arguments, limit);
     TaskCounts counts =
-        client.ask(node -> TaskCounts.of(node, internal, System.currentTimeMillis()));
+        client.query(node -> TaskCounts.of(node, internal, System.currentTimeMillis()));
     return new TaskList(
         Optional.empty(), Optional.of(counts), page.tasks(), page.next().map(Object.class::cast));
   }
@@ -86,7 +86,7 @@ final class TaskListing {
                 arguments.optionalText("after"),
                 limit);
     List<TaskRow> rows = new ArrayList<>();
-    client.inSlices(
+    client.forEachSlice(
         page.tasks(),
         (node, slice) -> slice.stream().map(documents.apply(node)::row).forEach(rows::add));
     return new TaskList(
@@ -97,7 +97,7 @@ final class TaskListing {
   private ListPage<TaskRow> fromLedger(Arguments arguments, int limit) {
     TaskFilter filter = filter(arguments);
     Optional<TaskSortKey> after =
-        arguments.optionalText("after").map(text -> client.ask(node -> place(text, node)));
+        arguments.optionalText("after").map(text -> client.query(node -> parseCursor(text, node)));
     ListPage<TaskSortKey> found =
         arguments
             .optionalText("search")
@@ -105,14 +105,14 @@ final class TaskListing {
             .map(text -> new TaskSearch(client).find(text, filter, after, limit))
             .orElseGet(() -> page(filter, after, limit));
     List<TaskRow> rows = new ArrayList<>();
-    client.inSlices(
+    client.forEachSlice(
         found.tasks(), (node, slice) -> rows.addAll(documents.apply(node).rows(slice, filter)));
     return new ListPage<>(rows, found.next());
   }
 
   private TaskFilter filter(Arguments arguments) {
     return new TaskFilter(
-        arguments.optionalText("status").map(TaskListing::status),
+        arguments.optionalText("status").map(TaskListing::parseStatus),
         arguments.optionalText("action").map(ActionName::new),
         arguments.optionalText("node").map(this::nodeKeys),
         !arguments.flag("hide_internal"));
@@ -120,8 +120,8 @@ final class TaskListing {
 
   private ListPage<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
     List<TaskSortKey> page =
-        client.askList(node -> node.ledger().index().page(filter, after, limit + 1));
-    return TaskSearch.first(page, limit);
+        client.queryTaskList(node -> node.ledger().index().page(filter, after, limit + 1));
+    return TaskSearch.toPage(page, limit);
   }
 
   /**
@@ -131,26 +131,26 @@ final class TaskListing {
    * @throws IllegalArgumentException if neither the node nor a task for it is known
    */
   private Set<String> nodeKeys(String name) {
-    Set<String> keys = client.ask(node -> new Lookup(node).keys(name));
-    Set<String> places = new TreeSet<>(keys);
-    places.add(TaskReasons.NODE_LABEL + name);
-    TaskFilter any = new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(places));
+    Set<String> keys = client.query(node -> new Lookup(node).keys(name));
+    Set<String> identifiers = new TreeSet<>(keys);
+    identifiers.add(TaskReasons.NODE_LABEL + name);
+    TaskFilter any = new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(identifiers));
     if (keys.isEmpty()
-        && client.ask(node -> node.ledger().index().page(any, Optional.empty(), 1)).isEmpty()) {
-      client.ask(node -> new Lookup(node).node(name, self));
+        && client.query(node -> node.ledger().index().page(any, Optional.empty(), 1)).isEmpty()) {
+      client.query(node -> new Lookup(node).node(name, self));
     }
-    return places;
+    return identifiers;
   }
 
   /** Parses a page cursor. Earlier releases used the key of the page's last task as the cursor. */
-  private static TaskSortKey place(String text, SwarmNode node) {
+  private static TaskSortKey parseCursor(String text, SwarmNode node) {
     return TaskSortKey.parse(text)
         .or(() -> node.ledger().index().place(new Lookup(node).task(text).id().key()))
         .orElseThrow(
             () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
   }
 
-  private static TaskStatus status(String word) {
+  private static TaskStatus parseStatus(String word) {
     for (TaskStatus status : TaskStatus.values()) {
       if (status.word().equals(word)) {
         return status;

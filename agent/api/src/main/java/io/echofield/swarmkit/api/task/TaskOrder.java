@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 final class TaskOrder {
   /** Maximum length of a dependency chain that is searched for a blocking task. */
-  private static final int ROW_MAX = 64;
+  private static final int CHAIN_LENGTH_MAX = 64;
 
   private final SwarmNode node;
   private final long nowMillis;
@@ -22,7 +22,7 @@ final class TaskOrder {
   }
 
   /** Returns whether the task's time ran out before it was done, so that no node starts it. */
-  boolean expired(TaskView task) {
+  boolean isExpired(TaskView task) {
     return node.isExpired(task, nowMillis)
         && !task.settled()
         && task.status() != TaskStatus.RUNNING;
@@ -33,26 +33,26 @@ final class TaskOrder {
    * cancelled, failed permanently or expired.
    */
   Optional<TaskView> blocker(TaskView task) {
-    Optional<TaskView> earlier = begins(task) ? earlier(task) : Optional.empty();
-    for (int i = 0; i < ROW_MAX && earlier.isPresent(); i++) {
+    Optional<TaskView> earlier = awaitsStart(task) ? predecessor(task) : Optional.empty();
+    for (int i = 0; i < CHAIN_LENGTH_MAX && earlier.isPresent(); i++) {
       TaskView found = earlier.get();
       if (found.status() == TaskStatus.DONE) {
         return Optional.empty();
-      } else if (found.settled() || expired(found)) {
+      } else if (found.settled() || isExpired(found)) {
         return earlier;
       }
-      earlier = earlier(found);
+      earlier = predecessor(found);
     }
     return Optional.empty();
   }
 
   /** Returns whether a node still has to start the task, or to try it again. */
-  static boolean begins(TaskView task) {
+  static boolean awaitsStart(TaskView task) {
     return !task.settled() && !task.isTaken();
   }
 
   /** Returns the task that must be done first; empty if there is none, or if it is unknown here. */
-  Optional<TaskView> earlier(TaskView task) {
+  Optional<TaskView> predecessor(TaskView task) {
     return task.after()
         .flatMap(id -> node.ledger().task(id.key()).filter(found -> found.id().equals(id)));
   }

@@ -71,48 +71,49 @@ final class TaskReasons {
     } else if (!task.counts()) {
       return TaskCode.TASK_OF_STRANGER.reason().with("creator", names.of(task.creator()));
     } else if (task.status() == TaskStatus.CANCELLED) {
-      return cancelled(task).with("text", task.reason());
+      return explainCancelled(task).with("text", task.reason());
     } else if (task.status() == TaskStatus.DONE) {
-      return done(task).with("node", task.holder().map(names::of).orElse("A node"));
+      return explainDone(task).with("node", task.holder().map(names::of).orElse("A node"));
     } else if (task.settled()) {
-      return failed(task, TaskCode.TASK_GIVEN_UP).with("cause", failure(task, task.reason()));
-    } else if (order.expired(task)) {
-      return about(task, TaskCode.TASK_EXPIRED)
+      return explainFailed(task, TaskCode.TASK_GIVEN_UP)
+          .with("cause", classifyFailure(task, task.reason()));
+    } else if (order.isExpired(task)) {
+      return withTaskFields(task, TaskCode.TASK_EXPIRED)
           .with("expires", Documents.time(task.spec().expiresMillis()));
-    } else if (!TaskOrder.begins(task)) {
-      return held(task, task.holder().orElseThrow());
+    } else if (!TaskOrder.awaitsStart(task)) {
+      return explainClaimed(task, task.holder().orElseThrow());
     }
-    Reason waits = behind(task).orElseGet(() -> waits(task));
+    Reason waits = explainDependency(task).orElseGet(() -> explainWaiting(task));
     if (task.status() != TaskStatus.FAILED) {
       return waits;
     }
-    Reason retries = failed(task, TaskCode.TASK_RETRIES).with("waits", waits);
-    Reason cause = failure(task, task.reason());
+    Reason retries = explainFailed(task, TaskCode.TASK_RETRIES).with("waits", waits);
+    Reason cause = classifyFailure(task, task.reason());
     return cause.is(StoredFailure.FAILED_NO_SERVICE) ? retries.with("cause", cause) : retries;
   }
 
-  private Reason about(TaskView task, TaskCode code) {
-    return about(task, code.reason());
+  private Reason withTaskFields(TaskView task, TaskCode code) {
+    return withTaskFields(task, code.reason());
   }
 
   /** Adds fields for the task's ID, its node, and the node on which it can be changed. */
-  private Reason about(TaskView task, Reason reason) {
+  private Reason withTaskFields(TaskView task, Reason reason) {
     return reason
         .with("task", task.id().key().brief())
         .with("node", task.target().or(task::holder).map(names::of).orElse(""))
-        .with("type_on", typeOn(task));
+        .with("type_on", nodeToChangeOn(task));
   }
 
   /** Returns the task's creator if this node may not change it; otherwise an empty string. */
-  private String typeOn(TaskView task) {
+  private String nodeToChangeOn(TaskView task) {
     return node.ledger().governs(node.self(), task) ? "" : names.of(task.creator());
   }
 
-  private Reason cancelled(TaskView task) {
+  private Reason explainCancelled(TaskView task) {
     Optional<PeerView> peer =
         task.target().or(task::holder).flatMap(machine -> node.board().view(machine, nowMillis));
     if (Cancelling.is(task, node.roster(), nowMillis)) {
-      return about(
+      return withTaskFields(
               task,
               Cancelling.runsOn(node, task) ? TaskCode.TASK_RUNS_ON : TaskCode.TASK_CANCELLING)
           .with(
@@ -153,7 +154,7 @@ final class TaskReasons {
         .orElse(reason);
   }
 
-  private Reason done(TaskView task) {
+  private Reason explainDone(TaskView task) {
 
     return RepairNote.cured(task)
         .map(seen -> TaskCode.TASK_HELPED.reason().with("seen", seen))
@@ -161,7 +162,7 @@ final class TaskReasons {
             () ->
                 RepairNote.back(task)
                     .map(seen -> TaskCode.TASK_HELPED_BRIEFLY.reason().with("seen", seen)))
-        .or(() -> RepairNote.wouldDo(task).map(would -> rehearsed(task).with("would", would)))
+        .or(() -> RepairNote.wouldDo(task).map(would -> explainDryRun(task).with("would", would)))
         .orElseGet(TaskCode.TASK_DONE::reason);
   }
 
@@ -169,7 +170,7 @@ final class TaskReasons {
    * Returns the reason for a dry run. For a rule's task, adds the mode that kept the rule from
    * acting.
    */
-  private Reason rehearsed(TaskView task) {
+  private Reason explainDryRun(TaskView task) {
     Reason reason = TaskCode.TASK_REHEARSED.reason();
     Optional<Reason> mode = node.healer().of(task.id().key()).flatMap(node::whyPassive);
     return RepairNote.of(task).isEmpty()
@@ -177,10 +178,10 @@ final class TaskReasons {
         : reason.with("mode", mode.orElseGet(WaitCode.DRY_RUN_OF_NODE::reason));
   }
 
-  private Reason failed(TaskView task, TaskCode code) {
+  private Reason explainFailed(TaskView task, TaskCode code) {
     boolean isUnknown =
-        StoredFailure.read(task.reason(), false).is(StoredFailure.FAILED_UNSUPPORTED);
-    return about(task, code)
+        StoredFailure.classify(task.reason(), false).is(StoredFailure.FAILED_UNSUPPORTED);
+    return withTaskFields(task, code)
         .with("text", task.reason())
         .with("unknown_action", isUnknown ? task.body().action().text() : "")
         .with("attempts", task.attempts())
@@ -188,39 +189,40 @@ final class TaskReasons {
   }
 
   /** Returns the kind of a failure, with the command that adds the task again. */
-  private Reason failure(TaskView task, String stored) {
+  private Reason classifyFailure(TaskView task, String stored) {
 
-    boolean isOver = task.spec().isExpired(nowMillis);
+    boolean isExpired = task.spec().isExpired(nowMillis);
     StoredFailure lack =
         FailureText.read(stored).is(FailureText.Kind.NO_ORDERS)
             ? StoredFailure.FAILED_NO_ORDERS
             : StoredFailure.FAILED_NO_SERVICE;
     Reason kind =
         MissingConsent.of(node, task, stored)
-            .filter(word -> word.contains("repairs=") && !isOver)
+            .filter(word -> word.contains("repairs=") && !isExpired)
             .map(word -> lack.reason().with("consent", word))
-            .orElseGet(() -> StoredFailure.read(task.body().action(), stored, isOver));
+            .orElseGet(() -> StoredFailure.classify(task.body().action(), stored, isExpired));
     if (kind.is(StoredFailure.FAILED_NO_ORDERS) && kind.text("consent").isEmpty()) {
       kind = kind.with("consent", "orders");
     } else if (kind.is(StoredFailure.FAILED_NO_SERVICE) && kind.text("consent").isEmpty()) {
       kind = StoredFailure.FAILED_OTHERWISE.reason(); // There is no consent to suggest.
     } else if (kind.is(StoredFailure.FAILED_TOO_LATE)
-        && !isOver
+        && !isExpired
         && task.creator().equals(node.self())) {
       kind = StoredFailure.FAILED_CLOCK_AHEAD.reason();
     }
     Reason failure =
-        about(task, kind)
+        withTaskFields(task, kind)
             .with(
                 "add",
-                addAgain(task, StoredFailure.needsNewTask(kind) ? kind.text("parameter") : ""));
+                resubmitCommand(
+                    task, StoredFailure.needsNewTask(kind) ? kind.text("parameter") : ""));
     return failure.is(StoredFailure.FAILED_NO_OPERATOR)
         ? failure.with("operators", operators())
         : failure;
   }
 
   /** Returns the command that adds the same task, without the parameter that was refused. */
-  private String addAgain(TaskView task, String refused) {
+  private String resubmitCommand(TaskView task, String refused) {
     if (TransferKind.of(task).isPresent()
         || CommandInput.of(task).isPresent()
         || task.body().action().equals(UpgradeConsent.ACTION)) {
@@ -233,7 +235,7 @@ final class TaskReasons {
             .collect(Collectors.joining());
     String where =
         task.target()
-            .map(target -> " --on " + names.typed(target))
+            .map(target -> " --on " + names.forCommand(target))
             .orElse(labels.isEmpty() ? " --any" : labels);
     return task.spec().parameters().entrySet().stream()
         .filter(parameter -> !parameter.getKey().equals(refused))
@@ -250,21 +252,22 @@ final class TaskReasons {
   }
 
   /** Returns a reason if a task that must be done first is not done. */
-  private Optional<Reason> behind(TaskView task) {
+  private Optional<Reason> explainDependency(TaskView task) {
     Optional<TaskId> id = task.after();
-    Optional<TaskStatus> status = order.earlier(task).map(TaskView::status);
+    Optional<TaskStatus> status = order.predecessor(task).map(TaskView::status);
     if (id.isEmpty() || status.equals(Optional.of(TaskStatus.DONE))) {
       return Optional.empty();
     }
     Reason waits =
-        about(task, status.isEmpty() ? TaskCode.AFTER_UNKNOWN : TaskCode.AFTER_UNFINISHED)
+        withTaskFields(task, status.isEmpty() ? TaskCode.AFTER_UNKNOWN : TaskCode.AFTER_UNFINISHED)
             .with("earlier", id.get().key().brief())
             .with("status", status.map(TaskStatus::word).orElse(""));
-    return Optional.of(order.blocker(task).map(blocker -> blocked(task, blocker)).orElse(waits));
+    return Optional.of(
+        order.blocker(task).map(blocker -> explainBlocked(task, blocker)).orElse(waits));
   }
 
   /** Returns the reason for a task whose dependency {@code blocker} will never be done. */
-  Reason blocked(TaskView task, TaskView blocker) {
+  Reason explainBlocked(TaskView task, TaskView blocker) {
     TaskCode code =
         switch (blocker.status()) {
           case CANCELLED -> TaskCode.AFTER_CANCELLED;
@@ -272,31 +275,31 @@ final class TaskReasons {
           case OPEN, CLAIMED, RUNNING, DONE -> TaskCode.AFTER_EXPIRED;
         };
     Optional<TaskId> between = task.after().filter(id -> !id.equals(blocker.id()));
-    return about(task, code)
+    return withTaskFields(task, code)
         .with("earlier", between.map(id -> id.key().brief()).orElse(""))
         .with("blocker", blocker.id().key().brief())
-        .with("blocker_type_on", typeOn(blocker));
+        .with("blocker_type_on", nodeToChangeOn(blocker));
   }
 
-  private Reason waits(TaskView task) {
-    Optional<Reason> here = node.waitingFor(task.id().key());
+  private Reason explainWaiting(TaskView task) {
+    Optional<Reason> localReason = node.waitingFor(task.id().key());
     if (task.target().isEmpty()) {
       return NodeSettings.namedBy(task.body().labels())
-          .flatMap(name -> forNamed(task, name))
-          .orElseGet(() -> forAny(task, here));
+          .flatMap(name -> explainNamedTarget(task, name))
+          .orElseGet(() -> explainUnclaimed(task, localReason));
     } else if (!task.target().get().equals(node.self())) {
-      return about(task, forPeer(task, task.target().get()));
-    } else if (here.isEmpty()) {
+      return withTaskFields(task, explainPeerTarget(task, task.target().get()));
+    } else if (localReason.isEmpty()) {
       return node.busy()
-          ? withJobAhead(task, about(task, TaskCode.TASK_QUEUED))
-          : about(task, TaskCode.TASK_NEXT);
+          ? withJobAhead(task, withTaskFields(task, TaskCode.TASK_QUEUED))
+          : withTaskFields(task, TaskCode.TASK_NEXT);
     }
-    return here.get().is(WaitCode.WAIT_APPROVAL)
-        ? about(task, TaskCode.TASK_NEEDS_APPROVAL)
-        : about(task, TaskCode.TASK_HELD_BACK).with("here", here.get());
+    return localReason.get().is(WaitCode.WAIT_APPROVAL)
+        ? withTaskFields(task, TaskCode.TASK_NEEDS_APPROVAL)
+        : withTaskFields(task, TaskCode.TASK_HELD_BACK).with("here", localReason.get());
   }
 
-  private Reason forPeer(TaskView task, Author target) {
+  private Reason explainPeerTarget(TaskView task, Author target) {
     if (node.roster().open() && !task.creator().equals(target)) {
       return TaskCode.TARGET_REFUSES.reason();
     } else if (node.roster().revoked().containsKey(target)) {
@@ -309,8 +312,8 @@ final class TaskReasons {
       return TaskCode.TARGET_NO_LINK.reason();
     }
     Optional<PeerView> view = node.board().view(target, nowMillis);
-    return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
-        .or(() -> view.flatMap(peer -> heldBack(task, peer)))
+    return explainAbsence(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
+        .or(() -> view.flatMap(peer -> explainDeferral(task, peer)))
         .orElseGet(() -> withJobAhead(task, TaskCode.TARGET_NOT_STARTED.reason()));
   }
 
@@ -321,12 +324,12 @@ final class TaskReasons {
             && !node.reach().hears(target, node.now().monoMillis())
             && node.board()
                 .viewIfThere(target, nowMillis)
-                .flatMap(peer -> heldBack(task, peer))
+                .flatMap(peer -> explainDeferral(task, peer))
                 .isEmpty());
   }
 
   /** Returns why a reachable peer does not start a task, in the order in which it decides. */
-  private Optional<Reason> heldBack(TaskView task, PeerView peer) {
+  private Optional<Reason> explainDeferral(TaskView task, PeerView peer) {
     String mode = peer.author().flatMap(node::profile).map(NodeProfile::remediation).orElse("");
     boolean changes = !ActionCatalog.isHarmless(task.body().action());
     Optional<Reason> pause = pauses.ofMachine(peer);
@@ -346,7 +349,8 @@ final class TaskReasons {
   }
 
   /** Returns a reason if a node was never seen, or is gone. */
-  private static Optional<Reason> absent(Optional<PeerView> view, TaskCode unseen, TaskCode gone) {
+  private static Optional<Reason> explainAbsence(
+      Optional<PeerView> view, TaskCode unseen, TaskCode gone) {
     return view.isEmpty()
         ? Optional.of(unseen.reason())
         : view.filter(peer -> !peer.state().isThere())
@@ -359,79 +363,83 @@ final class TaskReasons {
   }
 
   /** Returns a reason if the named node is unreachable or is deferring the task. */
-  private Optional<Reason> forNamed(TaskView task, String name) {
+  private Optional<Reason> explainNamedTarget(TaskView task, String name) {
     if (name.equals(node.nameOf(node.self()))) {
       return Optional.empty();
     }
     Optional<PeerView> view = peers.stream().filter(peer -> peer.label().equals(name)).findFirst();
     String invite = node.roster().open() || view.isPresent() || !NodeId.isLegal(name) ? "" : name;
-    return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
-        .or(() -> view.flatMap(peer -> heldBack(task, peer)))
-        .map(reason -> about(task, reason).with("node", name).with("invite", invite));
+    return explainAbsence(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
+        .or(() -> view.flatMap(peer -> explainDeferral(task, peer)))
+        .map(reason -> withTaskFields(task, reason).with("node", name).with("invite", invite));
   }
 
-  private Reason forAny(TaskView task, Optional<Reason> here) {
+  private Reason explainUnclaimed(TaskView task, Optional<Reason> localReason) {
     Reason open =
-        withAble(
-            task, about(task, TaskCode.TASK_UNCLAIMED).with("labels", task.body().labels()), here);
+        withCandidate(
+            task,
+            withTaskFields(task, TaskCode.TASK_UNCLAIMED).with("labels", task.body().labels()),
+            localReason);
     boolean isAlone = peers.stream().noneMatch(peer -> peer.state().isThere());
-    Reason reason = isAlone ? open.with("peers", 0) : open.with("paused", pausedTakers(task));
-    Reason known = here.map(why -> reason.with("here", why)).orElse(reason);
-    return here.filter(why -> why.is(WaitCode.WAIT_REFUSED))
-        .map(refused -> failure(task, refused.text("text")))
+    Reason reason = isAlone ? open.with("peers", 0) : open.with("paused", pausedCandidates(task));
+    Reason known = localReason.map(why -> reason.with("here", why)).orElse(reason);
+    return localReason
+        .filter(why -> why.is(WaitCode.WAIT_REFUSED))
+        .map(refused -> classifyFailure(task, refused.text("text")))
         .filter(StoredFailure::needsNewTask)
         .map(failure -> known.with("cause", failure))
         .orElse(known);
   }
 
-  private List<PeerView> able(TaskView task) {
+  private List<PeerView> peersWithLabels(TaskView task) {
     return peers.stream()
         .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
         .toList();
   }
 
   /** Returns the reachable peers with a task's labels, if all of them are paused. */
-  private List<String> pausedTakers(TaskView task) {
-    List<PeerView> takers = able(task).stream().filter(view -> view.state().isThere()).toList();
-    return takers.stream().allMatch(view -> pauses.ofMachine(view).isPresent())
-        ? takers.stream().map(PeerView::label).toList()
+  private List<String> pausedCandidates(TaskView task) {
+    List<PeerView> reachable =
+        peersWithLabels(task).stream().filter(view -> view.state().isThere()).toList();
+    return reachable.stream().allMatch(view -> pauses.ofMachine(view).isPresent())
+        ? reachable.stream().map(PeerView::label).toList()
         : List.of();
   }
 
   /** Adds a reachable peer that has a task's labels, or the fact that no known node has them. */
-  private Reason withAble(TaskView task, Reason open, Optional<Reason> here) {
-    if (here.filter(why -> why.is(WaitCode.WAIT_LABEL)).isEmpty()) {
+  private Reason withCandidate(TaskView task, Reason open, Optional<Reason> localReason) {
+    if (localReason.filter(why -> why.is(WaitCode.WAIT_LABEL)).isEmpty()) {
       return open;
     }
-    List<PeerView> able = able(task);
-    return able.isEmpty()
+    List<PeerView> candidates = peersWithLabels(task);
+    return candidates.isEmpty()
         ? open.with("unlabelled", task.body().labels())
-        : able.stream()
+        : candidates.stream()
             .filter(view -> view.state().isThere() && pauses.ofMachine(view).isEmpty())
             .findFirst()
             .map(view -> open.with("able", view.label()))
             .orElse(open);
   }
 
-  private Reason held(TaskView task, Author holder) {
+  private Reason explainClaimed(TaskView task, Author holder) {
     TaskCode code =
         task.status() == TaskStatus.CLAIMED ? TaskCode.TASK_CLAIMED : TaskCode.TASK_RUNNING;
     Reason how =
         holder.equals(node.self())
             ? code.reason()
-            : absent(
+            : explainAbsence(
                     node.board().view(holder, nowMillis),
                     TaskCode.HOLDER_ABSENT,
                     TaskCode.HOLDER_ABSENT)
                 .orElse(code.reason())
                 .with("peer", names.of(holder));
-    Reason held = about(task, how).with("status", task.status().word());
+    Reason held = withTaskFields(task, how).with("status", task.status().word());
     return node.lease(task.id().key())
-        .map(lease -> held.with("lease", lease(task, lease)))
+        .map(lease -> held.with("lease", explainLease(task, lease)))
         .orElse(held);
   }
 
-  private Reason lease(TaskView task, LeaseView lease) {
+  private Reason explainLease(TaskView task, LeaseView lease) {
     TaskCode ofPeer = task.body().exclusive() ? TaskCode.LEASE_EXCLUSIVE : TaskCode.LEASE_OF_PEER;
     TaskCode activeCode = lease.own() ? TaskCode.LEASE_OWN : ofPeer;
     Reason reason =
@@ -440,8 +448,8 @@ final class TaskReasons {
             .with("node", names.of(lease.holder()))
             .with("until", Documents.time(lease.untilWallMillis() / 1_000 * 1_000));
     return node.waitingFor(task.id().key())
-        .filter(here -> !here.is(WaitCode.WAIT_OTHER_HOLDER))
-        .map(here -> reason.with("here", here))
+        .filter(localReason -> !localReason.is(WaitCode.WAIT_OTHER_HOLDER))
+        .map(localReason -> reason.with("here", localReason))
         .orElse(reason);
   }
 }

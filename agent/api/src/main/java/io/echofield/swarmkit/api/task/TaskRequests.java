@@ -31,7 +31,7 @@ public final class TaskRequests {
    * Maximum number of request IDs kept in memory. They are needed because a request may arrive
    * after its own retry.
    */
-  private static final int KNOWN_MAX = 256;
+  private static final int REMEMBERED_REQUESTS_MAX = 256;
 
   /** Number of recent entries per log that are searched for the task of a retried request. */
   private static final long LOOK_BACK_SEQS = 16_384;
@@ -44,7 +44,8 @@ public final class TaskRequests {
   private final NodeClient client;
 
   /** The answers to the latest requests, oldest first. Guarded by itself. */
-  private final Map<Bytes, CompletableFuture<TaskAdded>> known = BoundedMap.fifo(KNOWN_MAX);
+  private final Map<Bytes, CompletableFuture<TaskAdded>> resultByRequest =
+      BoundedMap.fifo(REMEMBERED_REQUESTS_MAX);
 
   TaskRequests(NodeClient client) {
     this.client = client;
@@ -69,48 +70,51 @@ public final class TaskRequests {
    *
    * @param add adds the task
    */
-  TaskAdded answer(Arguments arguments, Supplier<TaskAdded> add) {
+  TaskAdded addOnce(Arguments arguments, Supplier<TaskAdded> add) {
     Optional<Bytes> request = salt(arguments);
     if (request.isEmpty()) {
       return add.get();
     }
-    CompletableFuture<TaskAdded> own = new CompletableFuture<>();
+    CompletableFuture<TaskAdded> result = new CompletableFuture<>();
     CompletableFuture<TaskAdded> first;
-    synchronized (known) {
-      first = known.putIfAbsent(request.get(), own);
+    synchronized (resultByRequest) {
+      first = resultByRequest.putIfAbsent(request.get(), result);
     }
     return first == null
-        ? first(request.get(), arguments.flag("repeated"), add, own)
-        : marked(NodeAnswers.await(first), true);
+        ? handleFirstArrival(request.get(), arguments.flag("repeated"), add, result)
+        : withAddedBefore(NodeAnswers.await(first), true);
   }
 
-  private TaskAdded first(
-      Bytes request, boolean repeated, Supplier<TaskAdded> add, CompletableFuture<TaskAdded> own) {
+  private TaskAdded handleFirstArrival(
+      Bytes request,
+      boolean repeated,
+      Supplier<TaskAdded> add,
+      CompletableFuture<TaskAdded> result) {
     try {
       Optional<String> earlier = repeated ? find(request).map(TaskId::toString) : Optional.empty();
       TaskAdded added =
           earlier.isPresent()
               ? new TaskAdded(earlier, Optional.empty(), Optional.of(true))
-              : marked(add.get(), false);
-      own.complete(added);
+              : withAddedBefore(add.get(), false);
+      result.complete(added);
       return added;
     } catch (RuntimeException | Error e) {
-      synchronized (known) {
-        known.remove(request);
+      synchronized (resultByRequest) {
+        resultByRequest.remove(request);
       }
-      own.completeExceptionally(e);
+      result.completeExceptionally(e);
       throw e;
     }
   }
 
-  private static TaskAdded marked(TaskAdded task, boolean before) {
-    return new TaskAdded(task.id(), task.notice(), Optional.of(before));
+  private static TaskAdded withAddedBefore(TaskAdded task, boolean addedBefore) {
+    return new TaskAdded(task.id(), task.notice(), Optional.of(addedBefore));
   }
 
   /** Returns the task that this node added with a salt, if it is among its newest entries. */
   private Optional<TaskId> find(Bytes salt) {
     List<LogState> logs =
-        client.ask(
+        client.query(
             node ->
                 node.ledger().logs().values().stream()
                     .filter(log -> log.log().author().equals(node.self()))
@@ -119,7 +123,7 @@ public final class TaskRequests {
       long last = Math.max(0, log.maxSeq() - LOOK_BACK_SEQS);
       for (long to = log.maxSeq(); to > last; to -= SLICE_SEQS) {
         long end = to;
-        Optional<TaskId> found = client.ask(node -> find(salt, node, log.log(), end));
+        Optional<TaskId> found = client.query(node -> find(salt, node, log.log(), end));
         if (found.isPresent()) {
           return found;
         }

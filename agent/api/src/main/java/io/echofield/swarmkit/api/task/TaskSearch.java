@@ -38,14 +38,15 @@ final class TaskSearch {
     for (int read = 0; read < READ_MAX; read += PAGE_TASKS) {
       Optional<TaskSortKey> from = last;
       List<TaskSortKey> page =
-          client.askList(node -> node.ledger().index().search(filter, words, from, PAGE_TASKS));
+          client.queryTaskList(
+              node -> node.ledger().index().search(filter, words, from, PAGE_TASKS));
       for (int at = 0; at < page.size() && found.size() <= max; at += NodeClient.SLICE_TASKS) {
         List<TaskSortKey> slice =
             page.subList(at, Math.min(page.size(), at + NodeClient.SLICE_TASKS));
-        found.addAll(client.ask(node -> having(words, slice, node)));
+        found.addAll(client.query(node -> filterByTerms(words, slice, node)));
       }
       if (found.size() > max || page.size() < PAGE_TASKS) {
-        return first(found, max);
+        return toPage(found, max);
       }
       last = Optional.of(page.get(page.size() - 1));
     }
@@ -53,26 +54,26 @@ final class TaskSearch {
   }
 
   /** Returns a page with the first {@code max} keys, and a cursor if there are more. */
-  static ListPage<TaskSortKey> first(List<TaskSortKey> places, int max) {
-    return places.size() > max
-        ? new ListPage<>(places.subList(0, max), Optional.of(places.get(max - 1).toString()))
-        : new ListPage<>(places, Optional.empty());
+  static ListPage<TaskSortKey> toPage(List<TaskSortKey> sortKeys, int max) {
+    return sortKeys.size() > max
+        ? new ListPage<>(sortKeys.subList(0, max), Optional.of(sortKeys.get(max - 1).toString()))
+        : new ListPage<>(sortKeys, Optional.empty());
   }
 
   SearchTerms terms(String text) {
-    return client.ask(node -> SearchTerms.of(text, word -> named(node, word)));
+    return client.query(node -> SearchTerms.of(text, word -> nodesMatching(node, word)));
   }
 
-  private static List<TaskSortKey> having(
-      SearchTerms words, List<TaskSortKey> places, SwarmNode node) {
-    return places.stream()
-        .filter(place -> node.ledger().task(place.task()).filter(words::areIn).isPresent())
+  private static List<TaskSortKey> filterByTerms(
+      SearchTerms words, List<TaskSortKey> sortKeys, SwarmNode node) {
+    return sortKeys.stream()
+        .filter(sortKey -> node.ledger().task(sortKey.task()).filter(words::areIn).isPresent())
         .toList();
   }
 
-  private static Set<Author> named(SwarmNode node, String part) {
+  private static Set<Author> nodesMatching(SwarmNode node, String part) {
     return new Lookup(node)
-        .all()
+        .allNodes()
         .filter(author -> node.nameOf(author).contains(part))
         .collect(Collectors.toSet());
   }

@@ -19,7 +19,7 @@ final class TaskSentences implements Body.Visitor<String> {
   private final NodeNames names;
 
   /** The last entry that claimed, ran or ended the task; empty after a release. */
-  private Optional<Entry> before = Optional.empty();
+  private Optional<Entry> lastLifecycleEntry = Optional.empty();
 
   private int attemptsMax;
   private Author author;
@@ -30,14 +30,14 @@ final class TaskSentences implements Body.Visitor<String> {
   }
 
   /** Describes the next entry of the history. */
-  String next(Entry next) {
+  String describe(Entry next) {
     entry = next;
     author = next.author();
-    return ended(names.of(author) + " " + next.body().accept(this));
+    return withFullStop(names.of(author) + " " + next.body().accept(this));
   }
 
   /** Adds a full stop, unless the text ends with punctuation. */
-  private static String ended(String text) {
+  private static String withFullStop(String text) {
     return text.matches("(?s).*[.!?]") ? text : text + ".";
   }
 
@@ -60,20 +60,20 @@ final class TaskSentences implements Body.Visitor<String> {
 
   @Override
   public String life(Body.Life life) {
-    Optional<Entry> last = before;
-    before = life.phase() == Phase.OPEN ? Optional.empty() : Optional.of(entry);
+    Optional<Entry> last = lastLifecycleEntry;
+    lastLifecycleEntry = life.phase() == Phase.OPEN ? Optional.empty() : Optional.of(entry);
     return switch (life.phase()) {
       case OPEN -> "released it" + Texts.afterColon(life.reason());
-      case CLAIMED -> claimed(life, last);
+      case CLAIMED -> describeClaim(life, last);
       case RUNNING -> "started it" + (isRepeated(last, life) ? " again" : "");
       case FAILED ->
-          (isOwn(last, life) ? "failed" : "refused it")
+          (isSameAttempt(last, life) ? "failed" : "refused it")
               + Texts.afterColon(RepairNote.plain(life.reason()));
       case DONE -> "completed it" + Texts.afterColon(life.reason());
     };
   }
 
-  private String claimed(Body.Life life, Optional<Entry> last) {
+  private String describeClaim(Body.Life life, Optional<Entry> last) {
     Optional<Entry> other = last.filter(earlier -> !earlier.author().equals(author));
     if (other.isEmpty()) {
       return "claimed it" + (isRepeated(last, life) ? " again" : "");
@@ -91,7 +91,7 @@ final class TaskSentences implements Body.Visitor<String> {
   }
 
   /** Returns whether the author is still in the same attempt. */
-  private boolean isOwn(Optional<Entry> last, Body.Life life) {
+  private boolean isSameAttempt(Optional<Entry> last, Body.Life life) {
     return last.filter(earlier -> earlier.author().equals(author))
         .map(earlier -> (Body.Life) earlier.body())
         .filter(earlier -> earlier.gen() == life.gen() && earlier.term() == life.term())
@@ -123,7 +123,7 @@ final class TaskSentences implements Body.Visitor<String> {
 
   @Override
   public String note(Body.Note note) {
-    return "noted" + Texts.afterColon(plain(note.text(), names));
+    return "noted" + Texts.afterColon(formatNote(note.text(), names));
   }
 
   @Override
@@ -144,7 +144,7 @@ final class TaskSentences implements Body.Visitor<String> {
   /**
    * Makes a stored note human-readable: replaces node keys by names, and spells out its reading.
    */
-  static String plain(String note, NodeNames names) {
+  static String formatNote(String note, NodeNames names) {
     return RecordFacts.withNames(AlertTasks.plain(RepairNote.plain(note)), names);
   }
 }

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.api.task;
 
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.flag;
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.number;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.stringMap;
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
-import static io.echofield.swarmkit.api.call.CallSignature.Argument.texts;
 
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
@@ -16,48 +16,49 @@ final class TaskSignatures {
   private static final int SEARCH_CHARACTERS_MAX = 1_024;
 
   private static final Argument ID =
-      text("id").meaning("the task's ID; its first 4 or more digits are enough");
+      text("id").withHelp("the task's ID; its first 4 or more digits are enough");
   private static final Argument LIMIT =
-      number("limit").meaning("maximum number of rows, 1 to 1000 (default)");
-  private static final String NEXT = "`next` from the previous page";
+      number("limit").withHelp("maximum number of rows, 1 to 1000 (default)");
+  private static final String CURSOR_HELP = "`next` from the previous page";
 
-  private static final Argument[] OF_NEW_TASK = {
-    text("action").meaning("what to run; required"),
-    texts("params").meaning("the action's parameters, like {\"text\": \"hello\"}"),
+  private static final Argument[] NEW_TASK_ARGUMENTS = {
+    text("action").withHelp("what to run; required"),
+    stringMap("params").withHelp("the action's parameters, like {\"text\": \"hello\"}"),
     text("on")
-        .meaning(
+        .withHelp(
             "the node that runs it (default: this one); several like \"van-1,van-2\" or \"van-*\""),
-    flag("all").meaning("every member runs it; with `labels`, every member that has them"),
-    number("batch").meaning("how many nodes run it at a time; the first failure stops the rest"),
-    flag("any").meaning("any one node runs it"),
-    texts("labels").meaning("any one node with these labels runs it, like {\"site\": \"north\"}"),
-    number("priority").meaning("0 to 9, the highest first (default: 4)"),
-    number("attempts").meaning("maximum number of attempts (default: 1)"),
-    number("expires_s").meaning("seconds after which it no longer starts"),
-    text("after").meaning("ID of a task that must be done first"),
-    flag("exclusive").meaning("never repeated once started"),
+    flag("all").withHelp("every member runs it; with `labels`, every member that has them"),
+    number("batch").withHelp("how many nodes run it at a time; the first failure stops the rest"),
+    flag("any").withHelp("any one node runs it"),
+    stringMap("labels")
+        .withHelp("any one node with these labels runs it, like {\"site\": \"north\"}"),
+    number("priority").withHelp("0 to 9, the highest first (default: 4)"),
+    number("attempts").withHelp("maximum number of attempts (default: 1)"),
+    number("expires_s").withHelp("seconds after which it no longer starts"),
+    text("after").withHelp("ID of a task that must be done first"),
+    flag("exclusive").withHelp("never repeated once started"),
     flag("risked")
-        .meaning(
+        .withHelp(
             "permits `exclusive` for any node, although two may run it in a partition, and a reboot of several"),
-    flag("check").meaning("fail if the target would refuse the task from this node"),
+    flag("check").withHelp("fail if the target would refuse the task from this node"),
     flag("unchecked")
-        .meaning(
+        .withHelp(
             "add it even if its node lacks the action or a parameter, or an argument looks wrong"),
-    text("request").meaning("32 random hex digits; calls with the same value add only one task"),
+    text("request").withHelp("32 random hex digits; calls with the same value add only one task"),
     flag("repeated")
-        .meaning("an earlier call with this `request` got no answer")
+        .withHelp("an earlier call with this `request` got no answer")
         .onlyWith("request")
   };
 
   static final CallSignature ADD =
-      CallSignature.of("task.add", OF_NEW_TASK)
-          .changing("add the task")
+      CallSignature.of("task.add", NEW_TASK_ARGUMENTS)
+          .mutating("add the task")
           .supported(
               "`id` of the task, which is on this node's disk; perhaps a notice. For several nodes it is the ID of their group")
           .forLogins();
-  static final CallSignature CHECK = CallSignature.of("task.check", OF_NEW_TASK).forLogins();
+  static final CallSignature CHECK = CallSignature.of("task.check", NEW_TASK_ARGUMENTS).forLogins();
   static final CallSignature ACTIONS =
-      CallSignature.of("task.actions", text("node").meaning("default: this one"))
+      CallSignature.of("task.actions", text("node").withHelp("default: this one"))
           .supported("`actions` of a node, each with its parameters")
           .forLogins();
   static final CallSignature SHOW =
@@ -68,23 +69,23 @@ final class TaskSignatures {
   static final CallSignature LIST =
       CallSignature.of(
               "task.list",
-              text("status").meaning("open, claimed, running, failed, done or cancelled"),
-              text("node").meaning("only tasks of this node"),
-              text("action").meaning("only tasks with this action"),
+              text("status").withHelp("open, claimed, running, failed, done or cancelled"),
+              text("node").withHelp("only tasks of this node"),
+              text("action").withHelp("only tasks with this action"),
               text("search")
-                  .meaning(
+                  .withHelp(
                       "words in the action, parameters or names of nodes; up to 1024 characters")
-                  .upTo(SEARCH_CHARACTERS_MAX),
+                  .withMaxLength(SEARCH_CHARACTERS_MAX),
               flag("hide_internal")
-                  .meaning(
+                  .withHelp(
                       "leave internal tasks out of the list and the counts; without a filter, a group has one row"),
-              flag("archived").meaning("list the archive of the base instead, without `counts`"),
+              flag("archived").withHelp("list the archive of the base instead, without `counts`"),
               LIMIT,
-              text("after").meaning(NEXT))
+              text("after").withHelp(CURSOR_HELP))
           .supported("`counts` by status, and `tasks`: open ones first, then the newest")
           .forReaders();
   static final CallSignature HISTORY =
-      CallSignature.of("task.history", ID, LIMIT, number("after").meaning(NEXT))
+      CallSignature.of("task.history", ID, LIMIT, number("after").withHelp(CURSOR_HELP))
           .supported("`entries`, one for each change")
           .forReaders();
   static final CallSignature WHY =
@@ -93,21 +94,21 @@ final class TaskSignatures {
           .forReaders();
   static final CallSignature APPROVE =
       CallSignature.of("task.approve", ID)
-          .changing("approve the task")
+          .mutating("approve the task")
           .supported("`id`; the task may run")
           .forLogins();
   static final CallSignature CANCEL =
-      CallSignature.of("task.cancel", ID, text("reason").meaning("recorded in the task's history"))
-          .changing("cancel the task")
+      CallSignature.of("task.cancel", ID, text("reason").withHelp("recorded in the task's history"))
+          .mutating("cancel the task")
           .supported("`id`")
           .forLogins();
   static final CallSignature REOPEN =
       CallSignature.of("task.reopen", ID)
-          .changing("reopen the task")
+          .mutating("reopen the task")
           .supported("`id`; a finished task runs again");
   static final CallSignature RETRY =
       CallSignature.of("task.retry", ID)
-          .changing("retry the task")
+          .mutating("retry the task")
           .supported("`id`; a failed task gets one more attempt")
           .forLogins();
 

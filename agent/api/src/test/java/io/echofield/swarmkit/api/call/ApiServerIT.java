@@ -83,7 +83,12 @@ class ApiServerIT {
     new Random(1).nextBytes(bytes);
     Map<String, Object> sent =
         Map.of(
-            "offset", 7, "id", "a", ApiServer.RAW, new String(bytes, StandardCharsets.ISO_8859_1));
+            "offset",
+            7,
+            "id",
+            "a",
+            ApiServer.RAW_ARGUMENT,
+            new String(bytes, StandardCharsets.ISO_8859_1));
     AgentCalls echo =
         new AgentCalls() {
           @Override

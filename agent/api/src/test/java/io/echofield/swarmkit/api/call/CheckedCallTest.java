@@ -24,7 +24,7 @@ class CheckedCallTest {
   private static final CallSignature SAMPLE =
       CallSignature.of(
           "sample",
-          Argument.text("id").meaning("of the task"),
+          Argument.text("id").withHelp("of the task"),
           Argument.text("reading"),
           Argument.number("points").onlyWith("reading"),
           Argument.list("read"),
@@ -45,8 +45,8 @@ class CheckedCallTest {
 
   @Test
   void readersOfTheDashboardCannotBeGivenACallThatChangesSomething() {
-    assertThatIllegalArgumentException().isThrownBy(() -> SAMPLE.changing("it").forReaders());
-    assertThatIllegalArgumentException().isThrownBy(() -> SAMPLE.forReaders().changing("it"));
+    assertThatIllegalArgumentException().isThrownBy(() -> SAMPLE.mutating("it").forReaders());
+    assertThatIllegalArgumentException().isThrownBy(() -> SAMPLE.forReaders().mutating("it"));
   }
 
   @Test
@@ -74,7 +74,7 @@ class CheckedCallTest {
   @Test
   void theNumberAndTheNamesOfArgumentsAreBounded() {
     assertThat(call(Map.of("x".repeat(100_000), 1)).text("warning")).hasSizeLessThan(200);
-    assertThat(CheckedCall.unknown("x".repeat(100_000), Stream.of(SAMPLE)).text("error"))
+    assertThat(CheckedCall.unknownCallError("x".repeat(100_000), Stream.of(SAMPLE)).text("error"))
         .hasSizeLessThan(200);
 
     Map<String, Object> many = new HashMap<>();

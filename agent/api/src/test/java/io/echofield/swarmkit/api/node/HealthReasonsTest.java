@@ -109,7 +109,7 @@ class HealthReasonsTest {
     here.up = false;
     swarm.run(10 * MINUTE);
     assertThat(why()).containsEntry("troubles", List.of());
-    assertThat(rules().week().fields())
+    assertThat(rules().weeklySummary().fields())
         .containsEntry("tried", 1L)
         .containsEntry("helped", 1L)
         .containsKey("ago");
@@ -145,8 +145,8 @@ class HealthReasonsTest {
     here.hangs = true;
     there.hangs = true;
     swarm.run(4 * MINUTE);
-    assertThat(rules().summary()).containsExactly(rules().common().orElseThrow());
-    assertThat(rules().common().orElseThrow().fields())
+    assertThat(rules().summary()).containsExactly(rules().widespreadProblem().orElseThrow());
+    assertThat(rules().widespreadProblem().orElseThrow().fields())
         .containsEntry("unwell", 1L)
         .containsEntry("others", 1L);
     assertThat(why().get("troubles").toString())
@@ -154,7 +154,7 @@ class HealthReasonsTest {
     there.hangs = false;
     here.hangs = false;
     swarm.run(4 * MINUTE);
-    assertThat(rules().common()).isEmpty();
+    assertThat(rules().widespreadProblem()).isEmpty();
   }
 
   @Test
@@ -171,7 +171,7 @@ class HealthReasonsTest {
         .containsEntry("rule", "web down for 3 cycles -> restart")
         .containsEntry("fired", "web_up 0, no process")
         .containsEntry("code", "task-retries")
-        .containsEntry("now", ReasonParts.brief(waits))
+        .containsEntry("now", ReasonParts.shortMessage(waits))
         .hasEntrySatisfying(
             "attempts",
             attempts ->
@@ -207,6 +207,6 @@ class HealthReasonsTest {
                 new RecordTypes(List.of()),
                 (any, core) -> Optional.empty(),
                 nowMillis())
-            .why(task, false));
+            .explain(task, false));
   }
 }

@@ -112,7 +112,7 @@ class MetricsTest {
   @Test
   void labelsMayHaveAnyCharacters() {
     MetricFamilies families = new MetricFamilies();
-    families.begin("x_total", "Some text.");
+    families.beginFamily("x_total", "Some text.");
     families.sample(3, "a", "C:\\ \"b\"\nc", "d", "ü");
     assertThat(families)
         .hasToString(

@@ -69,7 +69,7 @@ class ProblemsTest {
       Stream.of("hut-1", "hut-2", "hut-3").map(name -> swarm.node(name, ridge)).toList();
   private final List<Reason> outside = new ArrayList<>();
   private FleetHistory memory = new FleetHistory();
-  private FleetHistory.Kept kept;
+  private FleetHistory.SavedState kept;
   private long ridgeSince;
   private LinkStatus.State working = LinkStatus.State.UP;
 
@@ -109,7 +109,8 @@ class ProblemsTest {
     int changes = 0;
     for (long passed = 0; passed < minutes * MINUTE; passed += 10_000) {
       swarm.run(10_000);
-      Optional<FleetHistory.Kept> changed = memory.glance(base.core(), links(), base.wallMillis());
+      Optional<FleetHistory.SavedState> changed =
+          memory.recordStateChanges(base.core(), links(), base.wallMillis());
       kept = changed.orElse(kept);
       changes += changed.isPresent() ? 1 : 0;
     }
@@ -123,7 +124,7 @@ class ProblemsTest {
     base.start();
     ridgeSince = base.wallMillis();
     memory = new FleetHistory();
-    memory.recall(kept);
+    memory.restore(kept);
     run(2);
   }
 
@@ -323,7 +324,7 @@ class ProblemsTest {
   void aSuggestedCommandNeverContainsUntrustedText() {
     Author other = van.author();
     NodeNames names = new NodeNames(base.author(), List.of(other), any -> "x; rm -rf ~");
-    assertThat(names.typed(other)).isEqualTo(other.toString());
+    assertThat(names.forCommand(other)).isEqualTo(other.toString());
   }
 
   private void repairsWeb(boolean asks) {
@@ -578,7 +579,8 @@ class ProblemsTest {
   void aStartTimeFromBeforeTheClockWasSetIsDiscarded() {
     van.crash();
     run(10);
-    kept.spells().replaceAll((key, one) -> new FleetHistory.Spell(one.state(), 60_000, true));
+    kept.periods()
+        .replaceAll((key, one) -> new FleetHistory.StatePeriod(one.state(), 60_000, true));
     restartBase(() -> {});
     assertThat(brief()).containsExactly("silent [van] on-site");
   }
@@ -663,7 +665,7 @@ class ProblemsTest {
     ridgeSince = base.wallMillis();
     working = LinkStatus.State.CONNECTING;
     memory = new FleetHistory();
-    memory.recall(kept);
+    memory.restore(kept);
 
     assertThat(rows()).extracting(row -> row.get("code")).containsExactly("not-heard-yet");
   }

@@ -51,11 +51,12 @@ class RefusedFramesTest {
                 .reason()
                 .with("nodes", List.of(reader.core().nameOf(member.author()))));
     assertThat(refused(Long.MAX_VALUE).code()).isEqualTo(ProblemCode.FRAMES_REFUSED);
-    assertThat(OwnProblems.refused(reader.core(), FrameCodec.EARLIER_KEY, 0).fields()).isEmpty();
+    assertThat(OwnProblems.refusalReason(reader.core(), FrameCodec.EARLIER_KEY, 0).fields())
+        .isEmpty();
   }
 
   private Reason refused(long sinceMillis) {
-    return OwnProblems.refused(reader.core(), FrameCodec.WRONG_MAC, sinceMillis);
+    return OwnProblems.refusalReason(reader.core(), FrameCodec.WRONG_MAC, sinceMillis);
   }
 
   @Test

@@ -60,10 +60,10 @@ class ReasonWordsTest {
           '' | FAILED_OTHERWISE | false
           """)
   void theTextsOfReleasedVersionsAreUnderstood(String stored, StoredFailure code, boolean isFinal) {
-    Reason reason = StoredFailure.read(stored, false);
+    Reason reason = StoredFailure.classify(stored, false);
     assertThat(reason.code()).isEqualTo(code);
     assertThat(StoredFailure.needsNewTask(reason)).isEqualTo(isFinal);
-    assertThat(StoredFailure.needsNewTask(StoredFailure.read(stored, true))).isTrue();
+    assertThat(StoredFailure.needsNewTask(StoredFailure.classify(stored, true))).isTrue();
   }
 
   @Test
@@ -85,12 +85,12 @@ class ReasonWordsTest {
 
   private static String next(String stored) {
     Reason cause =
-        StoredFailure.read(stored, false)
+        StoredFailure.classify(stored, false)
             .with("add", "ADD")
             .with("consent", "repairs=SERVICE")
             .with("node", "van")
             .with("task", "3f2a");
-    return ReasonParts.next(
+    return ReasonParts.nextSteps(
         TaskCode.TASK_GIVEN_UP.reason().with("task", "3f2a").with("cause", cause));
   }
 }

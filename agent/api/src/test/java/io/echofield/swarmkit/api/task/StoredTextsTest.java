@@ -36,7 +36,7 @@ class StoredTextsTest {
           lasts; van is still silent | van is still silent
           """)
   void aNoteHasNeitherKeysNorBareValues(String stored, String shown) {
-    assertThat(TaskSentences.plain(stored, names)).isEqualTo(shown);
+    assertThat(TaskSentences.formatNote(stored, names)).isEqualTo(shown);
   }
 
   @Test

@@ -31,7 +31,7 @@ class TaskChangesTest {
     List<Map<String, Object>> all = new ArrayList<>();
     do {
       all.addAll(changes.next(first.core()));
-    } while (!changes.isCurrent());
+    } while (!changes.isCaughtUp());
     return all;
   }
 

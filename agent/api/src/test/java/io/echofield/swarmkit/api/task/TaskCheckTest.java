@@ -85,20 +85,20 @@ class TaskCheckTest {
   void aTaskThatItsNodeCannotRunIsRefusedWithASuggestion(
       String action, String name, String value, String fault, String next) {
     begin();
-    TaskCheck.Found found =
+    TaskCheck.Result found =
         check(base, action, name == null ? Map.of() : Map.of(name, value), van.author());
-    assertThat(found).isEqualTo(TaskCheck.Found.wrong(named(fault, van), named(next, van)));
+    assertThat(found).isEqualTo(TaskCheck.Result.invalid(named(fault, van), named(next, van)));
   }
 
   @Test
   void aTaskThatItsNodeCanRunIsAccepted() {
     begin();
     assertThat(check(base, "collect-diagnostics", Map.of(), van.author()))
-        .isEqualTo(TaskCheck.Found.GOOD);
-    assertThat(check(base, "reset-modem", Map.of("port", "b"), van.author()).bad()).isFalse();
+        .isEqualTo(TaskCheck.Result.OK);
+    assertThat(check(base, "reset-modem", Map.of("port", "b"), van.author()).isError()).isFalse();
     assertThat(check(base, "notify", Map.of("text", "x"), base.author()))
-        .isEqualTo(TaskCheck.Found.GOOD);
-    assertThat(check(base, "reset-modem", Map.of(), base.author()).fault())
+        .isEqualTo(TaskCheck.Result.OK);
+    assertThat(check(base, "reset-modem", Map.of(), base.author()).error())
         .isEqualTo("base has no action \"reset-modem\"");
   }
 
@@ -111,9 +111,9 @@ class TaskCheckTest {
     Spec spec = Spec.of(new TreeMap<>(Map.of("service", "db")));
     Command.AddTask task = new Command.AddTask(restart.name(), van.author(), spec, false);
 
-    assertThat(OrderAdvice.of(task, "van", known, false, List.of()))
+    assertThat(OrderAdvice.forPeer(task, "van", known, false, List.of()))
         .contains(
-            TaskCheck.Found.wrong(
+            TaskCheck.Result.invalid(
                 "van restarts only web",
                 "for another one, on van, run sudo echofield config accept repairs=db"));
   }
@@ -132,9 +132,9 @@ class TaskCheckTest {
     Spec spec = Spec.of(new TreeMap<>(Map.of("service", unit)));
     Command.AddTask task = new Command.AddTask(restart.name(), van.author(), spec, false);
 
-    assertThat(OrderAdvice.of(task, "van", known, false, List.of()))
+    assertThat(OrderAdvice.forPeer(task, "van", known, false, List.of()))
         .contains(
-            TaskCheck.Found.wrong(
+            TaskCheck.Result.invalid(
                 "van does not restart " + unit + ": " + why, "specify an ordinary service"));
   }
 
@@ -144,7 +144,7 @@ class TaskCheckTest {
     begin();
     assertThat(check(base, "collect-diagnostics", Map.of(), van.author()))
         .isEqualTo(
-            TaskCheck.Found.notice(
+            TaskCheck.Result.notice(
                 named("van is paused: the task waits until the pause ends", van)));
   }
 
@@ -153,19 +153,19 @@ class TaskCheckTest {
     begin();
     assertThat(check(base, "frobnicate", Map.of(), old.author()))
         .isEqualTo(
-            TaskCheck.Found.notice(
+            TaskCheck.Result.notice(
                 named("old", old) + " has not reported its actions, so this was not checked"));
-    assertThat(check(base, "frobnicate", Map.of(), List.of())).isEqualTo(TaskCheck.Found.GOOD);
+    assertThat(check(base, "frobnicate", Map.of(), List.of())).isEqualTo(TaskCheck.Result.OK);
   }
 
   @Test
   void anAnyNodeTaskNeedsACapableNode() {
     old.profile = profile("east", BUILT_IN);
     begin();
-    assertThat(check(base, "reset-modem", Map.of(), List.of()).bad()).isFalse();
-    assertThat(check(base, "reset-modem", Map.of(), List.of("site=north")).bad()).isFalse();
-    TaskCheck.Found south = check(base, "reset-modem", Map.of(), List.of("site=south"));
-    assertThat(south.fault())
+    assertThat(check(base, "reset-modem", Map.of(), List.of()).isError()).isFalse();
+    assertThat(check(base, "reset-modem", Map.of(), List.of("site=north")).isError()).isFalse();
+    TaskCheck.Result south = check(base, "reset-modem", Map.of(), List.of("site=south"));
+    assertThat(south.error())
         .isEqualTo("no known node with site=south has an action \"reset-modem\"");
   }
 
@@ -175,26 +175,26 @@ class TaskCheckTest {
     begin();
     assertThat(check(base, "frobnicate", Map.of(), List.of("site=west")))
         .isEqualTo(
-            TaskCheck.Found.notice("no known node has site=west: the task waits until one has"));
+            TaskCheck.Result.notice("no known node has site=west: the task waits until one has"));
     assertThat(check(base, "notify", Map.of("text", "x"), List.of("node=van-9")))
         .isEqualTo(
-            TaskCheck.Found.notice("van-9 has not been reachable yet: the task waits for it"));
+            TaskCheck.Result.notice("van-9 has not been reachable yet: the task waits for it"));
     assertThat(check(base, "notify", Map.of("text", "x"), List.of("node=" + named("van", van))))
-        .isEqualTo(TaskCheck.Found.GOOD);
+        .isEqualTo(TaskCheck.Result.OK);
   }
 
   @Test
   void anOperatorOnlyActionIsRefusedToOtherMembers() {
     begin();
-    TaskCheck.Found found = check(old, "reset-modem", Map.of(), van.author());
+    TaskCheck.Result found = check(old, "reset-modem", Map.of(), van.author());
     assertThat(found.exit()).isEqualTo(Exit.DENIED);
-    assertThat(found.fault())
+    assertThat(found.error())
         .isEqualTo(named("van runs reset-modem for operators only, and this node is not one", van));
-    assertThat(found.next())
+    assertThat(found.nextStep())
         .startsWith("ask an operator, such as ")
         .endsWith(", to add it; or add it anyway with --unchecked");
     assertThat(check(old, "notify", Map.of("text", "x"), van.author()))
-        .isEqualTo(TaskCheck.Found.GOOD);
+        .isEqualTo(TaskCheck.Result.OK);
   }
 
   @Test
@@ -207,21 +207,20 @@ class TaskCheckTest {
     open.startAll();
     open.run(60_000);
     String name = one.core().nameOf(two.author());
-    TaskCheck.Found found = check(one, "notify", Map.of("text", "x"), two.author());
+    TaskCheck.Result found = check(one, "notify", Map.of("text", "x"), two.author());
     assertThat(found)
         .isEqualTo(
-            new TaskCheck.Found(
+            new TaskCheck.Result(
                 Exit.DENIED,
                 name + " will refuse it: in an open swarm each node runs only its own tasks",
                 "close the swarm: echofield swarm create NAME;"
                     + " or add it anyway with --unchecked",
                 ""));
-    assertThat(check(one, "notify", Map.of("text", "x"), List.of("site=north")).fault())
+    assertThat(check(one, "notify", Map.of("text", "x"), List.of("site=north")).error())
         .startsWith("it is for " + name + ", which will refuse it");
     assertThat(check(one, "notify", Map.of("text", "x"), List.of("site=south")).notice())
         .isEqualTo("no known node has site=south: the task waits until one has");
-    assertThat(check(one, "notify", Map.of("text", "x"), List.of()))
-        .isEqualTo(TaskCheck.Found.GOOD);
+    assertThat(check(one, "notify", Map.of("text", "x"), List.of())).isEqualTo(TaskCheck.Result.OK);
   }
 
   @Test
@@ -229,7 +228,7 @@ class TaskCheckTest {
     begin();
     assertThat(check(base, "notify", Map.of("text", "x"), List.of("site=west")))
         .isEqualTo(
-            TaskCheck.Found.notice("no known node has site=west: the task waits until one has"));
+            TaskCheck.Result.notice("no known node has site=west: the task waits until one has"));
   }
 
   @ParameterizedTest
@@ -246,7 +245,7 @@ class TaskCheckTest {
     remediation = mode;
     begin();
     assertThat(check(base, "clean-own-temp", Map.of(), van.author()))
-        .isEqualTo(TaskCheck.Found.notice(named(notice, van)));
+        .isEqualTo(TaskCheck.Result.notice(named(notice, van)));
     boolean off = mode.equals("off");
     assertThat(check(base, "collect-diagnostics", Map.of(), van.author()).notice().isEmpty())
         .isEqualTo(!off);
@@ -258,17 +257,17 @@ class TaskCheckTest {
     return text.replaceAll("\\b" + node.id() + "\\b", name);
   }
 
-  private static TaskCheck.Found check(
+  private static TaskCheck.Result check(
       VirtualNode by, String action, Map<String, String> parameters, Author target) {
     return check(by, action, parameters, Optional.of(target), List.of());
   }
 
-  private static TaskCheck.Found check(
+  private static TaskCheck.Result check(
       VirtualNode by, String action, Map<String, String> parameters, List<String> labels) {
     return check(by, action, parameters, Optional.empty(), labels);
   }
 
-  private static TaskCheck.Found check(
+  private static TaskCheck.Result check(
       VirtualNode by,
       String action,
       Map<String, String> parameters,

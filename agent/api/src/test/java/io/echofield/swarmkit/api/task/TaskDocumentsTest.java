@@ -10,11 +10,11 @@ class TaskDocumentsTest {
   @Test
   void aRowListsParametersInOrderWithinASizeLimit() {
     Map<String, String> few = new TreeMap<>(Map.of("text", "check the pump", "level", "high"));
-    assertThat(TaskDocuments.shortened(few)).isEqualTo(few);
-    assertThat(TaskDocuments.shortened(few).keySet()).containsExactly("level", "text");
+    assertThat(TaskDocuments.truncate(few)).isEqualTo(few);
+    assertThat(TaskDocuments.truncate(few).keySet()).containsExactly("level", "text");
 
     Map<String, String> many = new TreeMap<>(Map.of("a", "x".repeat(150), "b", "y".repeat(150)));
-    assertThat(TaskDocuments.shortened(many))
+    assertThat(TaskDocuments.truncate(many))
         .containsEntry("a", "x".repeat(150))
         .containsEntry("b", "y".repeat(48));
   }
@@ -22,7 +22,7 @@ class TaskDocumentsTest {
   @Test
   void noCharacterIsCutInTwo() {
     String smile = "\uD83D\uDE00";
-    assertThat(TaskDocuments.shortened(Map.of("t", smile.repeat(150))).get("t"))
+    assertThat(TaskDocuments.truncate(Map.of("t", smile.repeat(150))).get("t"))
         .isEqualTo(smile.repeat(99));
   }
 }

@@ -86,7 +86,7 @@ class TaskReasonsTest {
   }
 
   private Map<String, Object> why(VirtualNode node, TaskId task) {
-    return JsonRecords.write(documents(node).why(node.task(task).orElseThrow(), false));
+    return JsonRecords.write(documents(node).explain(node.task(task).orElseThrow(), false));
   }
 
   /** Returns the task as lists show it. */

@@ -115,7 +115,7 @@ class TaskSentencesTest {
         .offer(new Peer(other, "van", Bytes.EMPTY, 1, 1, Optional.empty(), 0, false));
     NodeNames names = new NodeNames(desk.core());
     assertThat(names.of(twin.author())).isEqualTo("van (key " + twin.author().brief() + "..)");
-    assertThat(names.typed(twin.author())).isEqualTo(twin.author().toString());
+    assertThat(names.forCommand(twin.author())).isEqualTo(twin.author().toString());
     assertThat(names.of(desk.author())).isEqualTo("desk");
     Author unknown = ToyKeys.of("unknown").author();
     assertThat(names.of(unknown)).isEqualTo("an unknown node (key " + unknown.brief() + "..)");

@@ -44,13 +44,14 @@ public final class CallRouter implements DeclaredCalls {
         List.of(
             OwnCalls.of(
                     CallSignature.of("agent.reload", flag("check"))
-                        .changing("reload the configuration"),
+                        .mutating("reload the configuration"),
                     new AgentReload(agent)::reload)
                 .withDryRun("check"),
             OwnCalls.of(
-                CallSignature.of("link.remove", text("name")).changing("remove the link"),
+                CallSignature.of("link.remove", text("name")).mutating("remove the link"),
                 this::removeLink),
-            OwnCalls.of(CallSignature.of("config.show", flag("effective")), this::config).brief());
+            OwnCalls.of(CallSignature.of("config.show", flag("effective")), this::config)
+                .asShortRunning());
     Stream.of(
             settings,
             OwnCalls.aboutJoining(agent),
@@ -74,7 +75,7 @@ public final class CallRouter implements DeclaredCalls {
   public ApiAnswer call(String name, Map<String, Object> arguments) {
     Optional<Call> found = find(name);
     if (found.isEmpty()) {
-      return CheckedCall.unknown(name, signatures());
+      return CheckedCall.unknownCallError(name, signatures());
     }
     Call call = found.get();
     return CheckedCall.answer(
@@ -95,9 +96,9 @@ public final class CallRouter implements DeclaredCalls {
 
   /** Lists the machines of a dry run, if the call names several. */
   private ApiAnswer withMachines(CallSignature form, Map<String, Object> arguments) {
-    Row would = form.would();
+    Row would = form.dryRunAnswer();
     MachineChoice choice = MachineChoice.of(new Arguments(arguments));
-    if (!form.takesMachines() || choice.isEmpty() || choice.isOne()) {
+    if (!form.takesMachines() || choice.isEmpty() || choice.isSingleName()) {
       return would.ok();
     }
     ApiAnswer matched = route("node.match", arguments);
@@ -113,7 +114,7 @@ public final class CallRouter implements DeclaredCalls {
   }
 
   private ApiAnswer route(String call, Map<String, Object> arguments) {
-    if (find(call).orElseThrow().isBrief()) {
+    if (find(call).orElseThrow().isShortRunning()) {
       return gate.pass(() -> answer(call, arguments));
     }
     // Calls that are not brief may restart the node or take long. They wait for a restart in

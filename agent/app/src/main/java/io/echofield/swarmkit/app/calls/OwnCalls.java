@@ -63,27 +63,27 @@ final class OwnCalls {
                         flag("no_authority"),
                         flag("encrypt"),
                         number("keep"))
-                    .changing("close the swarm"),
+                    .mutating("close the swarm"),
                 new SwarmCreation(agent)::create)
             .withDryRun("dry_run"),
         ofRecord(
             CallSignature.of(
                     "join",
-                    text("code").upTo(CallSignature.LONG_CHARACTERS_MAX),
+                    text("code").withMaxLength(CallSignature.LONG_CHARACTERS_MAX),
                     file("membership"),
                     list("links"),
                     flag("leave"),
                     flag("reload_follows"),
                     flag("rename").onlyWith("membership"))
-                .changing("join the swarm of the invitation"),
+                .mutating("join the swarm of the invitation"),
             join::join),
         ofRecord(CallSignature.of("join.progress"), join::progress),
         ofRecord(CallSignature.of("roster.read", number("after")), roster::readPage),
         ofRecord(
-            CallSignature.of("roster.take", file("page")).changingRepeatably("store the roster"),
+            CallSignature.of("roster.take", file("page")).mutatingIdempotently("store the roster"),
             roster::takePage),
         ofRecord(
-                CallSignature.of("swarm.leave").changing("leave the swarm"),
+                CallSignature.of("swarm.leave").mutating("leave the swarm"),
                 new SwarmLeave(agent)::leave)
             .withDryRun("dry_run"));
   }
@@ -96,32 +96,32 @@ final class OwnCalls {
         ofRecord(CallSignature.of("swarm.members"), members::members),
         ofRecord(
             CallSignature.of("swarm.invite", NODE, number("uses"), flag("offline"))
-                .changing("invite a machine"),
+                .mutating("invite a machine"),
             invite::invite),
         ofRecord(
-            CallSignature.of("swarm.withdraw", text("which")).changing("withdraw invitations"),
+            CallSignature.of("swarm.withdraw", text("which")).mutating("withdraw invitations"),
             invite::withdraw),
         ofRecord(
-            CallSignature.of("swarm.remove", NODE, flag("stolen")).changing("remove the member"),
+            CallSignature.of("swarm.remove", NODE, flag("stolen")).mutating("remove the member"),
             members::remove),
         ofRecord(
             CallSignature.of("swarm.replace", text("old"), text("new"))
-                .changing("replace the member"),
+                .mutating("replace the member"),
             members::replace),
         ofRecord(
-            CallSignature.of("swarm.operator", NODE).changing("make the member an operator"),
+            CallSignature.of("swarm.operator", NODE).mutating("make the member an operator"),
             members::operator),
         ofRecord(
-            CallSignature.of("swarm.rotate").changing("change the swarm's key"), members::rotate),
+            CallSignature.of("swarm.rotate").mutating("change the swarm's key"), members::rotate),
         ofRecord(
-            CallSignature.of("swarm.backup", flag("written")).changing("make a recovery file"),
+            CallSignature.of("swarm.backup", flag("written")).mutating("make a recovery file"),
             recovery::backup),
         ofRecord(
             CallSignature.of(
                     "swarm.recover",
-                    text("text").upTo(CallSignature.LONG_CHARACTERS_MAX),
+                    text("text").withMaxLength(CallSignature.LONG_CHARACTERS_MAX),
                     list("links"))
-                .changing("take over the authority"),
+                .mutating("take over the authority"),
             recovery::recover));
   }
 
@@ -130,16 +130,16 @@ final class OwnCalls {
     return List.of(
         of(
             CallSignature.of("broker.account.add", NAME, list("read"), list("write"))
-                .changing("add the account"),
+                .mutating("add the account"),
             broker::addAccount),
         of(CallSignature.of("broker.account.list"), broker::accounts),
         of(
-            CallSignature.of("broker.account.remove", NAME).changing("remove the account"),
+            CallSignature.of("broker.account.remove", NAME).mutating("remove the account"),
             broker::removeAccount),
         of(CallSignature.of("broker.certificate"), broker::certificate),
         of(
             CallSignature.of("broker.test", text("broker"))
-                .changing("send test messages to the broker"),
+                .mutating("send test messages to the broker"),
             broker::test));
   }
 }

@@ -29,7 +29,9 @@ record SharedAddresses(List<String> urls, boolean replace) {
               RecordType.Writers.OPERATORS,
               (task, tasks) -> Optional.of(read(task)),
               facts ->
-                  facts.all().containsKey("a") ? "shared addresses" : "no more shared addresses")
+                  facts.parameters().containsKey("a")
+                      ? "shared addresses"
+                      : "no more shared addresses")
           .numbered();
 
   private static final List<String> PARAMETERS = List.of("a", "b", "c", "d");
@@ -53,8 +55,8 @@ record SharedAddresses(List<String> urls, boolean replace) {
 
   /** Returns the address lists in the ledger, the current one first. */
   static List<StoredRecord<SharedAddresses>> lists(NodeClient client) {
-    client.untilTrue(node -> node.ledger().index().recentNext());
-    return client.ask(node -> TYPE.recent(node, TASKS_MAX));
+    client.repeatUntilDone(node -> node.ledger().index().recentNext());
+    return client.query(node -> TYPE.recent(node, TASKS_MAX));
   }
 
   private static SharedAddresses read(TaskView task) {
@@ -70,7 +72,7 @@ record SharedAddresses(List<String> urls, boolean replace) {
   /** Returns the command that shares these addresses in place of the present ones. */
   Command share(Optional<StoredRecord<SharedAddresses>> present) {
     SortedMap<String, String> parameters = new TreeMap<>();
-    parameters.put(RecordType.NUMBER, Long.toString(RecordVersion.after(present)));
+    parameters.put(RecordType.NUMBER, Long.toString(RecordVersion.nextNumber(present)));
     for (int i = 0; i < urls.size(); i++) {
       parameters.put(PARAMETERS.get(i), urls.get(i));
     }

@@ -102,7 +102,7 @@ public final class SharedLinksFeature implements Feature {
   }
 
   private void look() throws AgentException {
-    long now = client.ask(node -> node.ledger().arrivals());
+    long now = client.query(node -> node.ledger().arrivals());
     if (now != arrivals) {
       follow(SharedAddresses.lists(client));
       arrivals = now;
@@ -131,7 +131,7 @@ public final class SharedLinksFeature implements Feature {
     for (int index = unread - 1; index >= 0; index--) {
       TaskKey list = lists.get(index).key();
       client
-          .ask(node -> MemberAnswer.to(list, node))
+          .query(node -> MemberAnswer.latestByMember(list, node))
           .forEach((member, answer) -> known.learn(member, AddressAnswer.of(answer).pins()));
     }
     known.follow(lists);
@@ -146,7 +146,7 @@ public final class SharedLinksFeature implements Feature {
             new AddressAnswer(ownPins(), keepsEarlier).detail());
     if (!answered.equals(Optional.of(answer))) {
       // If the answer cannot be written, the node still connects to the addresses.
-      answer.give(list.key(), client);
+      answer.publish(list.key(), client);
       answered = Optional.of(answer);
     }
   }
@@ -179,13 +179,13 @@ public final class SharedLinksFeature implements Feature {
     CallSignature share = CallSignature.of(CALL, Argument.list("urls"), Argument.flag("replace"));
     return List.of(
         Call.of(
-            share.changing("set the addresses that members dial while they are cut off"),
+            share.mutating("set the addresses that members dial while they are cut off"),
             given -> share(given.list("urls"), given.flag("replace"))),
         Call.of(CallSignature.of("link.shared"), given -> state(read())));
   }
 
   private Map<String, Object> share(List<String> typed, boolean replace) {
-    if (!client.ask(node -> !node.roster().open() && node.ledger().operator(node.self()))) {
+    if (!client.query(node -> !node.roster().open() && node.ledger().operator(node.self()))) {
       throw new CallRefusal(
           Exit.DENIED,
           "only an operator of a closed swarm can share addresses",
@@ -220,7 +220,7 @@ public final class SharedLinksFeature implements Feature {
             .filter(one -> one.address().startsWith(bare.kind() + ":"))
             .toList();
     StoredLink link =
-        client.ask(node -> BaseKey.find(node, own, links, known)).map(bare::withKey).orElse(bare);
+        client.query(node -> BaseKey.find(node, own, links, known)).map(bare::withKey).orElse(bare);
     if (!SharedAddresses.isLegal(link.text())) {
       // The error does not quote the address, because it may contain a password.
       throw new CallRefusal(
@@ -234,7 +234,7 @@ public final class SharedLinksFeature implements Feature {
   }
 
   private boolean awaitsAnswer(Optional<StoredRecord<SharedAddresses>> given) {
-    return client.ask(
+    return client.query(
         node ->
             members(node, given, State.WAITING).stream()
                 .anyMatch(one -> Contact.present(node, one).isPresent()));
@@ -244,7 +244,7 @@ public final class SharedLinksFeature implements Feature {
   private static List<Author> members(
       SwarmNode node, Optional<StoredRecord<SharedAddresses>> given, State answer) {
     Map<Author, MemberAnswer> answers =
-        given.map(one -> MemberAnswer.to(one.key(), node)).orElse(Map.of());
+        given.map(one -> MemberAnswer.latestByMember(one.key(), node)).orElse(Map.of());
     if (given.isEmpty()) {
       return List.of();
     }
@@ -261,14 +261,14 @@ public final class SharedLinksFeature implements Feature {
   private static List<Author> keepingEarlier(
       SwarmNode node, Optional<StoredRecord<SharedAddresses>> given) {
     Map<Author, MemberAnswer> answers =
-        given.map(one -> MemberAnswer.to(one.key(), node)).orElse(Map.of());
+        given.map(one -> MemberAnswer.latestByMember(one.key(), node)).orElse(Map.of());
     return members(node, given, State.APPLIED).stream()
         .filter(member -> AddressAnswer.of(answers.get(member)).keepsEarlier())
         .toList();
   }
 
   private Row state(Optional<StoredRecord<SharedAddresses>> given) {
-    return client.ask(
+    return client.query(
         node ->
             Documents.of(CALL)
                 .with("urls", urls(given))

@@ -187,7 +187,7 @@ final class SpareLinks {
         replaceBy(url);
       }
       metered()
-          .flatMap(link -> dataUse.use(link.name()))
+          .flatMap(link -> dataUse.usageOf(link.name()))
           .ifPresent(use -> driver.slow(dialled.get(url), use.slower()));
     }
   }

@@ -61,7 +61,7 @@ public final class TaskEventPublisher implements AutoCloseable {
           String json = JSON.std.asString(each);
           out.accept(Bytes.copyOf(json.getBytes(StandardCharsets.UTF_8)));
         }
-      } while (!all.isCurrent());
+      } while (!all.isCaughtUp());
     } catch (IOException | RuntimeException e) {
       // The store is down or the node is stopping: the next poll resumes at the same position.
       LOG.debug("task-events=wait reason=\"{}\"", e.getMessage());

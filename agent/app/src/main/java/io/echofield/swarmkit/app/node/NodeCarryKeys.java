@@ -44,7 +44,7 @@ final class NodeCarryKeys implements CarryKeys {
 
   private KeyChain chain() {
     return new NodeClient(node.driver())
-        .ask(
+        .query(
             core -> {
               if (core.roster().items() != rosterItems) {
                 rosterItems = core.roster().items();

@@ -90,7 +90,7 @@ final class AlertCalls {
   /** Returns where alerts go, for {@code status} and {@code overview}. */
   AlertFields destinations(Senders senders) {
     List<Map<String, Object>> rows = dispatcher.rows();
-    boolean nobody = rows.isEmpty() && senders.nearest().isEmpty();
+    boolean nobody = rows.isEmpty() && senders.preferReachable().isEmpty();
     AlertFields.Destinations notices =
         new AlertFields.Destinations(
             AlertReport.text(rows, senders),

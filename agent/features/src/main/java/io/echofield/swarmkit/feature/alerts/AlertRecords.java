@@ -35,22 +35,22 @@ final class AlertRecords {
           type(
                   AlertTasks.INCIDENT,
                   AlertTasks::incident,
-                  facts -> facts.all().getOrDefault("alarm", "an alert was sent"))
-              .keeping(AlertRecords::needed),
+                  facts -> facts.parameters().getOrDefault("alarm", "an alert was sent"))
+              .withRetention(AlertRecords::needed),
           type(
               AlertTasks.NOTICES,
               AlertTasks::notices,
               facts ->
-                  facts.by()
+                  facts.authorName()
                       + (facts.get("sends").equals("yes") ? " sends alerts" : " sends no alerts")),
           type(
               AlertTasks.PRESENCE,
               AlertTasks::presence,
-              facts -> presence(facts) + facts.after(": ", "reason")),
+              facts -> presence(facts) + facts.withPrefix(": ", "reason")),
           type(
               RuleNotification.ACTION,
               RuleNotification::of,
-              facts -> "alert of a rule" + facts.after(": ", "text")));
+              facts -> "alert of a rule" + facts.withPrefix(": ", "text")));
 
   private AlertRecords() {}
 
@@ -60,7 +60,7 @@ final class AlertRecords {
       Function<RecordFacts, String> summary) {
     return RecordType.released(
             action.text(), RecordType.Writers.MEMBERS, (task, tasks) -> codec.apply(task), summary)
-        .keeping(client -> List.of());
+        .withRetention(client -> List.of());
   }
 
   /**
@@ -70,19 +70,19 @@ final class AlertRecords {
   private static Set<TaskKey> needed(NodeClient client) {
     // A new index reads all records, and marks those that no longer apply.
     AlertIndex index = new AlertIndex();
-    client.untilTrue(index::follow);
+    client.repeatUntilDone(index::follow);
     Set<TaskKey> needed =
-        new HashSet<>(client.<Collection<TaskKey>>ask(core -> AlertIndex.records(core.ledger())));
+        new HashSet<>(client.<Collection<TaskKey>>query(core -> AlertIndex.records(core.ledger())));
     if (!index.senders().isEmpty()) {
       RuleWatch rules = new RuleWatch(Set.of(RuleAlert.Cause.NOTIFY), index, 0);
-      client.untilTrue(rules::catchUp);
+      client.repeatUntilDone(rules::catchUp);
       needed.addAll(rules.queued(System.currentTimeMillis()));
     }
     return needed;
   }
 
   private static String presence(RecordFacts facts) {
-    String machine = facts.named("machine", "a machine");
+    String machine = facts.getWithNames("machine", "a machine");
     String seconds = facts.get("until");
     String until =
         seconds.matches("[0-9]{1,11}")

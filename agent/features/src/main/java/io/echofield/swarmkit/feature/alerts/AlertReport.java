@@ -33,9 +33,9 @@ public final class AlertReport {
           + (waiting == 0 ? "" : ", " + waiting + verb);
     }
     String absent = senders.speakers().isEmpty() ? " (not reachable)" : "";
-    return senders.nearest().isEmpty()
+    return senders.preferReachable().isEmpty()
         ? "notices go to nobody"
-        : "notices are sent by " + Texts.joined(senders.nearest()) + absent;
+        : "notices are sent by " + Texts.joined(senders.preferReachable()) + absent;
   }
 
   /** Returns the length of the longest queue of any destination. */

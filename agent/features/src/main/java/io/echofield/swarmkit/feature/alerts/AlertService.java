@@ -106,7 +106,7 @@ public final class AlertService implements AutoCloseable {
   static AlertService start(
       FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     AlertService service = new AlertService(context, options, dispatcher);
-    service.watch.recall(context.api().recalledLinks());
+    service.watch.recall(context.api().restoredLinks());
     ScheduledFuture<?> unused =
         service.thread.scheduleWithFixedDelay(
             service::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);

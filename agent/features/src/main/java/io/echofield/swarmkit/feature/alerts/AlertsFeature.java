@@ -42,7 +42,7 @@ final class AlertsFeature implements Feature {
   public List<Call> calls() {
     return List.of(
         Call.of(CallSignature.of("notices.list"), calls::list),
-        Call.of(CallSignature.of("notices.test").changing("send a test alert"), calls::test));
+        Call.of(CallSignature.of("notices.test").mutating("send a test alert"), calls::test));
   }
 
   @Override

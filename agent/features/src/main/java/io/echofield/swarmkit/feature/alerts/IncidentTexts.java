@@ -122,7 +122,7 @@ final class IncidentTexts {
         .filter(
             reading ->
                 Resource.of(reading.name()).isPresent()
-                    || ReadingReasons.isLoss(reading)
+                    || ReadingReasons.isFileLoss(reading)
                     || CollectReading.kindOf(reading).isPresent())
         .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
         .map(next -> Character.toLowerCase(next.charAt(0)) + next.substring(1))

@@ -97,7 +97,7 @@ public final class CarryCalls implements AgentCalls {
     }
     Author author = new Author(Bytes.ofHex(arguments.text("maker")));
     boolean readable = arguments.optionalText("key_id").isEmpty() || key(arguments).isPresent();
-    return client.ask(
+    return client.query(
         node -> {
           Row document =
               Documents.of("sync.maker")
@@ -145,7 +145,7 @@ public final class CarryCalls implements AgentCalls {
       keys.encryptedRead();
     }
     List<Entry> entries = rosterOnly ? roster(piece.entries()) : piece.entries();
-    long fresh = entries.isEmpty() ? 0 : client.ask(node -> fresh(node, entries));
+    long fresh = entries.isEmpty() ? 0 : client.query(node -> fresh(node, entries));
     Optional<LinkName> link = arguments.optionalText("link").map(LinkName::new);
     boolean known = fresh == 0 && piece.proof().isEmpty() && piece.heads().isEmpty();
     if (!known && !(rosterOnly && entries.isEmpty())) {
@@ -164,7 +164,7 @@ public final class CarryCalls implements AgentCalls {
     }
     Row document = Documents.of("sync.take").with("entries", entries.size()).with("new", fresh);
     if (link.isPresent() && !entries.isEmpty()) {
-      document.put("arrivals", Ranges.document(client.ask(node -> arrivals(node, entries))));
+      document.put("arrivals", Ranges.document(client.query(node -> arrivals(node, entries))));
     }
     return document.ok();
   }
@@ -177,7 +177,7 @@ public final class CarryCalls implements AgentCalls {
         entries.stream().filter(entry -> entry.body() instanceof Body.RosterItem).toList();
     return items.isEmpty()
         ? items
-        : client.ask(node -> items.stream().filter(entry -> node.roster().valid(entry)).toList());
+        : client.query(node -> items.stream().filter(entry -> node.roster().valid(entry)).toList());
   }
 
   private static long fresh(SwarmNode node, List<Entry> entries) {
@@ -202,14 +202,14 @@ public final class CarryCalls implements AgentCalls {
    */
   private ApiAnswer lacking(Arguments arguments) {
     String name = arguments.text("node");
-    Author peer = client.ask(node -> new Lookup(node).node(name, context.name()));
+    Author peer = client.query(node -> new Lookup(node).node(name, context.name()));
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
     List<Long> lacking = new ArrayList<>();
     long next = after;
     for (int page = 0; page < PAGES_MAX; page++) {
       long from = next;
       List<StoredEntry> entries =
-          client.ask(node -> node.ledger().reader().arrivals(from, LedgerSource.PAGE_ENTRIES));
+          client.query(node -> node.ledger().reader().arrivals(from, LedgerSource.PAGE_ENTRIES));
       if (entries.isEmpty()) {
         next = 0;
         break;

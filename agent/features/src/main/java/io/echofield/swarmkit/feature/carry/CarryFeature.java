@@ -35,9 +35,9 @@ final class CarryFeature implements Feature {
     SyncCalls sync = new SyncCalls(node, store, inboxes);
     Argument maker = Argument.text("maker");
     return List.of(
-        Call.of(CallSignature.of("sync.now").changingRepeatably("sync on every link"), sync::now),
+        Call.of(CallSignature.of("sync.now").mutatingIdempotently("sync on every link"), sync::now),
         Call.of(
-            CallSignature.of("sync.inbox", Argument.text("folder")).changing("watch the folder"),
+            CallSignature.of("sync.inbox", Argument.text("folder")).mutating("watch the folder"),
             sync::inbox),
         Call.of(CallSignature.of("sync.inboxes"), sync::inboxes),
         aboutFile(
@@ -60,11 +60,11 @@ final class CarryFeature implements Feature {
                     Argument.text("key_id"),
                     Argument.flag("roster_only"),
                     Argument.flag("count_only"))
-                .changingRepeatably("import the entries")));
+                .mutatingIdempotently("import the entries")));
   }
 
   private Call aboutFile(CallSignature signature) {
-    return Call.answering(signature, given -> files.call(signature.name(), given.values()));
+    return Call.withExitCode(signature, given -> files.call(signature.name(), given.values()));
   }
 
   /**

@@ -125,7 +125,7 @@ final class SyncCalls {
           row.put("address", place.toString());
           row.with("state", LinkRow.DOWN)
               .with("reason", LinkRow.NO_AGENT)
-              .with("next", LinkRow.START);
+              .with("next", LinkRow.START_COMMAND);
           links.stream().filter(link -> name.text().equals(link.get("name"))).forEach(row::putAll);
           rows.add(row);
         });

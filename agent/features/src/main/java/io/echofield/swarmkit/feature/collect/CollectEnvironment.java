@@ -83,14 +83,14 @@ final class CollectEnvironment implements NoteSender {
 
   Optional<Verified> verify(Author author, Bytes signed) {
     return node.client()
-        .ask(core -> core.roster().member(author))
+        .query(core -> core.roster().member(author))
         .flatMap(
             member ->
                 codec.decode(member.publicKey(), signed).map(note -> new Verified(member, note)));
   }
 
   Map<Author, NodeId> members() {
-    return node.client().ask(core -> core.roster().members()).stream()
+    return node.client().query(core -> core.roster().members()).stream()
         .collect(Collectors.toMap(Member::author, Member::name));
   }
 }

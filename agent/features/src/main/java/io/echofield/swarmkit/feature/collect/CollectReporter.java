@@ -83,13 +83,13 @@ final class CollectReporter implements Feature, ExecutionHook {
   private List<SourceRow> rows() {
     boolean isBase =
         node.client()
-            .ask(
+            .query(
                 core -> core.roster().member(core.self()).filter(Member::hasAuthority).isPresent());
     if (!node.isLive()) {
       return SourceList.of(savedStatus(isBase), List.of());
     }
     return SourceList.of(
-        status(), isBase ? node.client().ask(CollectReporter::members) : List.of());
+        status(), isBase ? node.client().query(CollectReporter::members) : List.of());
   }
 
   private static List<PeerView> members(SwarmNode core) {

@@ -31,7 +31,7 @@ final class SourceMetrics {
   private static String family(
       String name, String help, List<KnownSource> sources, ToLongFunction<KnownSource> value) {
     MetricFamilies out = new MetricFamilies();
-    out.begin("echofield_collect_" + name, help);
+    out.beginFamily("echofield_collect_" + name, help);
     for (KnownSource source : sources) {
       out.sample(
           value.applyAsLong(source), "machine", source.getStation(), "source", source.getSource());

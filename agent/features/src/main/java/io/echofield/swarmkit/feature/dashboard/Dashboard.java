@@ -60,9 +60,9 @@ final class Dashboard {
 
   /** Serves this machine on the agent's own port. Any local user may read the metrics. */
   private void serve(ApiServer server) {
-    server.room("/", room);
+    server.addHandler("/", room);
     if (http.settings().get(DashboardModule.METRICS)) {
-      server.room(METRICS, metrics(ApiServer::isLocal));
+      server.addHandler(METRICS, metrics(ApiServer::isLocal));
     }
   }
 

@@ -43,7 +43,7 @@ public final class DashboardModule extends FeatureModule {
   @Override
   public Runnable serve(HttpContext http) {
     ContinuityView start =
-        new NodeClient(http.driver().get()).ask(node -> node.continuity(node.now().wallMillis()));
+        new NodeClient(http.driver().get()).query(node -> node.continuity(node.now().wallMillis()));
     epoch = start.epoch();
     boolean restored = start.shown().isPresent();
     Dashboard opened =
@@ -71,11 +71,11 @@ public final class DashboardModule extends FeatureModule {
   Feature feature(FeatureContext node) {
     CallSignature link =
         CallSignature.of("page.link", Argument.flag("renew"))
-            .changingRepeatably("show or renew the link to the dashboard");
+            .mutatingIdempotently("show or renew the link to the dashboard");
     CallSignature login =
-        CallSignature.of("page.login", Argument.text("name")).changing("make a login link");
+        CallSignature.of("page.login", Argument.text("name")).mutating("make a login link");
     CallSignature logout =
-        CallSignature.of("page.logout", Argument.text("which")).changing("end the login");
+        CallSignature.of("page.logout", Argument.text("which")).mutating("end the login");
     String url = node.setting(DashboardAddress.SETTING);
     return new Feature() {
       @Override

@@ -72,7 +72,7 @@ final class OperatorHandler {
 
   private ApiAnswer answer(
       String call, Optional<BrowserLogins.Login> login, byte[] body, String request) {
-    Map<String, Object> arguments = CallBody.object(body);
+    Map<String, Object> arguments = CallBody.parseObject(body);
     if (call.equals("login")) {
       return logIn(String.valueOf(arguments.get("code")), login);
     } else if (call.equals("logout")) {

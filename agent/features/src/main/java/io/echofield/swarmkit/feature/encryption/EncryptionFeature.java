@@ -65,7 +65,7 @@ final class EncryptionFeature implements Feature {
     CallSignature encrypt = CallSignature.of(CALL, CallSignature.Argument.flag("check"));
     return List.of(
         Call.ofRecord(
-            encrypt.changing("encrypt the swarm once all members can read it"),
+            encrypt.mutating("encrypt the swarm once all members can read it"),
             given -> encrypt(given.flag("check"))));
   }
 
@@ -82,11 +82,11 @@ final class EncryptionFeature implements Feature {
     }
     // Check the roster, not the keys: a member's encrypted frame also activates the keys, and no
     // roster records that.
-    if (!client.ask(core -> core.roster().encrypts())) {
+    if (!client.query(core -> core.roster().encrypts())) {
       encryption.requireAuthority();
       // Read the list only once: if the last answer arrived between two reads, the response would
       // name no member.
-      List<Author> missing = ask(MemberPoll::missing);
+      List<Author> missing = ask(MemberPoll::membersWithoutAnswer);
       if (check || !missing.isEmpty()) {
         if (!check && !ask(MemberPoll::isAsked)) {
           client.command(EncryptionPoll.question(), CALL).orRefuse();
@@ -99,13 +99,13 @@ final class EncryptionFeature implements Feature {
   }
 
   private static void requireAnswers(SwarmNode core) {
-    if (!EncryptionPoll.of(core).missing().isEmpty()) {
+    if (!EncryptionPoll.of(core).membersWithoutAnswer().isEmpty()) {
       throw new IllegalArgumentException("a machine has just joined; repeat the command");
     }
   }
 
   private EncryptionState state(boolean on, List<Author> missing) {
-    return new EncryptionState(on, client.ask(core -> PolledMember.of(core, missing)));
+    return new EncryptionState(on, client.query(core -> PolledMember.of(core, missing)));
   }
 
   @Override
@@ -130,7 +130,7 @@ final class EncryptionFeature implements Feature {
   @Override
   public Optional<NodeStatus.Suggestion> suggestion() {
     return !encryption.isOn() && node.swarmTitle().isPresent() && encryption.isHere()
-        ? Optional.of(new NodeStatus.Suggestion(client.ask(EncryptionFeature::advice), COMMAND))
+        ? Optional.of(new NodeStatus.Suggestion(client.query(EncryptionFeature::advice), COMMAND))
         : Optional.empty();
   }
 
@@ -144,11 +144,11 @@ final class EncryptionFeature implements Feature {
       return "brokers, shared folders and USB drives can read this swarm's tasks";
     }
     List<String> names =
-        poll.missing().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
+        poll.membersWithoutAnswer().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
     return names.isEmpty()
         ? "all members can read encrypted messages now"
         : "encryption is waiting for "
-            + MessageCatalog.names(names)
+            + MessageCatalog.joinNames(names)
             + ": unreachable, or running an earlier version";
   }
 

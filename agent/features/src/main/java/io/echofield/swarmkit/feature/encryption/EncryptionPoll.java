@@ -19,15 +19,15 @@ public final class EncryptionPoll {
               "swarm-encrypt",
               RecordType.Writers.OPERATORS,
               (task, tasks) -> Optional.of(true),
-              facts -> facts.by() + " asked who can read encrypted messages")
-          .keeping(client -> ask(client, MemberPoll::questions));
+              facts -> facts.authorName() + " asked who can read encrypted messages")
+          .withRetention(client -> ask(client, MemberPoll::questions));
 
   private EncryptionPoll() {}
 
   /** Reads the poll once the recent tasks are computed. Must not be called on the driver thread. */
   static <T> T ask(NodeClient client, Function<MemberPoll, T> question) {
-    client.untilTrue(core -> core.ledger().index().recentNext());
-    return client.ask(core -> question.apply(of(core)));
+    client.repeatUntilDone(core -> core.ledger().index().recentNext());
+    return client.query(core -> question.apply(of(core)));
   }
 
   public static MemberPoll of(SwarmNode node) {

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.events;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.api.problem.FleetHistory.Kept;
-import io.echofield.swarmkit.api.problem.FleetHistory.Spell;
+import io.echofield.swarmkit.api.problem.FleetHistory.SavedState;
+import io.echofield.swarmkit.api.problem.FleetHistory.StatePeriod;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -35,12 +35,12 @@ public final class CausesFile {
   }
 
   /** Returns the stored data, which is empty if the file is missing or damaged. */
-  public Kept read() {
-    Kept kept = new Kept(new TreeMap<>(), new TreeMap<>());
+  public SavedState read() {
+    SavedState kept = new SavedState(new TreeMap<>(), new TreeMap<>());
     try {
       Map<String, Object> document = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
       ((Map<?, ?>) document.get("states"))
-          .forEach((key, spell) -> kept.spells().put((String) key, spell((List<?>) spell)));
+          .forEach((key, spell) -> kept.periods().put((String) key, spell((List<?>) spell)));
       ((Map<?, ?>) document.get("last_links"))
           .forEach(
               (key, link) ->
@@ -51,21 +51,22 @@ public final class CausesFile {
       return kept;
     } catch (IOException | RuntimeException e) {
       LOG.info("causes=not-read file={} reason=\"{}\"", file, e.getClass().getSimpleName());
-      return new Kept(new TreeMap<>(), new TreeMap<>());
+      return new SavedState(new TreeMap<>(), new TreeMap<>());
     }
   }
 
-  private static Spell spell(List<?> parts) {
-    return new Spell(
+  private static StatePeriod spell(List<?> parts) {
+    return new StatePeriod(
         parts.get(0).toString(), ((Number) parts.get(1)).longValue(), (Boolean) parts.get(2));
   }
 
   /** Replaces the content if it differs; the first failure is logged. */
-  void write(Kept kept) {
+  void write(SavedState kept) {
     Map<String, Object> states = new TreeMap<>();
-    kept.spells()
+    kept.periods()
         .forEach(
-            (key, one) -> states.put(key, List.of(one.state(), one.sinceMillis(), one.watched())));
+            (key, one) ->
+                states.put(key, List.of(one.state(), one.sinceMillis(), one.startObserved())));
     Map<String, Object> links = new TreeMap<>();
     kept.lastLinks().forEach((machine, link) -> links.put(machine.toString(), link.text()));
     try {

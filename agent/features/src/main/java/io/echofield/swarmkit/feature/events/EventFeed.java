@@ -73,7 +73,7 @@ public final class EventFeed {
     try {
       NodeDriver now = driver.get();
       if (now != followed) {
-        boolean unused = NodeAnswers.await(now.query(tasks::restarted));
+        boolean unused = NodeAnswers.await(now.query(tasks::onRestart));
         followed = now;
       }
       do {
@@ -81,7 +81,7 @@ public final class EventFeed {
           change.put("event", "task");
           events.add(change);
         }
-      } while (!tasks.isCurrent() && events.size() < TASKS_MAX);
+      } while (!tasks.isCaughtUp() && events.size() < TASKS_MAX);
       lookAtFleet(events);
     } catch (RuntimeException e) {
       // The store is down, or the node restarts.

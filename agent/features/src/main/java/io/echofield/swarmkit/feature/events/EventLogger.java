@@ -114,16 +114,16 @@ final class EventLogger {
 
   private void look() {
     try {
-      api.endKnownProblems();
+      api.withdrawResolvedAcks();
       long wallMillis = System.currentTimeMillis();
       List<Object> inputs =
           List.of(newestEvent, driver.links().stream().map(link -> link.status().state()).toList());
       if (inputs.equals(stillAfter) && Math.abs(wallMillis - lookedMillis) < STILL_MILLIS) {
         return;
       }
-      Optional<FleetHistory.Kept> changed = api.glance();
+      Optional<FleetHistory.SavedState> changed = api.recordStateChanges();
       changed.ifPresent(causes::write);
-      states = changed.map(now -> now.spells().size()).orElse(states);
+      states = changed.map(now -> now.periods().size()).orElse(states);
       // The overview costs far more than a snapshot, so it is made only to describe a change.
       undescribed |= changed.isPresent();
       List<FleetEvent> found = new ArrayList<>();

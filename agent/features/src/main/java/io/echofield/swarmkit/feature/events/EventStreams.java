@@ -40,7 +40,8 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
   public void handle(HttpExchange exchange, Map<String, Object> ignored) throws IOException {
     if (!places.tryAcquire()) {
       String error = STREAMS_MAX + " programs are already reading events";
-      ApiServer.answer(exchange, 503, ApiAnswer.error(Exit.UNAVAILABLE, error, "stop one of them"));
+      ApiServer.sendAnswer(
+          exchange, 503, ApiAnswer.error(Exit.UNAVAILABLE, error, "stop one of them"));
       return;
     }
     Daemons.start("event-stream", () -> stream(exchange, ignored));

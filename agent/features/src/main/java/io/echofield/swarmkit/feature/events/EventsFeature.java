@@ -32,7 +32,7 @@ final class EventsFeature implements Feature {
   @Override
   public void start() {
     CausesFile causes = new CausesFile(node.dataDir().resolve(CAUSES));
-    node.api().recall(causes.read());
+    node.api().restoreHistory(causes.read());
     if (node.isLive()) {
       EventLogger started = new EventLogger(node, node.dataDir().resolve(FOLDER), causes);
       logger = Optional.of(started);
@@ -47,7 +47,7 @@ final class EventsFeature implements Feature {
                 CallSignature.of("log.list", Argument.number("after"), Argument.number("limit"))
                     .forReaders(),
                 this::list)
-            .brief());
+            .asShortRunning());
   }
 
   private Map<String, Object> list(Arguments arguments) {

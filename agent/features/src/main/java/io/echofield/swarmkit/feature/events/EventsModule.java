@@ -16,7 +16,7 @@ public final class EventsModule extends FeatureModule {
   @Override
   public Runnable serve(HttpContext http) {
     EventStreams streams = new EventStreams(() -> new EventFeed(http.calls(), http.driver()));
-    http.server().stream("events", streams);
+    http.server().addStream("events", streams);
     return streams::close;
   }
 }

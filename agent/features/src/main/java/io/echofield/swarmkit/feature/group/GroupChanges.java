@@ -23,8 +23,8 @@ final class GroupChanges {
     this.group = group;
     this.writer = new GroupWriter(client);
     this.roll = group.read();
-    if (!client.ask(node -> node.ledger().governs(node.self(), group.head()))) {
-      String creator = client.ask(node -> node.nameOf(group.head().creator()));
+    if (!client.query(node -> node.ledger().governs(node.self(), group.head()))) {
+      String creator = client.query(node -> node.nameOf(group.head().creator()));
       throw new CallRefusal(
           Exit.DENIED,
           "only its creator " + creator + " or an operator may change this group",

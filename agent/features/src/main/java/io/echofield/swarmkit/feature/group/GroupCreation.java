@@ -9,7 +9,7 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskChanged;
-import io.echofield.swarmkit.api.task.TaskCheck.Found;
+import io.echofield.swarmkit.api.task.TaskCheck.Result;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -112,9 +112,9 @@ final class GroupCreation {
   }
 
   private Optional<GroupReader> find(String request) {
-    client.untilTrue(node -> node.ledger().index().recentNext());
+    client.repeatUntilDone(node -> node.ledger().index().recentNext());
     return client
-        .ask(
+        .query(
             node -> {
               TaskFilter own = TaskFilter.of(GroupPlan.TYPE.action()).on(node.self());
               return node.ledger().index().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
@@ -136,7 +136,7 @@ final class GroupCreation {
       shown.add("and " + (notices.size() - shown.size()) + " more like these");
     }
     return new TaskAdded.OfGroup(
-        client.ask(node -> plan.machines().stream().map(node::nameOf).toList()),
+        client.query(node -> plan.machines().stream().map(node::nameOf).toList()),
         plan.isRoll() ? Optional.of(plan.batch()) : Optional.empty(),
         Documents.unlessEmpty(String.join("\n", shown)),
         id,
@@ -153,9 +153,9 @@ final class GroupCreation {
           "close the swarm: echofield swarm create NAME");
     }
     MachineChoice choice = MachineChoice.of(arguments);
-    MachineChoice.Matched matched = client.ask(choice::among);
+    MachineChoice.Matched matched = client.query(choice::resolve);
     matched.notice().ifPresent(notices::add);
-    Command.AddTask task = client.ask(node -> context.api().tasks().forSelf(arguments, node));
+    Command.AddTask task = client.query(node -> context.api().tasks().localTask(arguments, node));
     int batch = (int) arguments.number("batch", 0, 1, Integer.MAX_VALUE);
     boolean isReboot = task.action().text().equals(Orders.REBOOT);
     List<Author> chosen =
@@ -175,7 +175,7 @@ final class GroupCreation {
       spec = new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), parameters);
       batch = 1;
     }
-    Map<Boolean, List<Author>> reachable = client.ask(node -> byPresence(node, machines));
+    Map<Boolean, List<Author>> reachable = client.query(node -> byPresence(node, machines));
     List<Author> ordered =
         Stream.concat(reachable.get(true).stream(), reachable.get(false).stream()).toList();
     GroupPlan plan =
@@ -200,7 +200,7 @@ final class GroupCreation {
   private List<Author> within(
       GroupReader earlier, MachineChoice choice, List<Author> machines, List<String> notices) {
     List<String> outside =
-        client.ask(
+        client.query(
             node ->
                 machines.stream().filter(one -> !earlier.includes(one)).map(node::nameOf).toList());
     String lack = "the group " + earlier.key().brief() + " has no task for ";
@@ -211,10 +211,10 @@ final class GroupCreation {
     if (!refused.isEmpty()) {
       throw new CallRefusal(
           Exit.USAGE,
-          lack + MessageCatalog.names(refused) + " to wait for",
+          lack + MessageCatalog.joinNames(refused) + " to wait for",
           "see its machines: echofield task show " + earlier.key().brief());
     } else if (!outside.isEmpty()) {
-      notices.add("left out: " + lack + MessageCatalog.names(outside));
+      notices.add("left out: " + lack + MessageCatalog.joinNames(outside));
     }
     return machines.stream().filter(earlier::includes).toList();
   }
@@ -226,18 +226,19 @@ final class GroupCreation {
   Arguments afterOwnTask(Arguments arguments, GroupReader earlier) {
     MachineChoice choice = MachineChoice.of(arguments);
     String id = earlier.key().brief();
-    if (arguments.flag("any") || !(choice.isEmpty() || choice.isOne())) {
+    if (arguments.flag("any") || !(choice.isEmpty() || choice.isSingleName())) {
       throw new CallRefusal(
           Exit.USAGE,
           "a task that runs after a group must specify its machines",
           "name them with --on or --all, or wait first: echofield task show " + id + " --wait");
     }
     List<Author> one =
-        client.ask(node -> choice.isEmpty() ? List.of(node.self()) : choice.among(node).machines());
+        client.query(
+            node -> choice.isEmpty() ? List.of(node.self()) : choice.resolve(node).machines());
     Author machine = within(earlier, choice, one, new ArrayList<>()).get(0);
     TaskView own =
         client
-            .ask(node -> earlier.taskOf(node, machine))
+            .query(node -> earlier.taskOf(node, machine))
             .orElseThrow(
                 () ->
                     new CallRefusal(
@@ -275,32 +276,32 @@ final class GroupCreation {
       List<Author> machines,
       boolean strict,
       List<String> notices) {
-    Map<Author, Found> found = new LinkedHashMap<>();
-    client.inSlices(
+    Map<Author, Result> found = new LinkedHashMap<>();
+    client.forEachSlice(
         machines,
         (node, slice) ->
             slice.forEach(
                 machine -> found.put(machine, context.api().tasks().check(task, machine, node))));
-    Author self = client.ask(SwarmNode::self);
+    Author self = client.query(SwarmNode::self);
     boolean advises = hooks.of(task.action(), task.spec(), strict).isForAllMachines();
     boolean isNamed = choice.names().contains(context.name().text());
-    if (found.size() > 1 && found.containsKey(self) && found.get(self).bad() && !isNamed) {
-      Found own = found.remove(self);
-      notices.add("left out: " + own.fault() + (advises ? "; " + own.next() : ""));
+    if (found.size() > 1 && found.containsKey(self) && found.get(self).isError() && !isNamed) {
+      Result own = found.remove(self);
+      notices.add("left out: " + own.error() + (advises ? "; " + own.nextStep() : ""));
     }
     List<Author> unable =
-        found.keySet().stream().filter(machine -> found.get(machine).bad()).toList();
+        found.keySet().stream().filter(machine -> found.get(machine).isError()).toList();
     if (unable.size() == found.size()) {
-      Found first = found.get(unable.get(0));
-      throw new CallRefusal(first.exit(), first.fault(), first.next());
+      Result first = found.get(unable.get(0));
+      throw new CallRefusal(first.exit(), first.error(), first.nextStep());
     } else if (strict && !unable.isEmpty()) {
-      Found first = found.get(unable.get(0));
+      Result first = found.get(unable.get(0));
       throw new CallRefusal(
           first.exit(),
-          first.fault() + ", so the roll would stop there",
-          (advises ? first.next() + "; " : "") + leaveOut(unable));
+          first.error() + ", so the roll would stop there",
+          (advises ? first.nextStep() + "; " : "") + leaveOut(unable));
     }
-    unable.forEach(machine -> notices.add(found.get(machine).fault() + ", so its task may fail"));
+    unable.forEach(machine -> notices.add(found.get(machine).error() + ", so its task may fail"));
     found.values().stream()
         .map(one -> one.notice())
         .filter(notice -> !notice.isEmpty())
@@ -310,7 +311,7 @@ final class GroupCreation {
   }
 
   private String leaveOut(List<Author> machines) {
-    return client.ask(
+    return client.query(
         node ->
             machines.stream()
                 .map(machine -> "!" + node.nameOf(machine))
@@ -329,11 +330,12 @@ final class GroupCreation {
     }
     long now = System.currentTimeMillis();
     List<Author> unable =
-        client.ask(
+        client.query(
             node -> machines.stream().filter(machine -> !mayConfirm(node, machine, now)).toList());
     if (!unable.isEmpty()) {
       String names =
-          client.ask(node -> MessageCatalog.names(unable.stream().map(node::nameOf).toList()));
+          client.query(
+              node -> MessageCatalog.joinNames(unable.stream().map(node::nameOf).toList()));
       throw new CallRefusal(
           Exit.DENIED,
           names + " cannot confirm a reboot, so nothing was added",

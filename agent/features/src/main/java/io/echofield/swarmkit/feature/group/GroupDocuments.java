@@ -66,7 +66,7 @@ final class GroupDocuments {
     this.tasks = tasks;
     this.group = group;
     this.roll = group.read();
-    client.inSlices(
+    client.forEachSlice(
         roll.in(State.CANCELLED),
         (node, slice) ->
             slice.stream()
@@ -80,7 +80,7 @@ final class GroupDocuments {
     boolean stops = roll.failure().isPresent() || group.notes().stop().isPresent();
     this.isHalted = group.notes().cancel().isPresent() || (stops && !group.notes().isContinuing());
     this.isLed =
-        client.ask(
+        client.query(
             node -> Contact.of(node, group.head().creator(), nowMillis) == Contact.REACHABLE);
   }
 
@@ -121,7 +121,7 @@ final class GroupDocuments {
             .filter(one -> !group.plan().isRoll() && one.isUnderWay())
             .toList();
     return !gone.isEmpty()
-        && client.ask(
+        && client.query(
             node ->
                 gone.stream()
                     .flatMap(one -> node.board().peer(one.machine()).stream())
@@ -151,9 +151,9 @@ final class GroupDocuments {
         roll.missing().stream().filter(one -> !isHalted && isLed && !one.isReachable()).toList();
     if (!silent.isEmpty()) {
       String names =
-          client.ask(
+          client.query(
               node ->
-                  MessageCatalog.names(
+                  MessageCatalog.joinNames(
                       silent.stream().map(one -> node.nameOf(one.machine())).toList()));
       return counts
           + ". The roll waits for "
@@ -181,7 +181,7 @@ final class GroupDocuments {
         size + (size == 1 ? " machine" : " machines"),
         List.of(),
         Optional.empty(),
-        client.ask(node -> node.nameOf(group.head().creator())),
+        client.query(node -> node.nameOf(group.head().creator())),
         Optional.empty(),
         plan.spec().priority(),
         created,
@@ -217,7 +217,7 @@ final class GroupDocuments {
   TaskShow show() {
     List<Machine> machines = new ArrayList<>();
     GroupHook.Describer describer = group.hook().describer();
-    client.inSlices(
+    client.forEachSlice(
         roll.members(),
         (node, slice) -> {
           TaskDocuments documents = tasks.documentsOf(node);

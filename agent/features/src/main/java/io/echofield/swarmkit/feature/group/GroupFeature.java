@@ -140,7 +140,7 @@ final class GroupFeature implements Feature, TaskGroups {
     }
 
     @Override
-    public TaskWhy.OfGroup why() {
+    public TaskWhy.OfGroup explain() {
       return whole(documents().why());
     }
 
@@ -184,7 +184,7 @@ final class GroupFeature implements Feature, TaskGroups {
      */
     private <T> T whole(T answer) {
       if (group.entries().archived().isEmpty()
-          && client.ask(core -> core.ledger().floor().forgets(group.head().create()))) {
+          && client.query(core -> core.ledger().floor().forgets(group.head().create()))) {
         throw new CallRefusal(
             Exit.FAILED,
             "the swarm has just forgotten that group",

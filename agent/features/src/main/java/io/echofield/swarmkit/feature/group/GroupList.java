@@ -58,7 +58,7 @@ final class GroupList {
     while (true) {
       Optional<TaskSortKey> after = last;
       List<TaskSortKey> page =
-          client.askList(node -> node.ledger().index().page(FILTER, after, PAGE_TASKS));
+          client.queryTaskList(node -> node.ledger().index().page(FILTER, after, PAGE_TASKS));
       for (int at = 0; at < page.size(); ) {
         boolean isFull = rows.size() >= limit || folded.size() - before >= limit * MACHINES_A_ROW;
         if (isFull && !folded.contains(page.get(at).task())) {
@@ -113,7 +113,7 @@ final class GroupList {
         .ifPresent(
             group -> {
               rows.add(new GroupDocuments(client, tasks, group).row());
-              client.inSlices(
+              client.forEachSlice(
                   IntStream.range(0, group.plan().machines().size()).boxed().toList(),
                   (node, slice) ->
                       slice.forEach(

@@ -60,8 +60,8 @@ record GroupPlan(
               InternalTasks.GROUP.text(),
               RecordType.Writers.MEMBERS,
               GroupPlan::of,
-              facts -> "tasks for several machines" + facts.after(": ", "action"))
-          .keeping(StoredGroups::needed);
+              facts -> "tasks for several machines" + facts.withPrefix(": ", "action"))
+          .withRetention(StoredGroups::needed);
 
   /**
    * A continuation record of a plan. It is read only through its head, which also determines how
@@ -105,7 +105,7 @@ record GroupPlan(
    */
   TaskId write(Optional<String> request, Function<Command.RecordTask, TaskId> write) {
     Map<String, String> head =
-        CHAIN.writeRest(CHAIN.cut(text()), part -> write.apply(PART.command(part)).key());
+        CHAIN.writeRest(CHAIN.split(text()), part -> write.apply(PART.command(part)).key());
     head.put("action", action.text());
     request.ifPresent(id -> head.put(REQUEST, id));
     return write.apply(TYPE.command(head));
@@ -145,7 +145,7 @@ record GroupPlan(
    * @param tasks looks up a part
    */
   static Optional<GroupPlan> of(TaskView head, Function<TaskKey, Optional<TaskView>> tasks) {
-    if (!TYPE.has(head)) {
+    if (!TYPE.matches(head)) {
       return Optional.empty();
     }
     try {

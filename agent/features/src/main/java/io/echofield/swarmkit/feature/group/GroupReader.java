@@ -73,7 +73,7 @@ final class GroupReader {
   static Optional<GroupReader> of(
       NodeClient client, GroupHooks hooks, TaskKey key, TaskEntries entries) {
     Optional<GroupReader> reader =
-        client.ask(
+        client.query(
             node ->
                 entries
                     .task(node, key)
@@ -110,7 +110,7 @@ final class GroupReader {
   }
 
   void readNotes() {
-    client.untilTrue(node -> notes.follow(node, entries));
+    client.repeatUntilDone(node -> notes.follow(node, entries));
   }
 
   /** Whether the group's creator has no work left for the group. */
@@ -121,7 +121,7 @@ final class GroupReader {
   /** Returns the head, its parts and the tasks of the machines. */
   List<TaskKey> tasks() {
     List<TaskKey> all = new ArrayList<>(notes.tasks());
-    all.addAll(client.ask(node -> GroupPlan.tasks(head, part -> entries.task(node, part))));
+    all.addAll(client.query(node -> GroupPlan.tasks(head, part -> entries.task(node, part))));
     return all;
   }
 
@@ -133,7 +133,7 @@ final class GroupReader {
     }
     List<GroupMember> now = new ArrayList<>();
     long nowMillis = System.currentTimeMillis();
-    client.inSlices(
+    client.forEachSlice(
         IntStream.range(0, plan.machines().size()).boxed().toList(),
         (node, slice) -> slice.forEach(index -> now.add(member(node, index, nowMillis))));
     members = now;

@@ -122,8 +122,8 @@ final class GroupRunner implements AutoCloseable {
       return;
     }
     List<TaskKey> own = new ArrayList<>();
-    client.untilAllTasks(node -> node.ledger().index().listNext());
-    client.eachRecord(
+    client.repeatUntilIndexed(node -> node.ledger().index().listNext());
+    client.forEachRecord(
         GroupPlan.TYPE.action(),
         (node, head) -> head.creator().equals(node.self()) && own.add(head.id().key()));
     own.forEach(this::recover);
@@ -186,7 +186,7 @@ final class GroupRunner implements AutoCloseable {
       forget(group.key());
       return;
     } else if ((notes.stop().isPresent() && stands(notes.stop().get(), group.read()))
-        || !client.ask(node -> node.ledger().mayWrite(node.self()))) {
+        || !client.query(node -> node.ledger().mayWrite(node.self()))) {
       watched.missing.clear();
       watched.last = Optional.empty();
       return;
@@ -255,7 +255,7 @@ final class GroupRunner implements AutoCloseable {
         .keySet()
         .retainAll(missing.stream().map(GroupMember::machine).collect(Collectors.toSet()));
     missing.forEach(one -> watched.missing.putIfAbsent(one.machine(), now));
-    return client.ask(
+    return client.query(
         node -> {
           if (!watched.group.notes().hasEpoch(node.epoch()) && !roll.isComplete()) {
             // Machines may have tasks that the restored ledger lacks, and would run the order
@@ -314,7 +314,7 @@ final class GroupRunner implements AutoCloseable {
       return Optional.empty();
     }
     String names =
-        MessageCatalog.names(overdue.stream().map(one -> node.nameOf(one.machine())).toList());
+        MessageCatalog.joinNames(overdue.stream().map(one -> node.nameOf(one.machine())).toList());
     if (overdue.stream().noneMatch(GroupMember::isReachable)) {
       return Optional.of(RollStop.Cause.SILENT.of(names));
     } else if (group.objection(node, overdue.get(0).index()).isPresent()) {

@@ -45,7 +45,7 @@ final class GroupWriter {
               ? indexes.stream()
                   .map(index -> group.plan().task(group.key(), index, Optional.empty()))
                   .toList()
-              : client.ask(
+              : client.query(
                   node ->
                       indexes.stream()
                           .map(
@@ -86,7 +86,7 @@ final class GroupWriter {
       Predicate<TaskView> isLegal,
       Function<TaskKey, Command> command) {
     List<TaskView> tasks = new ArrayList<>();
-    client.inSlices(
+    client.forEachSlice(
         machines,
         (node, slice) -> slice.forEach(one -> group.task(node, one.index()).ifPresent(tasks::add)));
     tasks.addAll(moved(group, machines));
@@ -106,7 +106,7 @@ final class GroupWriter {
   /** Returns the tasks that {@code swarm replace} has added in place of those of these machines. */
   private List<TaskView> moved(GroupReader group, List<GroupMember> machines) {
     List<Bytes> salts =
-        client.ask(
+        client.query(
             node ->
                 machines.stream()
                     .filter(one -> one.hasTask() && node.roster().member(one.machine()).isEmpty())
@@ -114,7 +114,7 @@ final class GroupWriter {
                     .toList());
     List<TaskView> moved = new ArrayList<>();
     if (!salts.isEmpty()) {
-      client.eachTask(
+      client.forEachTask(
           group.plan().action(),
           (node, task) -> {
             if (task.target().filter(group::includes).isEmpty()

@@ -74,10 +74,10 @@ final class RebootReport implements ExecutionHook {
 
   private void remember(ActionName action) throws RemedyException {
     NodeClient client = context.client();
-    client.untilTrue(node -> node.ledger().index().recentNext());
+    client.repeatUntilDone(node -> node.ledger().index().recentNext());
     TaskView task =
         client
-            .ask(node -> running(node, action))
+            .query(node -> running(node, action))
             .orElseThrow(() -> RemedyException.untried("its task was cancelled"));
     try {
       PrivateText.write(file(), task.id().key() + " " + task.term() + " " + ProcessTable.boot());
@@ -112,7 +112,7 @@ final class RebootReport implements ExecutionHook {
       // If the task's reboot was refused, something else restarted the machine.
       if (context
           .client()
-          .ask(node -> node.ledger().task(key))
+          .query(node -> node.ledger().task(key))
           .filter(
               task ->
                   task.status() != TaskStatus.FAILED

@@ -39,7 +39,7 @@ final class RollTexts implements ExecutionHook {
         .filter(its -> !its.getValue().isEmpty())
         .filter(its -> its.getValue().stream().noneMatch(group.notes()::accepts))
         .findFirst()
-        .map(its -> context.client().ask(node -> node.nameOf(its.getKey())))
+        .map(its -> context.client().query(node -> node.nameOf(its.getKey())))
         .map(RollStop.Cause.UNTRIED::of);
   }
 
@@ -90,7 +90,7 @@ final class RollTexts implements ExecutionHook {
   private boolean mayRun(TaskKey key, String text) {
     NodeClient client = context.client();
     return client
-        .ask(
+        .query(
             node ->
                 node.ledger()
                     .task(key)

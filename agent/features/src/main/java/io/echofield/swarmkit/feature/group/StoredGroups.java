@@ -37,7 +37,7 @@ final class StoredGroups implements Groups {
 
   private static Stream<GroupReader> readers(NodeClient client) {
     List<TaskKey> heads = new ArrayList<>();
-    client.eachTask(InternalTasks.GROUP, (core, head) -> heads.add(head.id().key()));
+    client.forEachTask(InternalTasks.GROUP, (core, head) -> heads.add(head.id().key()));
     return heads.stream().flatMap(head -> GroupReader.of(client, GroupHooks.NONE, head).stream());
   }
 }

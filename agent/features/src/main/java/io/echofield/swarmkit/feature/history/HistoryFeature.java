@@ -15,11 +15,11 @@ import java.util.Optional;
 /** Answers calls about past health, and exchanges it with peers while the node runs. */
 final class HistoryFeature implements Feature {
   private static final Argument[] ARGUMENTS = {
-    text("node").meaning("default: this node"),
-    text("reading").meaning("name of one reading"),
-    number("since_s").meaning("seconds to look back (default: a day)"),
-    number("points").meaning("maximum number of data points, 1 to 1000").onlyWith("reading"),
-    number("wait_s").meaning("seconds to wait for the other node")
+    text("node").withHelp("default: this node"),
+    text("reading").withHelp("name of one reading"),
+    number("since_s").withHelp("seconds to look back (default: a day)"),
+    number("points").withHelp("maximum number of data points, 1 to 1000").onlyWith("reading"),
+    number("wait_s").withHelp("seconds to wait for the other node")
   };
 
   private final HealthHistory history;
@@ -48,7 +48,7 @@ final class HistoryFeature implements Feature {
             given -> calls.answer(given, false)),
         Call.of(
             CallSignature.of("health.fetch", ARGUMENTS)
-                .changing("fetch the history, also over metered links")
+                .mutating("fetch the history, also over metered links")
                 .supported(
                     "`periods` and the rest as for health.history, of a node that you name; also asks over metered links"),
             given -> calls.answer(given, true)));

@@ -31,7 +31,7 @@ public record Pause(Optional<Instant> until, String reason) {
     String reason = "";
     for (String line : text.lines().toList()) {
       if (line.startsWith(UNTIL)) {
-        until = PointInTime.exact(line.substring(UNTIL.length()));
+        until = PointInTime.parseWithZone(line.substring(UNTIL.length()));
       } else if (line.startsWith(REASON)) {
         reason = line.substring(REASON.length());
       }

@@ -107,7 +107,8 @@ final class PauseCalls {
   Map<String, Object> ofNode(String call, boolean paused, Arguments arguments) throws IOException {
     Optional<String> service = arguments.optionalText("service");
     MachineChoice choice = MachineChoice.of(arguments);
-    if (!choice.isEmpty() && !(choice.isOne() && choice.names().contains(node.name().text()))) {
+    if (!choice.isEmpty()
+        && !(choice.isSingleName() && choice.names().contains(node.name().text()))) {
       Optional<Pause> pause = paused ? Optional.of(pause(arguments)) : Optional.empty();
       Row sent = Documents.of(call).with("paused", paused).with("service", service);
       pause.ifPresent(given -> put(sent, given));

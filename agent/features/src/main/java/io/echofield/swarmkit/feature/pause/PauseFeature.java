@@ -53,20 +53,20 @@ final class PauseFeature implements Feature {
         Call.of(
             CallSignature.of("agent.pause", service, until, reason)
                 .forMachines()
-                .changing("pause the node or check")
+                .mutating("pause the node or check")
                 .forLogins(),
             given -> calls.ofNode("agent.pause", true, given)),
         Call.of(
             CallSignature.of("agent.resume", service)
                 .forMachines()
-                .changing("resume the node or check")
+                .mutating("resume the node or check")
                 .forLogins(),
             given -> calls.ofNode("agent.resume", false, given)),
         Call.ofRecord(
-            CallSignature.of("swarm.pause", until, reason).changing("pause the swarm"),
+            CallSignature.of("swarm.pause", until, reason).mutating("pause the swarm"),
             given -> calls.ofSwarm(true, given)),
         Call.ofRecord(
-            CallSignature.of("swarm.resume").changing("resume the swarm").forLogins(),
+            CallSignature.of("swarm.resume").mutating("resume the swarm").forLogins(),
             given -> calls.ofSwarm(false, given)));
   }
 

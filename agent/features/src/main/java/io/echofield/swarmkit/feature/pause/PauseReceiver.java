@@ -43,9 +43,9 @@ final class PauseReceiver implements AutoCloseable {
 
   private void follow() throws IOException {
     NodeClient client = node.client();
-    client.untilTrue(core -> core.ledger().index().recentNext());
+    client.repeatUntilDone(core -> core.ledger().index().recentNext());
     List<StoredRecord<PauseRequest>> due = new ArrayList<>();
-    client.eachRecord(
+    client.forEachRecord(
         PauseRequest.TYPE.action(),
         (core, task) -> {
           Optional<StoredRecord<PauseRequest>> request =

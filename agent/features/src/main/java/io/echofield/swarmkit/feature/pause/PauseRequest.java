@@ -39,7 +39,7 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
               RecordType.Writers.OPERATORS,
               (task, tasks) -> Optional.of(of(task)),
               PauseRequest::summary)
-          .keeping(PauseRequest::unanswered);
+          .withRetention(PauseRequest::unanswered);
 
   private static final int SERVICE_BYTES_MAX = 64;
   private static final int REASON_BYTES_MAX = 200;
@@ -74,15 +74,15 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
   }
 
   private static String summary(RecordFacts facts) {
-    return facts.by()
+    return facts.authorName()
         + (facts.get("paused").equals("yes") ? " paused " : " resumed ")
-        + facts.named("machines", "machines")
-        + facts.after(": ", "reason");
+        + facts.getWithNames("machines", "machines")
+        + facts.withPrefix(": ", "reason");
   }
 
   private static List<TaskKey> unanswered(NodeClient client) {
     List<TaskKey> open = new ArrayList<>();
-    client.eachTask(
+    client.forEachTask(
         TYPE.action(),
         (node, task) ->
             TYPE.read(node, task)
@@ -93,7 +93,7 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
 
   /** Returns the members that have not answered a request. Call on the driver thread. */
   static List<Author> awaited(SwarmNode node, StoredRecord<PauseRequest> request) {
-    Set<Author> answered = MemberAnswer.to(request.key(), node).keySet();
+    Set<Author> answered = MemberAnswer.latestByMember(request.key(), node).keySet();
     return request.value().machines().stream()
         .filter(machine -> node.ledger().mayWrite(machine) && !answered.contains(machine))
         .toList();

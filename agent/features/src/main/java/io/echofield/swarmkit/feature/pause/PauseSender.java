@@ -42,7 +42,7 @@ final class PauseSender {
    */
   List<Row> send(MachineChoice choice, Optional<String> service, Optional<Pause> pause) {
     client.run(this::requireOperator);
-    List<Author> machines = client.ask(choice::among).machines();
+    List<Author> machines = client.query(choice::resolve).machines();
     Map<TaskKey, List<Author>> requests = new LinkedHashMap<>();
     for (List<Author> some : PartChain.slices(machines, PauseRequest.MACHINES_MAX)) {
       requests.put(client.write(new PauseRequest(some, service, pause).record()).key(), some);
@@ -78,7 +78,7 @@ final class PauseSender {
         (key, machines) ->
             client.run(
                 core -> {
-                  Map<Author, MemberAnswer> given = MemberAnswer.to(key, core);
+                  Map<Author, MemberAnswer> given = MemberAnswer.latestByMember(key, core);
                   machines.forEach(
                       one -> rows.add(row(core, one, Optional.ofNullable(given.get(one)))));
                 }));

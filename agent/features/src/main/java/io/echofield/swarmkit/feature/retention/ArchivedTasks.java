@@ -113,7 +113,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
    * it was archived.
    */
   private Optional<List<StoredEntry>> byPrefix(String prefix) throws IOException {
-    if (!ID.matcher(prefix).matches() || client.ask(core -> !mayBeArchived(core, prefix))) {
+    if (!ID.matcher(prefix).matches() || client.query(core -> !mayBeArchived(core, prefix))) {
       return Optional.empty();
     }
     String digits = prefix.substring(0, Math.min(prefix.length(), KEY_DIGITS));
@@ -141,7 +141,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
     Map<TaskKey, List<StoredEntry>> tasks = new TreeMap<>();
     archived.stream()
         .collect(Collectors.groupingBy(entry -> entry.key().orElseThrow()))
-        .forEach((key, its) -> tasks.put(key, client.ask(core -> withLate(core, key, its))));
+        .forEach((key, its) -> tasks.put(key, client.query(core -> withLate(core, key, its))));
     return tasks;
   }
 

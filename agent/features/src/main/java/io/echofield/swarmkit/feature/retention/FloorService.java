@@ -77,11 +77,11 @@ final class FloorService implements AutoCloseable {
   }
 
   private void run() {
-    client.untilTrue(core -> core.ledger().index().recentNext());
-    if (client.ask(core -> core.ledger().index().unreadEntries() > 0)) {
+    client.repeatUntilDone(core -> core.ledger().index().recentNext());
+    if (client.query(core -> core.ledger().index().unreadEntries() > 0)) {
       timer.plan(INDEX_MILLIS); // The poll may be among the tasks that are not indexed yet.
       return;
-    } else if (!client.ask(core -> KeepPoll.of(core).isAsked())) {
+    } else if (!client.query(core -> KeepPoll.of(core).isAsked())) {
       return;
     }
     answer();
@@ -90,7 +90,7 @@ final class FloorService implements AutoCloseable {
         writer.or(() -> port.authority().map(key -> new FloorWriter(new Base(), key, archive)));
     if (System.nanoTime() - pausedUntilNanos < 0) {
       timer.plan(FAILED_MILLIS);
-    } else if (client.ask(FloorService::reachesAnotherBase)) {
+    } else if (client.query(FloorService::reachesAnotherBase)) {
       problem = Optional.empty();
     } else {
       writer.ifPresent(this::write);
@@ -116,11 +116,11 @@ final class FloorService implements AutoCloseable {
    */
   private void answer() {
     List<Object> now =
-        client.ask(
+        client.query(
             core -> List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().version()));
     if (!now.equals(answered)) {
       client
-          .ask(core -> KeepPoll.of(core).dueAnswer())
+          .query(core -> KeepPoll.of(core).dueAnswer())
           .ifPresent(note -> client.command(note, "swarm.keep").orRefuse());
       answered = now;
     }
@@ -138,7 +138,7 @@ final class FloorService implements AutoCloseable {
       if (result == FloorWriter.Result.WRITTEN) {
         LOG.info(
             "floor={} state=written",
-            client.<Long>ask(core -> core.ledger().floors().newestNumber()));
+            client.<Long>query(core -> core.ledger().floors().newestNumber()));
       } else if (result == FloorWriter.Result.UNFINISHED) {
         timer.plan(GATHER_MILLIS);
       }
@@ -152,7 +152,7 @@ final class FloorService implements AutoCloseable {
 
   private void watchMembers() {
     List<Author> now =
-        client.ask(
+        client.query(
             core -> core.ledger().floor().exists() ? core.withoutFloor() : List.<Author>of());
     withoutFloor.keySet().retainAll(now);
     now.forEach(member -> withoutFloor.putIfAbsent(member, System.nanoTime()));
@@ -169,7 +169,7 @@ final class FloorService implements AutoCloseable {
             problems.add(
                 RetentionProblem.FLOOR_IGNORED
                     .reason()
-                    .with("node", client.<String>ask(core -> core.nameOf(member))));
+                    .with("node", client.<String>query(core -> core.nameOf(member))));
           }
         });
     return problems;
@@ -183,7 +183,7 @@ final class FloorService implements AutoCloseable {
   private final class Base implements FloorWriter.Base {
     @Override
     public <T> T ask(Function<SwarmNode, T> question) {
-      return client.ask(question);
+      return client.query(question);
     }
 
     @Override
@@ -195,7 +195,7 @@ final class FloorService implements AutoCloseable {
 
     @Override
     public Set<TaskKey> neededTasks() {
-      return port.records().needed(client);
+      return port.records().tasksToRetain(client);
     }
 
     @Override

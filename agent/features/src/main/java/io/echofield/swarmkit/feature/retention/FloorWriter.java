@@ -44,7 +44,7 @@ public final class FloorWriter {
     /** Runs commands; one that is no longer legal is left out, any other refusal throws. */
     void write(List<Command> commands);
 
-    /** See {@link RecordTypes#needed}. */
+    /** See {@link RecordTypes#tasksToRetain}. */
     Set<TaskKey> neededTasks();
 
     /** Returns lists of tasks that are forgotten together or not at all. */
@@ -135,7 +135,7 @@ public final class FloorWriter {
    */
   private static boolean mayWrite(SwarmNode node, Start start) {
     return node.ledger().mayWrite(node.self())
-        && KeepPoll.of(node).missing().isEmpty()
+        && KeepPoll.of(node).membersWithoutAnswer().isEmpty()
         && (node.ledger().floors().awaitedParts().isEmpty() || start.tasks() >= 2 * start.keep());
   }
 

@@ -41,7 +41,7 @@ public final class KeepPoll {
               (task, tasks) -> Optional.of(limit(task.body().spec().parameters())),
               KeepPoll::summary)
           .numbered()
-          .keeping(client -> List.of());
+          .withRetention(client -> List.of());
 
   private KeepPoll() {}
 
@@ -63,7 +63,7 @@ public final class KeepPoll {
   }
 
   public static Command question(SwarmNode node, long tasks) {
-    long number = RecordVersion.after(newest(node));
+    long number = RecordVersion.nextNumber(newest(node));
     return TYPE.command(
         Map.of(TASKS, Long.toString(tasks), RecordType.NUMBER, Long.toString(number)));
   }
@@ -78,7 +78,7 @@ public final class KeepPoll {
   }
 
   private static String summary(RecordFacts facts) {
-    long tasks = limit(facts.all());
+    long tasks = limit(facts.parameters());
     return "the swarm keeps " + (tasks == ALL ? "all" : tasks) + " finished tasks";
   }
 }

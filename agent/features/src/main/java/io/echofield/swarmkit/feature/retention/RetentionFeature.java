@@ -58,7 +58,7 @@ final class RetentionFeature implements Feature {
         CallSignature.of(
             CALL, CallSignature.Argument.number("tasks"), CallSignature.Argument.flag("check"));
     return List.of(
-        Call.ofRecord(keep.changing("set how many finished tasks the swarm keeps"), this::keep));
+        Call.ofRecord(keep.mutating("set how many finished tasks the swarm keeps"), this::keep));
   }
 
   /**
@@ -72,7 +72,7 @@ final class RetentionFeature implements Feature {
           "an open swarm keeps all tasks",
           "echofield swarm create TITLE --keep 100000");
     }
-    client.untilAllTasks(core -> core.ledger().index().listNext());
+    client.repeatUntilIndexed(core -> core.ledger().index().listNext());
     long tasks = KeepPoll.tasks(arguments, "tasks").orElse(-1);
     if (tasks >= 0 && port.authority().isEmpty()) {
       throw new CallRefusal(
@@ -81,10 +81,10 @@ final class RetentionFeature implements Feature {
           "run it on the base, or on the machine that has taken over");
     } else if (tasks >= 0
         && !arguments.flag("check")
-        && tasks != client.<Long>ask(KeepPoll::tasks)) {
-      client.command(client.ask(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
+        && tasks != client.<Long>query(KeepPoll::tasks)) {
+      client.command(client.query(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
       // Update the index, because the response reads the new limit from it.
-      client.untilAllTasks(core -> core.ledger().index().listNext());
+      client.repeatUntilIndexed(core -> core.ledger().index().listNext());
     }
     return state();
   }
@@ -97,14 +97,15 @@ final class RetentionFeature implements Feature {
         problems().stream()
             .map(one -> new ProblemText(MessageCatalog.of(one), MessageCatalog.of(one, "next")))
             .toList();
-    return client.ask(
+    return client.query(
         core -> {
           long keep = KeepPoll.tasks(core);
           boolean keepsAll = keep == KeepPoll.ALL;
           return new RetentionState(
               keepsAll ? Optional.empty() : Optional.of(keep),
               core.ledger().floor().number(),
-              PolledMember.of(core, keepsAll ? List.of() : KeepPoll.of(core).missing()),
+              PolledMember.of(
+                  core, keepsAll ? List.of() : KeepPoll.of(core).membersWithoutAnswer()),
               core.ledger().index().taskCount(),
               volumes.stream().findFirst().map(file -> file.getParent().toString()),
               archiveBytes,
@@ -115,7 +116,7 @@ final class RetentionFeature implements Feature {
 
   /** Returns the number ranges of the missing archive volumes, such as {@code 10 to 21}. */
   private List<String> missingVolumes() throws IOException {
-    return archive.missing(client.ask(core -> core.ledger().floor().number())).stream()
+    return archive.missing(client.query(core -> core.ledger().floor().number())).stream()
         .map(gap -> gap.from() + (gap.to() > gap.from() ? " to " + gap.to() : ""))
         .toList();
   }
@@ -125,7 +126,7 @@ final class RetentionFeature implements Feature {
     if (node.swarmTitle().isEmpty()) {
       return Optional.empty();
     }
-    Optional<Suggestion> advice = client.ask(RetentionFeature::advice);
+    Optional<Suggestion> advice = client.query(RetentionFeature::advice);
     return advice.isPresent() && port.authority().isPresent() ? advice : Optional.empty();
   }
 
@@ -146,11 +147,14 @@ final class RetentionFeature implements Feature {
               "echofield swarm keep 100000"));
     }
     List<String> names =
-        KeepPoll.of(core).missing().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
+        KeepPoll.of(core).membersWithoutAnswer().stream()
+            .map(core::nameOf)
+            .sorted(NaturalOrder.NAMES)
+            .toList();
     if (names.isEmpty() || KeepPoll.tasks(core) == KeepPoll.ALL) {
       return Optional.empty();
     }
-    String cause = MessageCatalog.names(names) + ": unreachable, or running an earlier version";
+    String cause = MessageCatalog.joinNames(names) + ": unreachable, or running an earlier version";
     return Optional.of(
         new Suggestion("old tasks are kept because of " + cause, "echofield swarm keep"));
   }
@@ -166,7 +170,7 @@ final class RetentionFeature implements Feature {
    */
   private Optional<Reason> lostByRestore() {
     boolean restored =
-        client.ask(
+        client.query(
             core ->
                 core.ledger().floor().exists()
                     && core.continuity(core.now().wallMillis()).shown().isPresent());

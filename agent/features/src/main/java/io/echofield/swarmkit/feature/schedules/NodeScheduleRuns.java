@@ -50,7 +50,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
     }
     ExecutionGate.Verdict verdict =
         node.client()
-            .ask(
+            .query(
                 core ->
                     core.judgeOwn(schedule.action(), schedule.parameters(), schedule.parallel()));
     return verdict.equals(new ExecutionGate.Refuse(ActionCatalog.UNSUPPORTED))
@@ -82,7 +82,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
 
   @Override
   public boolean isRunning(TaskId run) {
-    return node.client().ask(core -> core.runs(run));
+    return node.client().query(core -> core.runs(run));
   }
 
   @Override
@@ -112,7 +112,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
   }
 
   private boolean is(TaskId task, Predicate<TaskView> test) {
-    return node.client().ask(core -> core.ledger().task(task.key()).filter(test).isPresent());
+    return node.client().query(core -> core.ledger().task(task.key()).filter(test).isPresent());
   }
 
   @Override

@@ -41,12 +41,12 @@ final class ScheduleList {
 
   /** Lists the schedules of all machines, or only of the one whose name or key is {@code only}. */
   Map<String, Object> of(Optional<String> only) {
-    return node.client().ask(core -> document(core, only));
+    return node.client().query(core -> document(core, only));
   }
 
   /** Whether any machine has a schedule. */
   boolean hasAny() {
-    return !own.isEmpty() || node.client().ask(ScheduleList::anyReported);
+    return !own.isEmpty() || node.client().query(ScheduleList::anyReported);
   }
 
   private static boolean anyReported(SwarmNode core) {
@@ -77,7 +77,7 @@ final class ScheduleList {
     }
     List<Author> present = core.board().present(System.currentTimeMillis());
     for (Peer peer : peers) {
-      String name = names.field(peer.author());
+      String name = names.forJson(peer.author());
       peer.report().stream()
           .flatMap(report -> rows(name, report, present.contains(peer.author())).stream())
           .forEach(row -> rows.add(withRun(row, peer.author(), jobs)));

@@ -189,7 +189,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
                 list,
                 given ->
                     new ScheduleList(node, scheduler.statuses()).of(given.optionalText("node")))
-            .brief());
+            .asShortRunning());
   }
 
   @Override

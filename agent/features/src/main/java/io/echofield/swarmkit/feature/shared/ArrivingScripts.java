@@ -33,7 +33,7 @@ public final class ArrivingScripts {
 
   private static boolean mayBeUnreported(
       Rollout share, Author target, ActionName script, SwarmNode node) {
-    MemberAnswer answer = MemberAnswer.to(share.key(), node).get(target);
+    MemberAnswer answer = MemberAnswer.latestByMember(share.key(), node).get(target);
     if (answer == null || answer.state() == MemberAnswer.State.WAITING) {
       return true;
     }

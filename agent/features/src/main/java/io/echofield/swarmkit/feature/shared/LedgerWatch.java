@@ -98,7 +98,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private void look() {
     planned.set(false);
     try {
-      Start start = client.ask(this::start);
+      Start start = client.query(this::start);
       due |= start.news();
       boolean concernsOrders = due || !start.orders().isEmpty();
       due = due && !job.run();
@@ -126,7 +126,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
 
   /** Releases the orders that need not wait any longer. Returns whether any still wait. */
   private boolean release(List<ScriptWait.Order> covered, boolean current) {
-    return client.ask(
+    return client.query(
         node -> {
           Ledger ledger = node.ledger();
           // Check again: settings that arrived during the job fill the log gap before an order, but

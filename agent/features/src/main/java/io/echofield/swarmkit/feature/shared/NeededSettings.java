@@ -28,14 +28,14 @@ final class NeededSettings {
     // Keep a part until its head is known and can be deleted, because the head may not have arrived
     // yet.
     Set<TaskKey> needed = new HashSet<>();
-    client.eachTask(
+    client.forEachTask(
         SettingsTasks.PART,
         (node, part) -> {
           if (SettingsTasks.has(part.body())) {
             needed.add(part.id().key());
           }
         });
-    client.eachTask(
+    client.forEachTask(
         SettingsTasks.HEAD,
         (node, head) ->
             Rollout.of(head).ifPresent(share -> share.tasks(node).forEach(needed::remove)));
@@ -44,8 +44,8 @@ final class NeededSettings {
       Set<Author> served = new HashSet<>();
       for (int i = 0; i < shares.size(); i++) {
         Rollout share = shares.get(i);
-        if (served.addAll(client.ask(node -> appliedBy(share, node))) || i < NEWEST) {
-          needed.addAll(client.ask(share::tasks));
+        if (served.addAll(client.query(node -> appliedBy(share, node))) || i < NEWEST) {
+          needed.addAll(client.query(share::tasks));
         }
       }
     }
@@ -53,7 +53,7 @@ final class NeededSettings {
   }
 
   private static List<Author> appliedBy(Rollout share, SwarmNode node) {
-    return MemberAnswer.to(share.key(), node).entrySet().stream()
+    return MemberAnswer.latestByMember(share.key(), node).entrySet().stream()
         .filter(answer -> answer.getValue().state() == MemberAnswer.State.APPLIED)
         .map(Map.Entry::getKey)
         .filter(node.ledger()::mayWrite)

@@ -31,7 +31,7 @@ final class NewestScripts implements ScriptTexts {
     List<Rollout> layers = SharedVersions.read(client).newest().sorted(Rollout.LAYERS).toList();
     for (Rollout share : layers) {
       client
-          .ask(share::intactContent)
+          .query(share::intactContent)
           .map(content -> content.scripts().get(script.text()))
           .ifPresent(text -> client.run(node -> apply(node, share.label(), text, texts)));
     }

@@ -52,7 +52,7 @@ record Rollout(
               (task, tasks) -> of(task),
               Rollout::summary)
           .numbered()
-          .keeping(NeededSettings::of);
+          .withRetention(NeededSettings::of);
 
   /**
    * A record that holds part of the settings. It is read only through its rollout, which also
@@ -111,18 +111,18 @@ record Rollout(
             number,
             label,
             given.getOrDefault("file", ""),
-            Stream.of(parts.split(" ")).flatMap(hex -> PartChain.key(hex).stream()).toList(),
-            PartChain.key(given.getOrDefault(LINES, "")),
-            PartChain.key(given.getOrDefault(SCRIPTS, ""))));
+            Stream.of(parts.split(" ")).flatMap(hex -> PartChain.parseKey(hex).stream()).toList(),
+            PartChain.parseKey(given.getOrDefault(LINES, "")),
+            PartChain.parseKey(given.getOrDefault(SCRIPTS, ""))));
   }
 
   private static String summary(RecordFacts facts) {
-    return (facts.all().containsKey("text")
+    return (facts.parameters().containsKey("text")
             ? "shared settings"
-                + facts.after(" ", RecordType.NUMBER)
-                + facts.after(" from ", "file")
+                + facts.withPrefix(" ", RecordType.NUMBER)
+                + facts.withPrefix(" from ", "file")
             : "no more shared settings")
-        + facts.after(" for ", "label");
+        + facts.withPrefix(" for ", "label");
   }
 
   boolean isStop() {
@@ -189,7 +189,7 @@ record Rollout(
         : chain(node, first.get()).text().map(TextParts::joinChained);
   }
 
-  private PartChain.Found chain(SwarmNode node, TaskKey first) {
+  private PartChain.ReadResult chain(SwarmNode node, TaskKey first) {
     return TextParts.CHAINED.follow(first, author, node.ledger()::task);
   }
 }

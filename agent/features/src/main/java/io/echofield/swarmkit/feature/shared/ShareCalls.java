@@ -56,7 +56,7 @@ final class ShareCalls {
   Map<String, Object> shared(Arguments arguments) {
     requireClosedSwarm();
     SharedVersions versions = SharedVersions.read(client);
-    SharedReport report = client.ask(node -> new SharedReport(node, context.isLive(), versions));
+    SharedReport report = client.query(node -> new SharedReport(node, context.isLive(), versions));
     return report.document(configuration);
   }
 
@@ -78,7 +78,7 @@ final class ShareCalls {
     }
     // Released nodes support only one label per rollout, so each machine gets its own head record.
     List<String> names =
-        client.ask(node -> choice.among(node).machines().stream().map(node::nameOf).toList());
+        client.query(node -> choice.resolve(node).machines().stream().map(node::nameOf).toList());
     List<String> changed =
         names.stream()
             .filter(
@@ -124,7 +124,7 @@ final class ShareCalls {
       }
     }
     Optional<Rollout> last = earlier.stream().findFirst().filter(share -> !share.isStop());
-    last.map(share -> client.ask(node -> node.nameOf(share.author())))
+    last.map(share -> client.query(node -> node.nameOf(share.author())))
         .filter(name -> !name.equals(context.name().text()))
         .ifPresent(name -> document.put(REPLACES, name));
     document.put("stop", draft.content().isEmpty());
@@ -153,7 +153,7 @@ final class ShareCalls {
       written.put(draft.content(), head);
       document.put("id", write(Rollout.TYPE, head).toString());
     }
-    List<String> nodes = client.ask(swarm -> SharedReport.names(swarm, label));
+    List<String> nodes = client.query(swarm -> SharedReport.names(swarm, label));
     boolean isTop = draft.content().isEmpty() || label.startsWith(NODE);
     return document
         .with("nodes", nodes)
@@ -175,7 +175,7 @@ final class ShareCalls {
   }
 
   private boolean isKnown(String label) {
-    return !client.ask(node -> SharedReport.names(node, label)).isEmpty();
+    return !client.query(node -> SharedReport.names(node, label)).isEmpty();
   }
 
   /**
@@ -195,11 +195,12 @@ final class ShareCalls {
       return new Draft("", Optional.empty(), Optional.empty());
     } else if (!arguments.flag("previous")) {
       String file = arguments.optionalText("file").orElse("text");
-      SharedContent content = new SharedContent(arguments.text("text"), arguments.texts("scripts"));
+      SharedContent content =
+          new SharedContent(arguments.text("text"), arguments.stringMap("scripts"));
       return new Draft(file, Optional.of(content), Optional.empty());
     }
     Rollout before = earlier.get(1);
-    Optional<SharedContent> content = client.ask(before::intactContent);
+    Optional<SharedContent> content = client.query(before::intactContent);
     if (content.isEmpty()) {
       throw failure("this machine lacks the text of settings " + before.number(), "share its file");
     }
@@ -223,7 +224,7 @@ final class ShareCalls {
               draft.file(),
               "its scripts are too long: together at most 60 kB, and 30 kB when compressed; let a short script fetch the rest"));
     }
-    Set<String> offered = client.ask(ShareCalls::offered);
+    Set<String> offered = client.query(ShareCalls::offered);
     NodeConfiguration.Checked checked =
         configuration.check(
             draft.file(),
@@ -256,7 +257,7 @@ final class ShareCalls {
   private Optional<TaskKey> writeScripts(SharedContent content, List<Rollout> earlier) {
     return earlier.stream()
         .limit(2)
-        .filter(share -> client.ask(node -> hasScripts(share, content, node)))
+        .filter(share -> client.query(node -> hasScripts(share, content, node)))
         .findFirst()
         .flatMap(Rollout::scripts)
         .or(() -> writeChained(content.packedScripts()));
@@ -296,7 +297,7 @@ final class ShareCalls {
             .optionalText("label")
             .or(
                 () ->
-                    arguments.texts("labels").entrySet().stream()
+                    arguments.stringMap("labels").entrySet().stream()
                         .map(one -> one.getKey() + "=" + one.getValue())
                         .findFirst());
     String label = given.orElse("");
@@ -317,12 +318,12 @@ final class ShareCalls {
   }
 
   private void requireOperator() {
-    if (!client.ask(
+    if (!client.query(
         node -> node.ledger().mayWrite(node.self()) && node.ledger().operator(node.self()))) {
       throw new CallRefusal(
           Exit.DENIED,
           "only operators can share settings; this machine is not an operator",
-          client.ask(
+          client.query(
               node ->
                   NodeNames.operators(node)
                       .sorted(NaturalOrder.NAMES)

@@ -48,7 +48,7 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
         Map<String, Object> content = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
         SortedMap<String, Integer> tries = new TreeMap<>();
         new Arguments(content == null ? Map.of() : content)
-            .texts("tries")
+            .stringMap("tries")
             .forEach((id, count) -> tries.put(id, Integer.valueOf(count)));
         return new SharedFile(SharedText.of(content == null ? null : content.get("texts")), tries);
       }

@@ -8,7 +8,7 @@ enum SharedProblem implements ProblemKind {
   SHARED_SETTINGS_REFUSED;
 
   @Override
-  public Responsible who() {
+  public Responsible responsible() {
     return Responsible.OPERATOR;
   }
 }

@@ -141,7 +141,7 @@ final class SharedReport {
     row.put("complete", read.isPresent());
     row.put("text", content.yaml());
     row.put("scripts", content.scripts());
-    Map<Author, MemberAnswer> answers = MemberAnswer.to(share.key(), node);
+    Map<Author, MemberAnswer> answers = MemberAnswer.latestByMember(share.key(), node);
     row.put(
         "nodes",
         members(node)

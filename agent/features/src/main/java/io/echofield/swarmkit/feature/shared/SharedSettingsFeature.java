@@ -43,7 +43,7 @@ final class SharedSettingsFeature implements Feature {
         CallSignature.of(
                 "config.share",
                 Argument.file("text"),
-                Argument.texts("scripts"),
+                Argument.stringMap("scripts"),
                 Argument.text("file"),
                 Argument.text("label"),
                 Argument.flag("previous"),
@@ -51,10 +51,10 @@ final class SharedSettingsFeature implements Feature {
                 Argument.flag("allow_secrets"),
                 Argument.flag("check"))
             .forMachines()
-            .changing("change the shared settings");
+            .mutating("change the shared settings");
     return List.of(
         Call.of(share, calls::share).withDryRun("check"),
-        Call.of(CallSignature.of("config.shared"), calls::shared).brief());
+        Call.of(CallSignature.of("config.shared"), calls::shared).asShortRunning());
   }
 
   @Override

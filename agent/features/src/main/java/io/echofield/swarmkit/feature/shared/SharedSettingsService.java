@@ -140,13 +140,13 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   private void choose(
       List<Rollout> shares, Map<Rollout, SharedText> wanted, Map<Rollout, MemberAnswer> refused) {
     for (Rollout share : shares) {
-      Optional<Decoded<SharedContent>> read = client.ask(share::content);
+      Optional<Decoded<SharedContent>> read = client.query(share::content);
       if (read.isEmpty()) {
         lacksScripts |= share.scripts().isPresent();
         continue;
       }
       SharedContent content = read.get().fold(good -> good, reason -> SharedContent.NONE);
-      String by = client.ask(swarm -> swarm.nameOf(share.author()));
+      String by = client.query(swarm -> swarm.nameOf(share.author()));
       SharedText text =
           new SharedText(
               share.key().toString(),
@@ -221,7 +221,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
 
   private void awaitCycle() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRIAL_SECONDS_MAX);
-    while (!client.ask(SwarmNode::hasChecked) && System.nanoTime() < end) {
+    while (!client.query(SwarmNode::hasChecked) && System.nanoTime() < end) {
       Thread.sleep(TRIAL_LOOK_MILLIS);
     }
   }
@@ -231,7 +231,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     for (Map.Entry<Rollout, MemberAnswer> each : answers.entrySet()) {
       TaskKey share = each.getKey().key();
       MemberAnswer answer = RolloutRemarks.fitting(each.getValue());
-      if (!answer.equals(given.get(share)) && !answer.give(share, client)) {
+      if (!answer.equals(given.get(share)) && !answer.publish(share, client)) {
         return false;
       }
       given.put(share, answer);
@@ -247,7 +247,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   }
 
   private void logIgnored(Rollout share) {
-    String by = client.ask(swarm -> swarm.nameOf(share.author()));
+    String by = client.query(swarm -> swarm.nameOf(share.author()));
     LOG.warn("shared-settings=ignored by={} reason=\"it is not an operator\"", by);
   }
 

@@ -63,7 +63,7 @@ public record SharedText(
               fields.text("label"),
               fields.text("by"),
               fields.text("yaml"),
-              fields.texts("scripts")));
+              fields.stringMap("scripts")));
     }
     return texts;
   }

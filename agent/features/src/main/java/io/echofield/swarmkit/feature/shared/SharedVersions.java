@@ -35,7 +35,7 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   static SharedVersions read(NodeClient client) {
     SortedSet<Rollout> shares = new TreeSet<>(RecordVersion.NEWEST_FIRST);
     Map<Author, Rollout> ignored = new TreeMap<>();
-    client.eachTask(
+    client.forEachTask(
         Rollout.TYPE.action(),
         (node, task) -> {
           Rollout.TYPE.read(node, task).ifPresent(share -> shares.add(share.value()));
@@ -82,6 +82,6 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   }
 
   long nextNumber() {
-    return RecordVersion.after(shares.stream().findFirst());
+    return RecordVersion.nextNumber(shares.stream().findFirst());
   }
 }

@@ -34,7 +34,7 @@ final class TextParts {
 
   /** Returns the parameters of each part. There may be more than {@link #PARTS_MAX}. */
   static List<SortedMap<String, String>> cut(String text) {
-    return LISTED.cut(pack(text));
+    return LISTED.split(pack(text));
   }
 
   private static String pack(String text) {
@@ -49,7 +49,7 @@ final class TextParts {
 
   /** Like {@link #cut(String)}, for {@link #CHAINED} parts. */
   static List<SortedMap<String, String>> cutChained(String text) {
-    return CHAINED.cut(pack(text));
+    return CHAINED.split(pack(text));
   }
 
   /** Returns the text. Never unpacks more than {@link SharedText#BYTES_MAX}. */

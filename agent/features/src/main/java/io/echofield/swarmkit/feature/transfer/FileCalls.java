@@ -54,7 +54,7 @@ final class FileCalls {
     if (!arguments.text("id").matches("[0-9a-f-]{8,36}")) {
       throw new IllegalArgumentException("`id` must be a UUID");
     }
-    String raw = arguments.optionalText(ApiServer.RAW).orElse("");
+    String raw = arguments.optionalText(ApiServer.RAW_ARGUMENT).orElse("");
     byte[] decoded = Base64.getDecoder().decode(arguments.optionalText("bytes").orElse(""));
     Optional<Bytes> file =
         parts
@@ -108,7 +108,7 @@ final class FileCalls {
   private Optional<Path> forgotten(Arguments arguments, String folder, String pattern) {
     String prefix = arguments.text("id").toLowerCase(Locale.ROOT);
     if (!prefix.matches("[0-9a-f]{4,32}")
-        || node.client().ask(core -> !new Lookup(core).tasks(prefix).isEmpty())) {
+        || node.client().query(core -> !new Lookup(core).tasks(prefix).isEmpty())) {
       return Optional.empty();
     }
     List<File> files =
@@ -130,7 +130,7 @@ final class FileCalls {
   }
 
   private TaskView task(Arguments arguments) {
-    return node.client().ask(core -> new Lookup(core).task(arguments.text("id")));
+    return node.client().query(core -> new Lookup(core).task(arguments.text("id")));
   }
 
   /** Handles {@code task.output} with all that this node has. */
@@ -175,7 +175,7 @@ final class FileCalls {
             && stored.filter(text -> parts.texts().isFinal(task, text)).isEmpty();
     boolean hasFile = transfer.flatMap(this::fetched).isPresent();
     return node.client()
-        .ask(
+        .query(
             core ->
                 new TaskOutput(
                     task.id().toString(),

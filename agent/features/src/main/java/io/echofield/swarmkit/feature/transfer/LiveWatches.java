@@ -47,14 +47,14 @@ final class LiveWatches {
   static boolean mayWatch(FeatureContext node, Author watcher, Author runner) {
     return watcher.equals(runner)
         || node.client()
-            .ask(core -> core.roster().member(watcher))
+            .query(core -> core.roster().member(watcher))
             .filter(member -> member.may(Capability.OPERATOR))
             .isPresent();
   }
 
   /** Returns new output without waiting. {@code subscribe} runs before any request is sent. */
   TaskLive poll(Arguments arguments, Runnable subscribe) {
-    TaskView task = node.client().ask(core -> new Lookup(core).task(arguments.text("id")));
+    TaskView task = node.client().query(core -> new Lookup(core).task(arguments.text("id")));
     long offset = arguments.number("offset", 0, 0, Integer.MAX_VALUE);
     Key key = new Key(arguments.text("watcher"), Attempt.of(task.id(), task.gen(), task.term()));
     Optional<LiveWatch> watch = watch(key, task);
@@ -94,7 +94,7 @@ final class LiveWatches {
             any -> new LiveWatch(self, runner, key.attempt(), router, LinkThread.monoMillis()));
     Optional<NextHop> hop = router.to(runner);
     boolean metered =
-        node.client().ask(core -> TransferCheck.route(runner, core, router))
+        node.client().query(core -> TransferCheck.route(runner, core, router))
             == TransferRoute.METERED;
     watch.route(hop, metered || hop.filter(NextHop::slow).isPresent());
     return Optional.of(watch);

@@ -68,11 +68,11 @@ final class MovedPuts implements Feature {
       NodeSettings.namedBy(put.body().labels()).ifPresent(names::add);
       new Transfer(put, TransferKind.PUT).file().ifPresent(new Spool(node.dataDir())::touch);
     }
-    client.ask(core -> core.roster().members()).stream()
+    client.query(core -> core.roster().members()).stream()
         .filter(member -> names.contains(member.name().text()))
         .forEach(member -> move(client, member));
     // An open transfer may be about to move: the roster changes first.
-    if (!names.isEmpty() || !client.ask(SwarmNode::transfers).isEmpty()) {
+    if (!names.isEmpty() || !client.query(SwarmNode::transfers).isEmpty()) {
       timer.plan(KEEP_MILLIS);
     }
   }
@@ -135,7 +135,7 @@ final class MovedPuts implements Feature {
   /** Returns this node's tasks, the oldest first. */
   private List<TaskView> tasks(NodeClient client, TaskFilter filter) {
     List<TaskView> tasks = new ArrayList<>();
-    client.eachTask(filter, (core, task) -> tasks.add(task));
+    client.forEachTask(filter, (core, task) -> tasks.add(task));
     tasks.removeIf(task -> !task.creator().equals(node.signer().author()));
     tasks.sort(Comparator.comparing(task -> task.create().hlc()));
     return tasks;

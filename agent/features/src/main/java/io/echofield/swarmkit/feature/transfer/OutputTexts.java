@@ -120,7 +120,7 @@ final class OutputTexts {
   private Optional<TaskView> task(String id) {
     return isId(id)
         ? new NodeClient(node.driver())
-            .ask(core -> core.ledger().task(new TaskId(Bytes.ofHex(id)).key()))
+            .query(core -> core.ledger().task(new TaskId(Bytes.ofHex(id)).key()))
         : Optional.empty();
   }
 

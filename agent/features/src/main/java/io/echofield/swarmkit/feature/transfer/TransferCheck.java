@@ -37,13 +37,13 @@ final class TransferCheck {
           "this swarm is open, so anyone could read your logs and change your files",
           "close it first: echofield swarm create TITLE");
     }
-    return node.client().ask(core -> answer(arguments, core));
+    return node.client().query(core -> answer(arguments, core));
   }
 
   private FileCheck answer(Arguments arguments, SwarmNode core) {
     MachineChoice choice = MachineChoice.of(arguments);
-    MachineChoice.Matched matched = choice.among(core);
-    SortedMap<String, String> parameters = arguments.texts("params");
+    MachineChoice.Matched matched = choice.resolve(core);
+    SortedMap<String, String> parameters = arguments.stringMap("params");
     String path = parameters.getOrDefault(Transfer.PATH, "");
     List<Author> machines = new ArrayList<>(matched.machines());
     if (choice.isSeveral()

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
-import static io.echofield.swarmkit.api.call.ApiServer.RAW;
+import static io.echofield.swarmkit.api.call.ApiServer.RAW_ARGUMENT;
 
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.call.Call;
@@ -178,30 +178,30 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     Argument id = Argument.text("id");
     Argument offset = Argument.number("offset");
     CallSignature check =
-        CallSignature.of("file.check", Argument.text("action"), Argument.texts("params"));
+        CallSignature.of("file.check", Argument.text("action"), Argument.stringMap("params"));
     Argument size = Argument.number("size");
     CallSignature upload =
         CallSignature.of(
-            "file.upload", id, size, offset, Argument.file("bytes"), Argument.file(RAW));
+            "file.upload", id, size, offset, Argument.file("bytes"), Argument.file(RAW_ARGUMENT));
     return List.of(
         Call.ofRecord(check.forMachines(), given -> new TransferCheck(node, parts()).answer(given)),
-        Call.ofRecord(upload.changing("store the file"), given -> fileCalls().upload(given)),
+        Call.ofRecord(upload.mutating("store the file"), given -> fileCalls().upload(given)),
         Call.ofRecord(CallSignature.of("file.read", id, offset), given -> fileCalls().read(given)),
         Call.of(
-            CallSignature.of("file.forget", id).changing("delete the fetched copy"),
+            CallSignature.of("file.forget", id).mutating("delete the fetched copy"),
             given -> fileCalls().forget(given)),
         Call.ofRecord(
                 CallSignature.of("task.output", id).forReaders(),
                 given -> fileCalls().output(given))
-            .brief(),
+            .asShortRunning(),
         Call.ofRecord(
                 CallSignature.of("task.live", id, Argument.text("watcher"), offset).forReaders(),
                 given -> parts().watches().poll(given, this::subscribe))
-            .brief(),
+            .asShortRunning(),
         Call.ofRecord(
                 CallSignature.of("file.list").forReaders(),
                 given -> new FileList(new TransferList(node, parts()).all(), sourceRows.get()))
-            .brief());
+            .asShortRunning());
   }
 
   private FileCalls fileCalls() {

@@ -38,8 +38,9 @@ final class TransferList {
     List<TransferRow> rows = new ArrayList<>();
     for (TransferKind kind : TransferKind.values()) {
       TaskFilter filter = TaskFilter.of(kind.action());
-      client.inSlices(
-          client.askList(core -> core.ledger().index().page(filter, Optional.empty(), TASKS_MAX)),
+      client.forEachSlice(
+          client.queryTaskList(
+              core -> core.ledger().index().page(filter, Optional.empty(), TASKS_MAX)),
           (core, slice) ->
               slice.stream()
                   .flatMap(place -> core.ledger().task(place.task()).flatMap(Transfer::of).stream())

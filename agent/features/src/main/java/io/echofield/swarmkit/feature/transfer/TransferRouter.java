@@ -164,7 +164,7 @@ final class TransferRouter {
     long now = LinkThread.monoMillis();
     Found known = nextHops.get(member);
     if (known == null || now - known.monoMillis() > HOP_MILLIS) {
-      known = new Found(node.client().ask(core -> nextHop(member, core)), now);
+      known = new Found(node.client().query(core -> nextHop(member, core)), now);
       put(nextHops, member, known);
     }
     return known.nextHop();
@@ -206,7 +206,7 @@ final class TransferRouter {
     long needed = request.missing() + request.missing() / OVERHEAD_PARTS;
     boolean overBudget =
         dataUse
-            .use(nextHop.link().get().name())
+            .usageOf(nextHop.link().get().name())
             .filter(use -> use.leftBytes().isPresent())
             .filter(
                 use ->

@@ -251,7 +251,7 @@ final class TransferRunner implements AutoCloseable {
   /** Whether the gate would let a command start here if it had its input. */
   private boolean isAwaited(Transfer input) {
     return node.client()
-        .ask(core -> core.waitingFor(input.key()))
+        .query(core -> core.waitingFor(input.key()))
         .filter(why -> why.is(WaitCode.WAIT_INPUT))
         .isPresent();
   }
@@ -272,7 +272,7 @@ final class TransferRunner implements AutoCloseable {
       if (later != null
           && later.task().body().after().isEmpty()
           && !later.file().equals(put.file())
-          && node.client().ask(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
+          && node.client().query(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
         String reason = TransferTexts.replacedBy(later.key().brief());
         ApiAnswer unused = node.client().command(new Command.CancelTask(put.key(), reason), "task");
       }
@@ -289,7 +289,7 @@ final class TransferRunner implements AutoCloseable {
       verdicts.clear();
     }
     node.client()
-        .inSlices(
+        .forEachSlice(
             all.stream()
                 .filter(this::endsHere)
                 .map(Transfer::task)
@@ -305,7 +305,7 @@ final class TransferRunner implements AutoCloseable {
   private boolean isExpired(Transfer transfer, long wallMillis) {
     return transfer.isExpired(wallMillis)
         && (transfer.task().creator().equals(self)
-            || node.client().ask(core -> core.isExpired(transfer.task(), wallMillis)));
+            || node.client().query(core -> core.isExpired(transfer.task(), wallMillis)));
   }
 
   private boolean isAllowed(Transfer transfer, long wallMillis) {
@@ -365,7 +365,7 @@ final class TransferRunner implements AutoCloseable {
         offer -> {
           Bytes statement = transfer.statement(node.swarmId(), offer.file());
           return node.client()
-              .ask(core -> core.roster().member(transfer.source()))
+              .query(core -> core.roster().member(transfer.source()))
               .filter(
                   source ->
                       new Ed25519Verifier()
@@ -377,7 +377,7 @@ final class TransferRunner implements AutoCloseable {
     TaskView first =
         GroupTasks.headOf(task).isEmpty()
             ? task
-            : node.client().ask(core -> GroupTasks.head(task, core.ledger()::task)).orElse(task);
+            : node.client().query(core -> GroupTasks.head(task, core.ledger()::task)).orElse(task);
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(first.create(), first.id().key().brief());
     return new TaskDownload(transfer, stamp, router, destinations, stored, isSigned);
   }
@@ -494,7 +494,7 @@ final class TransferRunner implements AutoCloseable {
     for (TaskId id : spool.tasks()) {
       Optional<Transfer> task =
           node.client()
-              .ask(core -> core.ledger().task(id.key()))
+              .query(core -> core.ledger().task(id.key()))
               .flatMap(one -> Transfer.orInputOf(one, self));
       if (task.filter(one -> one.task().counts() && !one.task().settled())
           .filter(one -> !isExpired(one, wallMillis))

@@ -43,7 +43,7 @@ public final class Installations {
    */
   public void publish(List<String> packages, Optional<Installation.Trial> trial) {
     Author self = node.signer().author();
-    if (!node.client().ask(core -> core.ledger().mayWrite(self))) {
+    if (!node.client().query(core -> core.ledger().mayWrite(self))) {
       return;
     }
     Installation.Builder next =
@@ -55,7 +55,9 @@ public final class Installations {
     if (packages.isEmpty() && next.getPackagesList().isEmpty()) {
       return;
     }
-    next.setVersion(node.client().ask(SwarmNode::version)).clearPackages().addAllPackages(packages);
+    next.setVersion(node.client().query(SwarmNode::version))
+        .clearPackages()
+        .addAllPackages(packages);
     trial.ifPresent(next::setTrial);
     node.records().write(TYPE, "", next.build());
   }
@@ -76,7 +78,7 @@ public final class Installations {
             .map(
                 one ->
                     new InstallationList.Installed(
-                        one.by(), List.copyOf(one.value().getPackagesList())))
+                        one.authorName(), List.copyOf(one.value().getPackagesList())))
             .toList());
   }
 
@@ -84,7 +86,7 @@ public final class Installations {
   private List<StoredRecord<Installation>> current() {
     List<StoredRecord<Installation>> all = node.records().current(TYPE);
     return node.client()
-        .ask(
+        .query(
             core ->
                 all.stream()
                     .filter(
@@ -101,9 +103,9 @@ public final class Installations {
    */
   public Predicate<TaskView> onTrial() {
     // Reading all records would make a leader wait that has just restarted for its own upgrade.
-    node.client().untilTrue(core -> core.ledger().index().recentNext());
+    node.client().repeatUntilDone(core -> core.ledger().index().recentNext());
     List<StoredRecord<Installation>> recent =
-        node.client().ask(core -> TYPE.recent(core, RECENT_MAX));
+        node.client().query(core -> TYPE.recent(core, RECENT_MAX));
     return task -> {
       Installation.Trial attempt = trial(task.id().key(), task.gen(), task.term());
       return recent.stream()

@@ -76,7 +76,7 @@ final class UpgradeReport {
   }
 
   private void look() throws IOException {
-    Optional<Job.RunRemedy> job = client.ask(this::upgrade);
+    Optional<Job.RunRemedy> job = client.query(this::upgrade);
     if (job.isEmpty()) {
       Files.deleteIfExists(FILE);
       return;
@@ -86,19 +86,20 @@ final class UpgradeReport {
     if (trial) {
       prove(job.get());
     }
-    boolean writes = client.ask(node -> node.readOnly().isEmpty()) && (!trial || note.isPresent());
+    boolean writes =
+        client.query(node -> node.readOnly().isEmpty()) && (!trial || note.isPresent());
     List<String> lines =
         List.of(
             // The changing timestamp shows the guard that the agent is not hung.
             "time=" + System.nanoTime(),
-            "build=" + client.ask(SwarmNode::version),
+            "build=" + client.query(SwarmNode::version),
             "format=" + host.storeFormat(),
             "store=" + host.storeFolder().toAbsolutePath(),
             fact("writes", writes),
-            fact("health", client.ask(SwarmNode::hasChecked)),
+            fact("health", client.query(SwarmNode::hasChecked)),
             fact("root", !trial || reachedRoot),
             fact("broker", host.brokerListens()),
-            fact("contact", trial ? confirmed : client.ask(host::isLinked)));
+            fact("contact", trial ? confirmed : client.query(host::isLinked)));
     Path draft = FILE.resolveSibling(FILE.getFileName() + ".new");
     AtomicFile.write(draft, FILE, (String.join("\n", lines) + "\n").getBytes(UTF_8));
   }
@@ -109,17 +110,17 @@ final class UpgradeReport {
    */
   private void prove(Job.RunRemedy job) {
     TaskKey task = job.task().key();
-    String text = UpgradeTexts.trialNote(client.ask(SwarmNode::version));
+    String text = UpgradeTexts.trialNote(client.query(SwarmNode::version));
     if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
       onTrial.accept(job);
       note =
-          client.ask(
+          client.query(
               node ->
                   node.ledger().reader().history(task, 0, ENTRIES_MAX).stream()
                       .filter(stored -> stored.entry().author().equals(node.self()))
                       .reduce((earlier, later) -> later));
     }
-    confirmed = confirmed || (note.isPresent() && client.ask(this::isConfirmed));
+    confirmed = confirmed || (note.isPresent() && client.query(this::isConfirmed));
     if (!reachedRoot && System.nanoTime() - nextRootCallNanos >= 0) {
       reachedRoot = reachesRoot();
       nextRootCallNanos = System.nanoTime() + ROOT_CALL_NANOS;

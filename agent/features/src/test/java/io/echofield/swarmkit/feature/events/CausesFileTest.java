@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.problem.FleetHistory.Kept;
-import io.echofield.swarmkit.api.problem.FleetHistory.Spell;
+import io.echofield.swarmkit.api.problem.FleetHistory.SavedState;
+import io.echofield.swarmkit.api.problem.FleetHistory.StatePeriod;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CausesFileTest {
-  private static final Kept KEPT =
-      new Kept(
-          new TreeMap<>(Map.of("link ridge", new Spell("down", 1_800_000_000_000L, true))),
+  private static final SavedState KEPT =
+      new SavedState(
+          new TreeMap<>(Map.of("link ridge", new StatePeriod("down", 1_800_000_000_000L, true))),
           new TreeMap<>(Map.of(new Author(Bytes.ofHex("0011223344ff")), new LinkName("ridge"))));
-  private static final Kept NOTHING = new Kept(new TreeMap<>(), new TreeMap<>());
+  private static final SavedState NOTHING = new SavedState(new TreeMap<>(), new TreeMap<>());
 
   @TempDir Path folder;
 
@@ -46,7 +46,7 @@ class CausesFileTest {
       byte[] changed = whole.clone();
       changed[at] = (byte) random.nextInt(256);
       Files.write(file, changed);
-      assertThat(new CausesFile(file).read().spells()).hasSizeLessThan(2);
+      assertThat(new CausesFile(file).read().periods()).hasSizeLessThan(2);
     }
   }
 }

@@ -113,7 +113,7 @@ public final class AgentChoice {
   private static Failure noSuchNode(Globals globals, List<String> here) {
     String typed = globals.nodeId().orElseThrow();
     return notFound(
-        "this machine has no node " + typed + ", only " + MessageCatalog.names(here),
+        "this machine has no node " + typed + ", only " + MessageCatalog.joinNames(here),
         "if it is on another machine, run the command there, or see: echofield why node "
             + typed
             + (here.size() == 1 ? "" : " -n " + ShellWord.of(here.get(0))));

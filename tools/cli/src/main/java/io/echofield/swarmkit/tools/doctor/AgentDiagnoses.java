@@ -188,7 +188,7 @@ public final class AgentDiagnoses {
       return List.of(
           Diagnosis.note(
               ADDRESS,
-              found + "; " + MessageCatalog.names(gone) + " can return by a shared address",
+              found + "; " + MessageCatalog.joinNames(gone) + " can return by a shared address",
               "check that one of them leads here",
               "echofield link share"));
     }
@@ -198,7 +198,7 @@ public final class AgentDiagnoses {
         new Diagnosis(
             ADDRESS,
             all ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
-            found + "; " + MessageCatalog.names(uninformed) + " may still use the old one",
+            found + "; " + MessageCatalog.joinNames(uninformed) + " may still use the old one",
             "a member without the new address needs a new invitation",
             "echofield swarm invite " + uninformed.get(0)));
   }
@@ -244,7 +244,7 @@ public final class AgentDiagnoses {
         "peers",
         Texts.format(
             "%d of %s not reachable: %s",
-            gone.size(), Plural.of(peers.size(), "node"), MessageCatalog.names(gone)),
+            gone.size(), Plural.of(peers.size(), "node"), MessageCatalog.joinNames(gone)),
         "",
         "echofield why node " + gone.get(0));
   }

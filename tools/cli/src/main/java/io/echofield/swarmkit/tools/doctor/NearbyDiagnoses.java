@@ -39,7 +39,7 @@ final class NearbyDiagnoses {
     String found =
         (nearby.cutOff() ? "cut off, announces itself on " : "listens on ")
             + networks
-            + (heard.isEmpty() ? "" : "; hears " + MessageCatalog.names(heard));
+            + (heard.isEmpty() ? "" : "; hears " + MessageCatalog.joinNames(heard));
     boolean met = links.stream().anyMatch(link -> !link.listeners().isEmpty());
     if (!nearby.fault().isEmpty()) {
       return Diagnosis.fix(NEARBY, nearby.fault(), "neighbours cannot sync with it", "");

@@ -63,7 +63,7 @@ public final class AlertFormatter {
 
   private static List<String> nobody(AnswerFields answer) {
     Senders senders = answer.as(Senders.class);
-    List<String> speakers = senders.nearest();
+    List<String> speakers = senders.preferReachable();
     String who;
     if (speakers.isEmpty()) {
       who = "No alert is sent when a machine falls silent. To change that,";
@@ -105,7 +105,7 @@ public final class AlertFormatter {
         until
             .map(
                 end ->
-                    ReturnTimeFormat.exact(end, ZoneId.systemDefault())
+                    ReturnTimeFormat.formatFull(end, ZoneId.systemDefault())
                         + " (in "
                         + TimeText.seconds(Math.max(0, Duration.between(now, end).toSeconds()))
                         + ")")
@@ -123,13 +123,13 @@ public final class AlertFormatter {
   /** Returns {@code van-1 is} or {@code van-1 and van-2 are}. */
   private static String are(AnswerFields answer) {
     List<String> nodes = answer.has("nodes") ? answer.texts("nodes") : List.of(answer.text("node"));
-    return Table.printable(MessageCatalog.names(nodes)) + (nodes.size() == 1 ? " is" : " are");
+    return Table.printable(MessageCatalog.joinNames(nodes)) + (nodes.size() == 1 ? " is" : " are");
   }
 
   /** Lists the problems whose acknowledgement was set or removed. */
   public static List<String> known(AnswerFields answer, Colours colours) {
     Optional<String> until =
-        time(answer, "until").map(end -> ReturnTimeFormat.exact(end, ZoneId.systemDefault()));
+        time(answer, "until").map(end -> ReturnTimeFormat.formatFull(end, ZoneId.systemDefault()));
     String title =
         until
             .map(end -> "Known until " + end + ", or until it gets worse:")

@@ -115,7 +115,7 @@ public final class LinkFormatter {
       String waits = Lists.bytes(outbox.bytes()) + (pending == 1 ? ", waits" : ", wait");
       String link = " for the link " + outbox.link() + ": " + outbox.reason().orElse("");
       lines.add(entries + ", " + waits + link);
-      for (OutboxDetails.Lacking peer : outbox.peers()) {
+      for (OutboxDetails.LaggingPeer peer : outbox.peers()) {
         lines.add("  " + peer.node() + " has not confirmed " + Plural.of(peer.notShown(), "entry"));
       }
       long more = pending - outbox.entries().size();

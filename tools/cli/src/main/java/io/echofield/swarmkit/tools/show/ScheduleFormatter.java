@@ -37,7 +37,7 @@ public final class ScheduleFormatter {
       lines.add(
           "",
           "Only a short health report arrives from "
-              + MessageCatalog.names(incomplete)
+              + MessageCatalog.joinNames(incomplete)
               + ". It shows schedules that fail; to see all, run this command there.");
     }
     return lines.fit(colours);

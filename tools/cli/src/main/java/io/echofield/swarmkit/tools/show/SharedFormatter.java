@@ -36,7 +36,8 @@ public final class SharedFormatter {
     }
     boolean done = answer.has("id");
     List<String> nodes = answer.texts("nodes");
-    String whom = whom(answer) + (nodes.isEmpty() ? "" : ": " + MessageCatalog.names(nodes)) + ".";
+    String whom =
+        whom(answer) + (nodes.isEmpty() ? "" : ": " + MessageCatalog.joinNames(nodes)) + ".";
     if (answer.flag("stop")) {
       lines.paragraph((done ? "Stopped" : "Would stop") + " sharing settings for " + whom);
     } else {
@@ -83,7 +84,7 @@ public final class SharedFormatter {
     Lines lines = new Lines();
     lines.paragraph(
         "Earlier settings for "
-            + MessageCatalog.names(Stream.concat(groups.stream(), machines.stream()).toList())
+            + MessageCatalog.joinNames(Stream.concat(groups.stream(), machines.stream()).toList())
             + " stay in force, and win where both have the same check, rule, script or schedule. To end them:");
     groups.forEach(label -> lines.add(STOP + "--label " + ShellWord.of(label)));
     return lines.labelled(STOP + "--on ", String.join(",", machines)).list();
@@ -121,7 +122,7 @@ public final class SharedFormatter {
                     .computeIfAbsent(node.texts("needs"), any -> new TreeSet<>())
                     .add(node.text("node")));
     lacking.forEach(
-        (words, nodes) -> lines.all(needs(MessageCatalog.names(List.copyOf(nodes)), words)));
+        (words, nodes) -> lines.all(needs(MessageCatalog.joinNames(List.copyOf(nodes)), words)));
     for (AnswerFields ignored : answer.docs("ignored")) {
       String why =
           ignored.text("why").equals("no-operator")
@@ -187,7 +188,7 @@ public final class SharedFormatter {
     if (!passive.isEmpty() && settings.number("rules") > 0) {
       lines.paragraph(
           "Rules repair nothing on "
-              + MessageCatalog.names(passive)
+              + MessageCatalog.joinNames(passive)
               + " until remediation.mode in the machine's own file is auto or approve."
               + " To allow only restarts, run there: sudo echofield config accept repairs=SERVICE");
     }

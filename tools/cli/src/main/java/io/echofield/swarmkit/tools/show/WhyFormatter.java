@@ -117,7 +117,9 @@ public final class WhyFormatter {
       lines.add(
           others.isEmpty()
               ? "No other node is reachable on that link: see echofield link show " + link
-              : "Still reachable there: " + MessageCatalog.names(others) + ". So that link works.");
+              : "Still reachable there: "
+                  + MessageCatalog.joinNames(others)
+                  + ". So that link works.");
     }
     return lines.labelled("If it is gone for good: ", why.forget().orElse("")).fit(colours);
   }

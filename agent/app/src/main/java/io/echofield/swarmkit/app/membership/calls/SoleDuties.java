@@ -31,7 +31,7 @@ public final class SoleDuties {
     Settings settings = node.settings();
     if (!settings.notices().to().isEmpty()
         && settings.notices().alive().isEmpty()
-        && senders.nearest().isEmpty()) {
+        && senders.preferReachable().isEmpty()) {
       duties.add("alerts");
     }
     boolean serves = settings.broker().tls().isPresent() || settings.hub().address().isPresent();

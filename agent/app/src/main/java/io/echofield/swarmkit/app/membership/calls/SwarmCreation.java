@@ -103,7 +103,9 @@ public final class SwarmCreation {
     AgentNode now = agent.node();
     if (keep != KeepPoll.ALL) {
       NodeClient client = new NodeClient(now.driver());
-      client.command(client.ask(node -> KeepPoll.question(node, keep)), "swarm.create").orRefuse();
+      client
+          .command(client.query(node -> KeepPoll.question(node, keep)), "swarm.create")
+          .orRefuse();
     }
     return new SwarmCreated(
         plan,

@@ -124,7 +124,7 @@ public final class LinkShareCommand extends Subcommand {
   private static void say(List<String> lines, AnswerFields doc, String field, String sentence) {
     List<String> names = doc.docs(field).stream().map(row -> row.text("node")).toList();
     if (!names.isEmpty()) {
-      lines.addAll(Paragraph.lines(sentence.replace("%s", MessageCatalog.names(names))));
+      lines.addAll(Paragraph.lines(sentence.replace("%s", MessageCatalog.joinNames(names))));
     }
   }
 }

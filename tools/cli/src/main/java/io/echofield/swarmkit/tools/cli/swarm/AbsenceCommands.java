@@ -88,7 +88,7 @@ public final class AbsenceCommands {
                         Exit.USAGE,
                         "--until: \"" + text + "\" is not a time",
                         PointInTime.advice(text)));
-    String exact = ReturnTimeFormat.exact(found, now.getZone());
+    String exact = ReturnTimeFormat.formatFull(found, now.getZone());
     if (!found.isAfter(now.toInstant())) {
       throw new Failure(
           Exit.USAGE, "--until: " + exact + " is in the past", "give a later time; " + ending);
@@ -131,7 +131,7 @@ public final class AbsenceCommands {
       Instant time = time(until, name, "if " + name + " is back: echofield node back " + name);
       return send(
           begin("node.away").with("until", time.toString()),
-          "declare %s away until " + ReturnTimeFormat.exact(time, ZoneId.systemDefault()),
+          "declare %s away until " + ReturnTimeFormat.formatFull(time, ZoneId.systemDefault()),
           "",
           AlertFormatter::away);
     }
@@ -216,7 +216,7 @@ public final class AbsenceCommands {
               : "acknowledge "
                   + what
                   + " until "
-                  + ReturnTimeFormat.exact(time, ZoneId.systemDefault());
+                  + ReturnTimeFormat.formatFull(time, ZoneId.systemDefault());
       AgentRequest request =
           begin("ack")
               .with("until", time.toString())

@@ -68,7 +68,7 @@ public final class SwarmEncryptCommand extends Subcommand {
         if (awaited.isEmpty() || seconds >= WAIT_SECONDS) {
           return answer;
         }
-        line.waiting("waiting for " + MessageCatalog.names(awaited), seconds);
+        line.waiting("waiting for " + MessageCatalog.joinNames(awaited), seconds);
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
     }

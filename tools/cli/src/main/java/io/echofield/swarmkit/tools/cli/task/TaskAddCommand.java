@@ -107,7 +107,9 @@ public final class TaskAddCommand extends AddingCommand {
         task("task.check").effort(effort(true)).ask().as(TaskAdded.OfGroup.class).nodes();
     if (names.size() > 1) {
       Paragraph.lines(
-              "This reboots " + Table.printable(MessageCatalog.names(names)) + ", one at a time.")
+              "This reboots "
+                  + Table.printable(MessageCatalog.joinNames(names))
+                  + ", one at a time.")
           .forEach(globals.terminal().err()::println);
       Prompt.require(globals, "Reboot " + DryRun.counted(names) + "?");
     }

@@ -144,7 +144,7 @@ public final class FilePutCommand extends Subcommand {
         hint(
             ("%s can be reached only by radio, folder or USB drive, which carry no files. The"
                     + " file waits for a broker or HTTP link.")
-                .formatted(MessageCatalog.names(narrow)));
+                .formatted(MessageCatalog.joinNames(narrow)));
       }
       List<Put> added = files.stream().map(file -> add(agent, checked, file, paid)).toList();
       return options.waits() ? await(agent, added) : print(added, names);
@@ -227,7 +227,7 @@ public final class FilePutCommand extends Subcommand {
     if (!earlier.isEmpty()) {
       hint(
           "On %s, --to is a folder: versions up to 0.2.0 need --as NAME to name the file."
-              .formatted(MessageCatalog.names(earlier)));
+              .formatted(MessageCatalog.joinNames(earlier)));
     } else if (!options.waits()) {
       hint(
           "It is stored as "
@@ -246,7 +246,7 @@ public final class FilePutCommand extends Subcommand {
     if (!names.isEmpty()) {
       hint(
           "A private file may not stay private on %s. Version 0.1.0 lets all users read what it stores (mode 644), and creates no folders."
-              .formatted(MessageCatalog.names(names)));
+              .formatted(MessageCatalog.joinNames(names)));
     }
   }
 
@@ -258,7 +258,8 @@ public final class FilePutCommand extends Subcommand {
     List<FileCheck.Machine> lacking =
         checked.machines().stream().filter(one -> one.acceptsOnly().isPresent()).toList();
     if (!lacking.isEmpty()) {
-      String names = MessageCatalog.names(lacking.stream().map(FileCheck.Machine::node).toList());
+      String names =
+          MessageCatalog.joinNames(lacking.stream().map(FileCheck.Machine::node).toList());
       List<String> others =
           lacking.stream()
               .flatMap(one -> one.acceptsOnly().orElseThrow().stream())
@@ -270,7 +271,7 @@ public final class FilePutCommand extends Subcommand {
               + ", so the put will fail there."
               + (others.isEmpty()
                   ? ""
-                  : " Accepted folders: " + MessageCatalog.names(others) + "."));
+                  : " Accepted folders: " + MessageCatalog.joinNames(others) + "."));
     }
   }
 
@@ -292,7 +293,7 @@ public final class FilePutCommand extends Subcommand {
             .formatted(
                 Texts.size(bytes),
                 metered.size() > 1 ? "each of " : "",
-                MessageCatalog.names(metered));
+                MessageCatalog.joinNames(metered));
     if (globals.isYes() || bytes <= Transfer.UNASKED_BYTES_MAX) {
       HintPrinter.print(globals, Paragraph.lines("This costs " + cost + "."));
       return globals.isYes();
@@ -379,7 +380,10 @@ public final class FilePutCommand extends Subcommand {
                 added.stream()
                     .map(one -> Table.printable(one.id().substring(0, 8) + "  " + one.path()))
                     .toList());
-    hint("Sending to " + MessageCatalog.names(names) + ". See the progress: echofield file list");
+    hint(
+        "Sending to "
+            + MessageCatalog.joinNames(names)
+            + ". See the progress: echofield file list");
     return exit;
   }
 

@@ -40,7 +40,15 @@ public final class Uploader {
       String text =
           new String(raw ? bytes : Base64.getEncoder().encode(bytes), StandardCharsets.ISO_8859_1);
       Map<String, Object> piece =
-          Map.of("id", id, "size", size, "offset", offset, raw ? ApiServer.RAW : "bytes", text);
+          Map.of(
+              "id",
+              id,
+              "size",
+              size,
+              "offset",
+              offset,
+              raw ? ApiServer.RAW_ARGUMENT : "bytes",
+              text);
       FileUpload stored =
           AnswerPrinter.check(agent.call("file.upload", piece)).as(FileUpload.class);
       raw = stored.takesRaw();

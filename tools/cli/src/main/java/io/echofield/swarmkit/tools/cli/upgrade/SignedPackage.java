@@ -33,7 +33,7 @@ record SignedPackage(Path file, long bytes, String name, String version) {
     all.sort(Comparator.comparing(SignedPackage::name));
     List<String> versions = all.stream().map(SignedPackage::version).distinct().toList();
     if (versions.size() > 1) {
-      String fault = "these files have different versions: " + MessageCatalog.names(versions);
+      String fault = "these files have different versions: " + MessageCatalog.joinNames(versions);
       throw new Failure(Exit.USAGE, fault, "use the files of one build");
     } else if (!all.get(0).name().equals(UpgradeOrder.PACKAGE)) {
       throw all.get(0).lacks(UpgradeOrder.PACKAGE, "an add-on needs its main package");

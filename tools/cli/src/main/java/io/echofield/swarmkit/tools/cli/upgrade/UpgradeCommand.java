@@ -286,7 +286,8 @@ public final class UpgradeCommand extends Subcommand {
 
   private void note(String text, List<String> names) {
     if (!names.isEmpty()) {
-      HintPrinter.print(globals, Paragraph.lines(text.replace("%s", MessageCatalog.names(names))));
+      HintPrinter.print(
+          globals, Paragraph.lines(text.replace("%s", MessageCatalog.joinNames(names))));
     }
   }
 

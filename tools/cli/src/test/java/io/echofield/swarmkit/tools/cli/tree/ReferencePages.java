@@ -99,7 +99,9 @@ final class ReferencePages {
       page.append(".\n");
       page.append(call.arguments().isEmpty() ? "" : table("argument", "type", "meaning"));
       call.arguments()
-          .forEach(one -> page.append(row("`" + one.name() + "`", one.type().word(), one.help())));
+          .forEach(
+              one ->
+                  page.append(row("`" + one.name() + "`", one.type().description(), one.help())));
     }
     return page.toString();
   }
@@ -140,7 +142,7 @@ final class ReferencePages {
       page.append(
           row(
               "`" + kind.word() + "`",
-              kind.who().word(),
+              kind.responsible().word(),
               plain(texts.getProperty(kind.word())),
               plain(texts.getProperty(kind.word() + ".next", ""))));
     }

@@ -208,7 +208,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     MemberPoll poll = base.poll();
     if (!poll.isAsked()) {
       base.node.command(EncryptionPoll.question());
-    } else if (poll.missing().isEmpty()) {
+    } else if (poll.membersWithoutAnswer().isEmpty()) {
       members.stream()
           .filter(one -> one.earlier && isMember(one))
           .forEach(one -> violations.add("encryption began, and locked out " + one.node));
