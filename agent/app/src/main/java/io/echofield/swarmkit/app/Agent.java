@@ -62,7 +62,7 @@ public final class Agent implements NodeHost, AutoCloseable {
    * Time that links get in one round to connect, read retained messages, reconcile, and send
    * pending entries.
    */
-  private static final long LINK_TURN_MILLIS = 3_000;
+  private static final long LINK_SYNC_MILLIS = 3_000;
 
   private static final long ROUND_POLL_MILLIS = 50;
 
@@ -82,10 +82,10 @@ public final class Agent implements NodeHost, AutoCloseable {
    * Whether a {@code stop} call asked the agent to stop. After any other shutdown, its peers expect
    * it to return.
    */
-  private volatile boolean askedToStop;
+  private volatile boolean stopRequested;
 
-  private final List<AutoCloseable> beside = new ArrayList<>();
-  private Optional<FolderLock> hold = Optional.empty();
+  private final List<AutoCloseable> resources = new ArrayList<>();
+  private Optional<FolderLock> folderLock = Optional.empty();
   private Optional<HttpServers> servers = Optional.empty();
   private Optional<AgentRegistration> registration = Optional.empty();
 
@@ -130,13 +130,14 @@ public final class Agent implements NodeHost, AutoCloseable {
   /**
    * Starts a node.
    *
-   * @param known the registry in which the command line finds the agent
+   * @param registry the registry in which the command line finds the agent
    * @param brokers creates the embedded broker; required only if the settings enable it
    * @throws AgentException if the node cannot start; nothing is left running
    */
-  public static Agent start(Settings settings, RunningAgents known, Optional<BrokerFactory> brokers)
+  public static Agent start(
+      Settings settings, RunningAgents registry, Optional<BrokerFactory> brokers)
       throws AgentException {
-    return start(new Agent(settings, brokers, true), Optional.of(known));
+    return start(new Agent(settings, brokers, true), Optional.of(registry));
   }
 
   /**
@@ -146,20 +147,21 @@ public final class Agent implements NodeHost, AutoCloseable {
    * @throws AgentException if the node cannot start; nothing is left running
    */
   public static Agent start(
-      SettingsResult.Loaded loaded, RunningAgents known, Optional<BrokerFactory> brokers)
+      SettingsResult.Loaded loaded, RunningAgents registry, Optional<BrokerFactory> brokers)
       throws AgentException {
     MountWait.await(loaded);
     Agent agent = new Agent(loaded.settings(), brokers, true);
     agent.loaded = Optional.of(loaded);
-    return start(agent, Optional.of(known));
+    return start(agent, Optional.of(registry));
   }
 
   /** Starts a node with additional features. For tests. */
-  static Agent startWith(List<FeatureModule> more, Settings settings, RunningAgents known)
+  static Agent startWith(
+      List<FeatureModule> extraFeatures, Settings settings, RunningAgents registry)
       throws AgentException {
     Agent agent = new Agent(settings, Optional.empty(), true);
-    agent.features.addAll(more);
-    return start(agent, Optional.of(known));
+    agent.features.addAll(extraFeatures);
+    return start(agent, Optional.of(registry));
   }
 
   /** Sets the source from which {@code agent reload} reads the settings. */
@@ -167,12 +169,12 @@ public final class Agent implements NodeHost, AutoCloseable {
     source = Optional.of(files);
   }
 
-  private static Agent start(Agent agent, Optional<RunningAgents> known) throws AgentException {
+  private static Agent start(Agent agent, Optional<RunningAgents> registry) throws AgentException {
     try {
-      agent.hold();
+      agent.lockDataFolder();
       agent.open();
-      if (known.isPresent()) {
-        agent.serve(known.get());
+      if (registry.isPresent()) {
+        agent.startServers(registry.get());
       }
       return agent;
     } catch (AgentException | RuntimeException e) {
@@ -194,21 +196,21 @@ public final class Agent implements NodeHost, AutoCloseable {
    * Locks the data folder before reading anything in it: two processes that start a new node at the
    * same time would each make a key for it.
    */
-  private void hold() throws AgentException {
+  private void lockDataFolder() throws AgentException {
     Path folder = settings.dataDir();
     NodeFolders folders = new NodeFolders(folder);
     folders.requireDisk();
     try {
-      FileDates.mend(folder);
+      FileDates.repair(folder);
       // The first release stored keys on any file system. Refusing to start would not protect
       // existing keys, so the status command warns instead.
-      folders.make(settings.unprotectedData() || Files.exists(folders.keys()));
+      folders.create(settings.unprotectedData() || Files.exists(folders.keys()));
       String holder = settings.nodeId().text();
-      hold =
+      folderLock =
           Optional.of(
               live ? FolderLock.take(folder, holder) : FolderLock.takeToRead(folder, holder));
     } catch (StoreException e) {
-      throw StoreErrors.refusal(e);
+      throw StoreErrors.toAgentException(e);
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
@@ -225,8 +227,8 @@ public final class Agent implements NodeHost, AutoCloseable {
     Optional<Path> unusedArchive = SwarmMove.finish(new NodeFolders(settings.dataDir()));
     AgentNode opened =
         live
-            ? AgentNode.start(settings, features, brokers, brokerSlot, jobs, this::endSoon)
-            : AgentNode.offline(settings, features, this::endSoon);
+            ? AgentNode.start(settings, features, brokers, brokerSlot, jobs, this::requestStop)
+            : AgentNode.offline(settings, features, this::requestStop);
     node = opened;
     CompletableFuture<Void> unused =
         opened
@@ -244,8 +246,8 @@ public final class Agent implements NodeHost, AutoCloseable {
    * Completes {@link #ended()} on another thread. The owner may close the agent from a callback,
    * and closing waits for calls in progress.
    */
-  private void endSoon() {
-    askedToStop = true;
+  private void requestStop() {
+    stopRequested = true;
     CompletableFuture<Optional<Throwable>> unused = ended.completeAsync(Optional::empty);
   }
 
@@ -280,11 +282,11 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   @Override
   public <T> T withoutCalls(Change<T> steps) throws AgentException {
-    gate.restart().lock();
+    gate.restartLock().lock();
     try {
-      return steps.make();
+      return steps.apply();
     } finally {
-      gate.restart().unlock();
+      gate.restartLock().unlock();
     }
   }
 
@@ -298,7 +300,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     try {
       node.close(true);
       try {
-        return change.make();
+        return change.apply();
       } finally {
         if (node == from) {
           reopen();
@@ -395,15 +397,15 @@ public final class Agent implements NodeHost, AutoCloseable {
    * @return how many entries were new
    */
   public long take(List<Entry> entries, List<HeadSig> proofs) {
-    long before = entries();
+    long before = countEntries();
     Reply.Result result = node.driver().command(new Command.ImportEntries(entries, proofs)).join();
     if (result instanceof Reply.Refused refused) {
       throw new IllegalStateException(refused.reason());
     }
-    return entries() - before;
+    return countEntries() - before;
   }
 
-  private long entries() {
+  private long countEntries() {
     return node.driver()
         .query(n -> n.ledger().logs().values().stream().mapToLong(LogState::count).sum())
         .join();
@@ -449,7 +451,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     }
     return node.driver()
         .query(n -> true)
-        .exceptionally(why -> changing || why instanceof StoreRefusedException);
+        .exceptionally(failure -> changing || failure instanceof StoreRefusedException);
   }
 
   /**
@@ -460,9 +462,9 @@ public final class Agent implements NodeHost, AutoCloseable {
    */
   public boolean awaitRound(long timeoutMillis) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    long turnOver = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LINK_TURN_MILLIS);
+    long syncDeadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LINK_SYNC_MILLIS);
     while (System.nanoTime() < deadline && !ended.isDone()) {
-      if (rested() && System.nanoTime() > turnOver) {
+      if (isIdle() && System.nanoTime() > syncDeadline) {
         return true;
       }
       Thread.sleep(ROUND_POLL_MILLIS);
@@ -470,7 +472,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     return false;
   }
 
-  private boolean rested() {
+  private boolean isIdle() {
     try {
       return node.driver().query(n -> n.report().isPresent() && !n.busy()).join();
     } catch (CompletionException e) {
@@ -488,16 +490,16 @@ public final class Agent implements NodeHost, AutoCloseable {
       // Stop scripts first, while the node can still record their results and answer their cleanup
       // calls.
       jobs.hold().begin();
-      jobs.scripts().endAll();
+      jobs.scripts().stopAll();
       if (node != null) {
-        node.close(askedToStop);
+        node.close(stopRequested);
       }
-      jobs.scripts().endAll(); // Another script may have started in the meantime.
+      jobs.scripts().stopAll(); // Another script may have started in the meantime.
 
       brokerSlot.stop();
     }
-    hold.ifPresent(beside::add);
-    for (AutoCloseable resource : beside) {
+    folderLock.ifPresent(resources::add);
+    for (AutoCloseable resource : resources) {
       try {
         resource.close();
       } catch (Exception e) {
@@ -508,16 +510,16 @@ public final class Agent implements NodeHost, AutoCloseable {
     ended.complete(Optional.empty());
   }
 
-  private void serve(RunningAgents where) throws AgentException {
+  private void startServers(RunningAgents registry) throws AgentException {
     HttpServers opened = HttpServers.open(settings, features, api, () -> node.driver());
-    beside.add(opened);
+    resources.add(opened);
     servers = Optional.of(opened);
-    AgentRegistration made =
+    AgentRegistration newRegistration =
         new AgentRegistration(
-            where, settings.dataDir(), new HostPort(settings.http().host(), opened.port()));
-    beside.add(made);
-    registration = Optional.of(made);
-    made.register(name());
+            registry, settings.dataDir(), new HostPort(settings.http().host(), opened.port()));
+    resources.add(newRegistration);
+    registration = Optional.of(newRegistration);
+    newRegistration.register(name());
   }
 
   @Override

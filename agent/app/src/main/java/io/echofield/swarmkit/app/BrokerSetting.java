@@ -22,7 +22,7 @@ public record BrokerSetting(
     Anonymous anonymous,
     boolean insecure,
     Optional<HostPort> network) {
-  private static final HostPort OWN = new HostPort("127.0.0.1", 0);
+  private static final HostPort LOOPBACK_ANY_PORT = new HostPort("127.0.0.1", 0);
 
   public BrokerSetting {
     if (port < 0 || port > HostPort.PORT_MAX) {
@@ -69,7 +69,7 @@ public record BrokerSetting(
    * set.
    */
   public HostPort plain() {
-    return insecure || HostPort.isLoopback(bind) ? new HostPort(bind, port) : OWN;
+    return insecure || HostPort.isLoopback(bind) ? new HostPort(bind, port) : LOOPBACK_ANY_PORT;
   }
 
   /** Returns the address of the TLS listener, if there is one. */

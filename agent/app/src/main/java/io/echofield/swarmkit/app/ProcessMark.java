@@ -28,7 +28,7 @@ public record ProcessMark(long pid, String start) {
   private static final int STATE_FIELD = 0;
 
   /** The process ID of init. */
-  private static final long FIRST = 1;
+  private static final long INIT_PID = 1;
 
   public static ProcessMark ofThisProcess() {
     return of(ProcessHandle.current());
@@ -45,7 +45,7 @@ public record ProcessMark(long pid, String start) {
   public static long bootMark() {
     try {
       long boot = UUID.fromString(Files.readString(BOOT_ID).strip()).getMostSignificantBits();
-      return boot + firstStart();
+      return boot + initStartTicks();
     } catch (IOException | IllegalArgumentException e) {
       return 0; // The system is not Linux.
     }
@@ -55,9 +55,9 @@ public record ProcessMark(long pid, String start) {
    * Returns the start time of init, or 0 if only root may read it. A service in a container may see
    * the host's boot ID; this value then distinguishes container starts.
    */
-  private static long firstStart() {
+  private static long initStartTicks() {
     try {
-      return Long.parseLong(stat(FIRST)[START_FIELD]);
+      return Long.parseLong(readStatFields(INIT_PID)[START_FIELD]);
     } catch (IOException e) {
       return 0;
     }
@@ -68,8 +68,8 @@ public record ProcessMark(long pid, String start) {
    * so, it ran in another container or in an earlier run of this one.
    */
   public boolean isOfEarlierContainer() {
-    String ticks = time(start);
-    return ticks.matches("[0-9]{1,18}") && Long.parseLong(ticks) < firstStart();
+    String ticks = withoutBootId(start);
+    return ticks.matches("[0-9]{1,18}") && Long.parseLong(ticks) < initStartTicks();
   }
 
   /** Returns whether this same process is still alive. */
@@ -77,14 +77,14 @@ public record ProcessMark(long pid, String start) {
     Optional<ProcessHandle> handle = ProcessHandle.of(pid).filter(ProcessHandle::isAlive);
     return handle.isPresent()
         && !isZombie(handle.get())
-        && (start.isEmpty() || time(start).equals(time(start(handle.get()))));
+        && (start.isEmpty() || withoutBootId(start).equals(withoutBootId(start(handle.get()))));
   }
 
   /**
    * Strips the boot ID from a start time: in a container, a hardened service and a shell see
    * different boot IDs. Two processes hardly ever share both PID and start tick.
    */
-  private static String time(String start) {
+  private static String withoutBootId(String start) {
     return start.substring(start.indexOf(':') + 1);
   }
 
@@ -94,7 +94,7 @@ public record ProcessMark(long pid, String start) {
    */
   private static boolean isZombie(ProcessHandle process) {
     try {
-      return stat(process.pid())[STATE_FIELD].equals("Z");
+      return readStatFields(process.pid())[STATE_FIELD].equals("Z");
     } catch (IOException e) {
       return false; // The system is not Linux.
     }
@@ -104,14 +104,14 @@ public record ProcessMark(long pid, String start) {
    * Returns the fields of {@code /proc/PID/stat} after the command name. The name may contain
    * spaces and parentheses, so it ends at the last parenthesis.
    */
-  private static String[] stat(long pid) throws IOException {
+  private static String[] readStatFields(long pid) throws IOException {
     String stat = Files.readString(PROC.resolve(pid + "/stat"));
     return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
   }
 
   private static String start(ProcessHandle process) {
     try {
-      return Files.readString(BOOT_ID).strip() + ":" + stat(process.pid())[START_FIELD];
+      return Files.readString(BOOT_ID).strip() + ":" + readStatFields(process.pid())[START_FIELD];
     } catch (IOException e) {
       // The system is not Linux, or the process has just exited.
       return process

@@ -46,8 +46,8 @@ public record RemediationSetting(
 
   /** Returns a copy with the values that result from applying shared settings. */
   public RemediationSetting with(
-      List<Action> all, List<Rule> allRules, RepairSetting repairs, SharingSetting shared) {
-    return new RemediationSetting(mode, all, allRules, fromMembers, repairs, orders, shared);
+      List<Action> allActions, List<Rule> allRules, RepairSetting repairs, SharingSetting shared) {
+    return new RemediationSetting(mode, allActions, allRules, fromMembers, repairs, orders, shared);
   }
 
   /** Creates settings that accept harmless actions from all members. */

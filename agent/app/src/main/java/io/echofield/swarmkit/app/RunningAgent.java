@@ -64,6 +64,6 @@ public record RunningAgent(
         http.port(),
         token.hex(),
         timeoutMillis,
-        call -> RepeatableCalls.include(tokenFile, call));
+        call -> RepeatableCalls.contains(tokenFile, call));
   }
 }

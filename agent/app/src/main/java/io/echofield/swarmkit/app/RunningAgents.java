@@ -79,33 +79,34 @@ public final class RunningAgents {
    * @throws IOException the first failure, if the record cannot be written anywhere
    */
   public void register(RunningAgent agent) throws IOException {
-    List<IOException> faults = new ArrayList<>();
-    int known = 0;
+    List<IOException> failures = new ArrayList<>();
+    int written = 0;
     for (Path folder : folders) {
-      boolean first = known == 0 || real(folder).equals(real(folders.get(0)));
-      known += attempt(faults, () -> registerIn(folder, first, agent));
+      boolean first = written == 0 || realPath(folder).equals(realPath(folders.get(0)));
+      written += attempt(failures, () -> registerIn(folder, first, agent));
     }
-    if (service.isOurs()) {
-      known += attempt(faults, () -> registerAsService(agent));
+    if (service.isOwnedByThisUser()) {
+      written += attempt(failures, () -> registerAsService(agent));
     }
-    Path beside = new NodeFolders(agent.dataDir()).running();
-    int besideData = attempt(faults, () -> PrivateText.writeCache(beside, AgentRecord.text(agent)));
-    if (known + besideData == 0) {
-      throw faults.get(0);
-    } else if (known == 0) {
+    Path dataDirRecord = new NodeFolders(agent.dataDir()).agentRecord();
+    int writtenInDataDir =
+        attempt(failures, () -> PrivateText.writeCache(dataDirRecord, AgentRecord.text(agent)));
+    if (written + writtenInDataDir == 0) {
+      throw failures.get(0);
+    } else if (written == 0) {
       LOG.warn(
           "known=data-dir reason=\"{}\" next=\"name it: --data-dir {}\"",
-          FileErrors.of(faults.get(0)),
+          FileErrors.of(failures.get(0)),
           agent.dataDir());
     }
   }
 
-  private static int attempt(List<IOException> faults, FileStep step) {
+  private static int attempt(List<IOException> failures, FileStep step) {
     try {
       step.run();
       return 1;
     } catch (IOException e) {
-      faults.add(e);
+      failures.add(e);
       return 0;
     }
   }
@@ -135,12 +136,12 @@ public final class RunningAgents {
 
   private void registerAsService(RunningAgent agent) throws IOException {
     Path record = service.path().resolve(AgentRecord.fileName(agent));
-    Path token = ServiceFolder.token(record);
+    Path token = ServiceFolder.tokenFile(record);
     PrivateText.writeForGroup(token, ApiToken.read(agent.tokenFile()).hex() + "\n");
-    RunningAgent shown =
+    RunningAgent serviceAgent =
         new RunningAgent(
             agent.node(), agent.process(), agent.dataDir(), agent.http(), token, agent.started());
-    PrivateText.writeForGroup(record, AgentRecord.text(shown));
+    PrivateText.writeForGroup(record, AgentRecord.text(serviceAgent));
   }
 
   /**
@@ -163,20 +164,20 @@ public final class RunningAgents {
       records.add(folder.resolve(name));
       records.add(folder.resolve(AgentRecord.copyName(agent)));
     }
-    records.add(new NodeFolders(agent.dataDir()).running());
+    records.add(new NodeFolders(agent.dataDir()).agentRecord());
     records.add(service.path().resolve(name));
-    List<IOException> faults = new ArrayList<>();
+    List<IOException> failures = new ArrayList<>();
     for (Path record : records) {
       if (AgentRecord.read(record)
           .filter(entry -> entry.process().equals(agent.process()))
           .isPresent()) {
-        attempt(faults, () -> Files.deleteIfExists(record));
-        attempt(faults, () -> Files.deleteIfExists(ServiceFolder.token(record)));
+        attempt(failures, () -> Files.deleteIfExists(record));
+        attempt(failures, () -> Files.deleteIfExists(ServiceFolder.tokenFile(record)));
       }
     }
     records.forEach(RunningAgents::removeIfDangling);
-    if (!faults.isEmpty()) {
-      throw faults.get(0);
+    if (!failures.isEmpty()) {
+      throw failures.get(0);
     }
   }
 
@@ -184,23 +185,23 @@ public final class RunningAgents {
   public List<RunningAgent> list() {
     Map<Object, RunningAgent> agents = new HashMap<>();
     for (Path folder : folders) {
-      List<Path> files = files(folder);
+      List<Path> files = listRecordFiles(folder);
       for (Path file : files) {
         Optional<RunningAgent> agent = AgentRecord.read(file);
         if (agent.isPresent() && !agent.get().process().isAlive()) {
           remove(file);
         }
-        agent.ifPresent(found -> add(agents, found));
+        agent.ifPresent(found -> addIfAlive(agents, found));
       }
       files.forEach(RunningAgents::removeIfDangling);
     }
     // The service itself replaces its old records at its next start.
-    files(service.path())
-        .forEach(file -> AgentRecord.read(file).ifPresent(found -> add(agents, found)));
+    listRecordFiles(service.path())
+        .forEach(file -> AgentRecord.read(file).ifPresent(found -> addIfAlive(agents, found)));
     return agents.values().stream().sorted(ORDER).toList();
   }
 
-  private static void add(Map<Object, RunningAgent> agents, RunningAgent found) {
+  private static void addIfAlive(Map<Object, RunningAgent> agents, RunningAgent found) {
     if (found.process().isAlive()) {
       agents.putIfAbsent(List.of(found.process(), found.dataDir()), found);
     }
@@ -214,22 +215,22 @@ public final class RunningAgents {
    *     folder is found too
    */
   public List<RunningAgent> find(Optional<NodeId> node, Optional<Path> dataDir) {
-    Optional<Path> wanted = dataDir.map(RunningAgents::real);
+    Optional<Path> wanted = dataDir.map(RunningAgents::realPath);
     List<RunningAgent> found = new ArrayList<>(list());
     if (wanted.isPresent()
-        && found.stream().noneMatch(agent -> real(agent.dataDir()).equals(wanted.get()))) {
-      on(wanted.get()).ifPresent(found::add);
+        && found.stream().noneMatch(agent -> realPath(agent.dataDir()).equals(wanted.get()))) {
+      findInDataDir(wanted.get()).ifPresent(found::add);
     }
     return found.stream()
         .filter(agent -> node.isEmpty() || agent.node().equals(node.get()))
-        .filter(agent -> wanted.isEmpty() || real(agent.dataDir()).equals(wanted.get()))
+        .filter(agent -> wanted.isEmpty() || realPath(agent.dataDir()).equals(wanted.get()))
         .toList();
   }
 
   /** Returns the agent that is running on a data folder, according to the record in that folder. */
-  private static Optional<RunningAgent> on(Path dataDir) {
+  private static Optional<RunningAgent> findInDataDir(Path dataDir) {
     try {
-      return TimedFileReads.await(() -> AgentRecord.read(new NodeFolders(dataDir).running()))
+      return TimedFileReads.await(() -> AgentRecord.read(new NodeFolders(dataDir).agentRecord()))
           .filter(agent -> agent.process().isAlive());
     } catch (IOException e) {
       return Optional.empty(); // The code that opens the folder reports the error.
@@ -238,11 +239,11 @@ public final class RunningAgents {
 
   /** Returns this machine's service if the current user may not call it. */
   public Optional<InaccessibleService> closedService() {
-    return service.closed();
+    return service.inaccessibleService();
   }
 
   /** Resolves symbolic links, since one folder may have several paths. */
-  private static Path real(Path folder) {
+  private static Path realPath(Path folder) {
     try {
       return TimedFileReads.await(folder::toRealPath);
     } catch (IOException e) {
@@ -251,12 +252,12 @@ public final class RunningAgents {
     }
   }
 
-  private static List<Path> files(Path folder) {
+  private static List<Path> listRecordFiles(Path folder) {
     List<Path> files = new ArrayList<>();
     if (!Files.isDirectory(folder)) {
       return files;
     }
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, AgentRecord.FILES)) {
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, AgentRecord.FILE_GLOB)) {
       if (PrivateText.othersMayWrite(folder)) {
         // A forged record in this folder could send our token to another user. No agent registers
         // in such a folder.

@@ -70,7 +70,7 @@ public record Settings(
   public static final String CELL_DEFAULT = "all";
 
   /** Subfolder of the data folder for files that may be deleted at any time. */
-  private static final String TEMPORARY = "tmp";
+  private static final String TEMP_FOLDER = "tmp";
 
   public Settings {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
@@ -357,13 +357,13 @@ public record Settings(
   }
 
   public static Path ownTemp(Path dataDir) {
-    return dataDir.resolve(TEMPORARY);
+    return dataDir.resolve(TEMP_FOLDER);
   }
 
-  private static void requireRange(String what, long millis, long min) {
+  private static void requireRange(String settingName, long millis, long min) {
     if (millis < min || millis > Bounds.MAX_AGE_MILLIS_MAX) {
       throw new IllegalArgumentException(
-          what
+          settingName
               + " must be between "
               + Spans.exact(min)
               + " and "

@@ -33,18 +33,22 @@ public final class SettingsLoader {
   public SettingsResult load(AgentFlags flags) {
     Faults faults = new Faults();
     List<String> notices = new ArrayList<>();
-    Layer typed = FlagReader.read(flags, surroundings, faults);
+    Layer optionLayer = FlagReader.read(flags, surroundings, faults);
     Optional<ConfigFile> file = ConfigFile.find(flags, surroundings, faults);
-    Layer written =
+    Layer fileLayer =
         file.flatMap(found -> found.read(surroundings, faults, notices)).orElseGet(Layer::new);
-    SettingsResolver choice = new SettingsResolver(typed, written, surroundings, faults, notices);
-    Settings settings = choice.settings(file.map(ConfigFile::path));
+    SettingsResolver resolver =
+        new SettingsResolver(optionLayer, fileLayer, surroundings, faults, notices);
+    Settings settings = resolver.settings(file.map(ConfigFile::path));
     if (!faults.areTolerated()) {
       return new SettingsResult.Faulty(faults.inOrder());
     }
     faults.inOrder().forEach(fault -> notices.add(fault.line()));
     Optional<Path> path = file.map(ConfigFile::path);
     return new SettingsResult.Loaded(
-        ToleratedErrors.addTo(settings, faults.inOrder(), path), notices, choice.chosen(), path);
+        ToleratedErrors.addTo(settings, faults.inOrder(), path),
+        notices,
+        resolver.effectiveSettings(),
+        path);
   }
 }

@@ -39,12 +39,13 @@ public sealed interface SettingsResult {
      * @throws AgentException if the stored settings cannot be read
      */
     public Map<String, EffectiveSetting> inForce() throws AgentException {
-      return StoredSettings.read(new NodeFolders(settings.dataDir())).inForce(settings, chosen);
+      return StoredSettings.read(new NodeFolders(settings.dataDir()))
+          .effectiveSettings(settings, chosen);
     }
 
     /** Returns a line for each prerequisite of these settings that this machine does not meet. */
     public List<String> obstacles() {
-      return Preflight.ofThisMachine().lines(settings, chosen, file);
+      return Preflight.ofThisMachine().warnings(settings, chosen, file);
     }
   }
 

@@ -45,8 +45,8 @@ public record Surroundings(
    */
   private static Path homeOfThisProcess() {
     String home = System.getenv("HOME");
-    String told = home == null || home.isBlank() ? System.getProperty("user.home", "") : home;
-    return Path.of(told).toAbsolutePath();
+    String homePath = home == null || home.isBlank() ? System.getProperty("user.home", "") : home;
+    return Path.of(homePath).toAbsolutePath();
   }
 
   /**

@@ -75,11 +75,11 @@ class KeyChangeIT {
     }
     SwarmGenesis ceremony =
         new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)));
-    swarm = ceremony.make("swarm", members, NOW);
+    swarm = ceremony.create("swarm", members, NOW);
     for (String name : keys.keySet()) {
       swarm.install(keysOf(name));
     }
-    swarm.keepAuthority(keysOf("base"));
+    swarm.saveAuthorityKey(keysOf("base"));
   }
 
   @Test
@@ -99,7 +99,7 @@ class KeyChangeIT {
 
   @Test
   void twoNodesThatChangedTheKeyDuringAPartitionConverge() throws Exception {
-    swarm.keepAuthority(keysOf("van"));
+    swarm.saveAuthorityKey(keysOf("van"));
     for (String node : List.of("base", "van")) {
       try (Agent alone = start(node, "file:" + folder.resolve("drop-" + node))) {
         TestAgents.ok(alone, "swarm.rotate", Map.of());

@@ -182,7 +182,7 @@ class PageHostIT {
     Settings settings = ((SettingsResult.Loaded) new SettingsLoader(here).load(flags)).settings();
     try (Agent agent = Agent.start(settings, RunningAgents.of(here), Optional.empty())) {
       ApiAnswer links = TestAgents.ok(agent, "page.link", Map.of());
-      int port = agent.node().part(DashboardModule.class).remotePort().orElseThrow();
+      int port = agent.node().component(DashboardModule.class).remotePort().orElseThrow();
       String key = Link.of(agent).key();
       String address = "https://127.0.0.1:" + port;
       assertThat(links.document().get("elsewhere").toString()).doesNotContain("http://");

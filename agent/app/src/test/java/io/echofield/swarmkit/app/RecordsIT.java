@@ -154,8 +154,8 @@ class RecordsIT {
     ok(base, "swarm.create", Map.of("title", "North Sea"));
     Agent van = join(base, start("van"));
     await(WAIT).until(() -> client(van).query(node -> node.ledger().mayWrite(node.self())));
-    Installations ofVan = new Installations(van.node().part(FeatureContext.class));
-    Installations ofBase = new Installations(base.node().part(FeatureContext.class));
+    Installations ofVan = new Installations(van.node().component(FeatureContext.class));
+    Installations ofBase = new Installations(base.node().component(FeatureContext.class));
     List<String> packages = List.of("echofield", "echofield-lab");
 
     ofVan.publish(List.of(), Optional.empty());

@@ -127,7 +127,7 @@ class RecoveryIT {
       assertThat(machine.api().call("swarm.recover", Map.of("text", damaged)).text("error"))
           .contains("damaged");
     }
-    assertThat(fresh.node().closed()).isEmpty();
+    assertThat(fresh.node().closedSwarm()).isEmpty();
     assertThat(spare.api().call("swarm.rotate", Map.of()).text("next"))
         .startsWith("run the command on base;");
     assertThat(ok(spare, "swarm.recover", Map.of("text", older)).document())

@@ -43,7 +43,7 @@ class RunningAgentsTest {
     runtime = SettingsFixture.make(folder.resolve("run"));
     machine.environment.put("XDG_RUNTIME_DIR", runtime.toString());
     service = folder.resolve("service");
-    machine.environment.put(ServiceFolder.VARIABLE, service.toString());
+    machine.environment.put(ServiceFolder.ENVIRONMENT_VARIABLE, service.toString());
   }
 
   private RunningAgents agents() {
@@ -163,7 +163,7 @@ class RunningAgentsTest {
     // to another user.
     Path foreign = ThisUser.isRoot() ? SettingsFixture.make(service) : Path.of("/");
     give(foreign);
-    machine.environment.put(ServiceFolder.VARIABLE, foreign.toString());
+    machine.environment.put(ServiceFolder.ENVIRONMENT_VARIABLE, foreign.toString());
     agents().register(agent("a", SELF));
     assertThat(files(foreign)).noneMatch(file -> file.getFileName().toString().startsWith("a-"));
   }
@@ -312,7 +312,7 @@ class RunningAgentsTest {
   /** Another user with another home, but the same rights. */
   private RunningAgents elsewhere() {
     SettingsFixture other = new SettingsFixture(folder.resolve("other"));
-    other.environment.put(ServiceFolder.VARIABLE, service.toString());
+    other.environment.put(ServiceFolder.ENVIRONMENT_VARIABLE, service.toString());
     return RunningAgents.of(other.surroundings());
   }
 

@@ -58,7 +58,7 @@ public final class SettingsFixture {
 
   /** Reads as {@code config check} does. */
   SettingsResult load(AgentFlags flags) {
-    return ToleratedErrors.refused(new SettingsLoader(surroundings()).load(flags));
+    return ToleratedErrors.strict(new SettingsLoader(surroundings()).load(flags));
   }
 
   /** What was loaded; fails with the faults if there are any. */

@@ -127,12 +127,12 @@ class SettingsFuzzTest {
     Target target =
         new Target(
             "kept settings",
-            List.of(Files.readAllBytes(folders.kept())),
+            List.of(Files.readAllBytes(folders.storedSettings())),
             AgentException.class,
             input -> {
-              Files.write(folders.kept(), input);
+              Files.write(folders.storedSettings(), input);
               StoredSettings kept = StoredSettings.read(folders);
-              kept.inboxes(kept.over(configured));
+              kept.inboxes(kept.applyTo(configured));
             });
     Fuzzer.test(target, Fuzzer.cases() / PART);
   }

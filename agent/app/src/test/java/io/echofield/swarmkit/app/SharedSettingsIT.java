@@ -551,11 +551,11 @@ class SharedSettingsIT {
     }
     NewSwarm swarm =
         new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
-            .make("swarm", members, HybridTime.ofWall(System.currentTimeMillis()));
+            .create("swarm", members, HybridTime.ofWall(System.currentTimeMillis()));
     for (String name : names) {
       swarm.install(keys(name));
     }
-    swarm.keepAuthority(keys("base"));
+    swarm.saveAuthorityKey(keys("base"));
   }
 
   private Path keys(String name) {

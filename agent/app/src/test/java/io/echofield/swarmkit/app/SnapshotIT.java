@@ -39,7 +39,7 @@ class SnapshotIT {
     return ledger.copies(Progress.NONE).snapshot(to, overOthers).entries();
   }
 
-  private LedgerMaintenance.Repaired restore() throws AgentException {
+  private LedgerMaintenance.RepairResult restore() throws AgentException {
     return ledger.repair(settings, Optional.of(file), Progress.NONE);
   }
 
@@ -63,18 +63,18 @@ class SnapshotIT {
   void aRestoreReportsASnapshotThatIsCutOffOrChanged() throws Exception {
     assertThat(snapshot(file, false)).isPositive();
     byte[] whole = Files.readAllBytes(file);
-    assertThat(restore().snapshotWhole()).isTrue();
+    assertThat(restore().snapshotIntact()).isTrue();
 
     Files.write(file, Arrays.copyOf(whole, whole.length - 1));
-    LedgerMaintenance.Repaired cut = restore();
-    assertThat(cut.snapshotWhole()).isFalse();
-    assertThat(cut.done()).anyMatch(line -> line.startsWith(file + " is damaged at byte "));
+    LedgerMaintenance.RepairResult cut = restore();
+    assertThat(cut.snapshotIntact()).isFalse();
+    assertThat(cut.steps()).anyMatch(line -> line.startsWith(file + " is damaged at byte "));
 
     whole[whole.length - 40] ^= 1;
     Files.write(file, whole);
-    LedgerMaintenance.Repaired changed = restore();
-    assertThat(changed.snapshotWhole()).isFalse();
-    assertThat(changed.done()).anyMatch(line -> line.contains("a record is damaged"));
-    assertThat(changed.after().good()).isTrue();
+    LedgerMaintenance.RepairResult changed = restore();
+    assertThat(changed.snapshotIntact()).isFalse();
+    assertThat(changed.steps()).anyMatch(line -> line.contains("a record is damaged"));
+    assertThat(changed.finalCheck().good()).isTrue();
   }
 }

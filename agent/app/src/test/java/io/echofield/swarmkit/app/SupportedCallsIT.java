@@ -321,9 +321,9 @@ class SupportedCallsIT {
     Path token = ApiToken.file(agent.configured().dataDir());
 
     assertThat(Stream.of("status", "task.list", "schedule.list", "stop", "sync.take"))
-        .allMatch(call -> RepeatableCalls.include(token, call));
+        .allMatch(call -> RepeatableCalls.contains(token, call));
     assertThat(Stream.of("task.add", "swarm.invite", "agent.pause", "task", ""))
-        .noneMatch(call -> RepeatableCalls.include(token, call));
+        .noneMatch(call -> RepeatableCalls.contains(token, call));
   }
 
   private static Stream<String> names(Predicate<CallSignature> wanted) {

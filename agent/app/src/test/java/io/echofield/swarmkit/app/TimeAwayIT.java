@@ -91,7 +91,8 @@ class TimeAwayIT {
     long before = sentBytes(van);
     List<CompletableFuture<?>> all = new ArrayList<>();
     for (Agent asker : askers) {
-      all.add(asker.node().part(HistoryExchange.class).fetch(key(van), 14 * PastDays.DAY, false));
+      all.add(
+          asker.node().component(HistoryExchange.class).fetch(key(van), 14 * PastDays.DAY, false));
     }
     until(() -> all.stream().allMatch(CompletableFuture::isDone));
     assertThat(sentBytes(van) - before).isBetween(LEAST_BYTES, 2 * MOST_BYTES);
@@ -182,7 +183,7 @@ class TimeAwayIT {
     assertThat(sentBytes(van)).isLessThan(1_050_000);
 
     // The van no longer answers, so the base waits while answers in its name arrive.
-    van.node().part(HistoryExchange.class).close();
+    van.node().component(HistoryExchange.class).close();
     // The base may have asked more than once, and each late refusal ends a wait.
     var waiting =
         await(PATIENCE)
@@ -190,7 +191,7 @@ class TimeAwayIT {
             .until(
                 () ->
                     base.node()
-                        .part(HistoryExchange.class)
+                        .component(HistoryExchange.class)
                         .fetch(key(van), 14 * PastDays.DAY, true),
                 fetch -> fetch.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join() == null);
     Bytes nothing = Bytes.ofHex("63600000"); // no texts, no summaries
@@ -247,7 +248,7 @@ class TimeAwayIT {
   private static void deliver(Agent from, Bytes message, Agent to) {
     for (Bytes frame : wire(from).frames(message, key(to), 0, 49_152)) {
       to.node()
-          .part(HistoryExchange.class)
+          .component(HistoryExchange.class)
           .coming(
               from.node().driver().links().get(0).name(),
               new Incoming(Channel.DELTA, Optional.empty(), false, frame));

@@ -101,7 +101,7 @@ class WrittenFilesTest {
   @EnumSource
   void keptSettingsMayBeEdited(Editor editor) throws Exception {
     NodeFolders folders = new NodeFolders(folder);
-    editor.save(folders.kept(), "node_id: van-2\ncell: north\n");
+    editor.save(folders.storedSettings(), "node_id: van-2\ncell: north\n");
     assertThat(StoredSettings.read(folders).name()).contains(new NodeId("van-2"));
   }
 

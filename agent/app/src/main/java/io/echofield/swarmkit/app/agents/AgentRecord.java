@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Formats, reads and validates the record file through which commands find a running agent. */
 public final class AgentRecord {
   /** Matches the names of records and of their copies. */
-  public static final String FILES = "*.{json,copy}";
+  public static final String FILE_GLOB = "*.{json,copy}";
 
   private static final String SUFFIX = ".json";
   private static final String SUFFIX_COPY = ".copy";
@@ -35,7 +35,7 @@ public final class AgentRecord {
    * folder.
    */
   public static String fileName(RunningAgent agent) {
-    return name(agent) + SUFFIX;
+    return baseName(agent) + SUFFIX;
   }
 
   /**
@@ -44,10 +44,10 @@ public final class AgentRecord {
    * name.
    */
   public static String copyName(RunningAgent agent) {
-    return name(agent) + SUFFIX_COPY;
+    return baseName(agent) + SUFFIX_COPY;
   }
 
-  private static String name(RunningAgent agent) {
+  private static String baseName(RunningAgent agent) {
     byte[] path = agent.dataDir().toString().getBytes(StandardCharsets.UTF_8);
     return agent.node() + "-" + HexFormat.of().formatHex(SwarmHash.sha256().digest(path), 0, 8);
   }
@@ -83,7 +83,7 @@ public final class AgentRecord {
     }
   }
 
-  private static Optional<RunningAgent> parse(String json, Optional<UserPrincipal> stranger)
+  private static Optional<RunningAgent> parse(String json, Optional<UserPrincipal> otherUser)
       throws IOException {
     Map<String, Object> fields = JSON.std.mapFrom(json);
     ProcessMark process =
@@ -96,14 +96,14 @@ public final class AgentRecord {
         .fold(
             http ->
                 Optional.of(
-                    new RunningAgent(node, process, dataDir, http, tokenFile, started, stranger)),
+                    new RunningAgent(node, process, dataDir, http, tokenFile, started, otherUser)),
             reason -> Optional.empty());
   }
 
   /** Returns false only if the folder is known to belong to someone else. */
-  private static boolean mayOwn(UserPrincipal stranger, Path dataDir) {
+  private static boolean mayOwn(UserPrincipal otherUser, Path dataDir) {
     try {
-      return Files.getOwner(dataDir).equals(stranger);
+      return Files.getOwner(dataDir).equals(otherUser);
     } catch (IOException e) {
       return true;
     }

@@ -16,15 +16,15 @@ import java.util.Optional;
 
 /** Registers a running agent, so that the commands of its user find it. Thread-safe. */
 public final class AgentRegistration implements AutoCloseable {
-  private final RunningAgents known;
+  private final RunningAgents registry;
   private final Path dataDir;
-  private final HostPort api;
-  private Optional<RunningAgent> registered = Optional.empty();
+  private final HostPort apiAddress;
+  private Optional<RunningAgent> registeredAgent = Optional.empty();
 
-  public AgentRegistration(RunningAgents known, Path dataDir, HostPort api) {
-    this.known = known;
+  public AgentRegistration(RunningAgents registry, Path dataDir, HostPort apiAddress) {
+    this.registry = registry;
     this.dataDir = dataDir;
-    this.api = api;
+    this.apiAddress = apiAddress;
   }
 
   /**
@@ -33,7 +33,7 @@ public final class AgentRegistration implements AutoCloseable {
    * @throws AgentException if the user's list of agents cannot be written
    */
   public synchronized void register(NodeId name) throws AgentException {
-    if (registered.map(RunningAgent::node).equals(Optional.of(name))) {
+    if (registeredAgent.map(RunningAgent::node).equals(Optional.of(name))) {
       return;
     }
     RunningAgent self =
@@ -41,13 +41,13 @@ public final class AgentRegistration implements AutoCloseable {
             name,
             ProcessMark.ofThisProcess(),
             dataDir,
-            api,
+            apiAddress,
             ApiToken.file(dataDir),
             Instant.now().truncatedTo(ChronoUnit.MILLIS));
     try {
       close();
-      known.register(self);
-      registered = Optional.of(self);
+      registry.register(self);
+      registeredAgent = Optional.of(self);
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
@@ -59,14 +59,14 @@ public final class AgentRegistration implements AutoCloseable {
 
   /** Whether this user has other agents too. */
   public boolean isOneOfSeveral() {
-    return known.list().size() > 1;
+    return registry.list().size() > 1;
   }
 
   @Override
   public synchronized void close() throws IOException {
-    if (registered.isPresent()) {
-      known.unregister(registered.get());
-      registered = Optional.empty();
+    if (registeredAgent.isPresent()) {
+      registry.unregister(registeredAgent.get());
+      registeredAgent = Optional.empty();
     }
   }
 }

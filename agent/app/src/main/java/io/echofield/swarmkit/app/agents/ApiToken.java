@@ -17,9 +17,9 @@ public final class ApiToken {
   /** Name of the file in the data folder. */
   public static final String FILE = "http.token";
 
-  private static final int BYTES = 32;
+  private static final int TOKEN_BYTES = 32;
   private static final int FILE_BYTES_MAX = 128;
-  private static final Pattern FORM = Pattern.compile("[0-9a-f]{64}");
+  private static final Pattern TOKEN_PATTERN = Pattern.compile("[0-9a-f]{64}");
 
   private final String hex;
 
@@ -38,7 +38,7 @@ public final class ApiToken {
    * @throws IOException if it cannot be written
    */
   public static ApiToken renew(Path dataDir, SecureRandom random) throws IOException {
-    ApiToken token = new ApiToken(Secrets.random(random, BYTES).hex());
+    ApiToken token = new ApiToken(Secrets.random(random, TOKEN_BYTES).hex());
     PrivateText.writeCache(file(dataDir), token.hex + "\n");
     return token;
   }
@@ -49,7 +49,7 @@ public final class ApiToken {
    * @throws IOException if the file is missing or does not contain a token
    */
   public static ApiToken read(Path file) throws IOException {
-    return of(PrivateText.read(file, FILE_BYTES_MAX), file);
+    return parse(PrivateText.read(file, FILE_BYTES_MAX), file);
   }
 
   /**
@@ -65,12 +65,12 @@ public final class ApiToken {
       throw new IOException(
           file + " belongs to " + found.owner().getName() + ", not to " + owner.getName());
     }
-    return of(found.text(), file);
+    return parse(found.text(), file);
   }
 
-  private static ApiToken of(String content, Path file) throws IOException {
+  private static ApiToken parse(String content, Path file) throws IOException {
     String text = content.strip();
-    if (!FORM.matcher(text).matches()) {
+    if (!TOKEN_PATTERN.matcher(text).matches()) {
       throw new IOException(file + " does not contain a token; restart the agent");
     }
     return new ApiToken(text);

@@ -15,25 +15,27 @@ import java.util.Optional;
  * <p>If the host is renamed, its node keeps its name and data. A clone with a new name is another
  * host and must not use the original's key, so a node is found only if its hardware matches.
  *
- * @param own the folder of this machine's node, if there is exactly one
- * @param others names of nodes that may belong to this machine, if there is no {@code own}
+ * @param ownFolder the folder of this machine's node, if there is exactly one
+ * @param candidateNames names of nodes that may belong to this machine, if there is no {@code
+ *     ownFolder}
  */
-public record HostNodes(Optional<Path> own, List<String> others) {
+public record HostNodes(Optional<Path> ownFolder, List<String> candidateNames) {
   /** Searches the data folders of all nodes of a user. */
-  public static HostNodes in(Path parent, MachineIdentity machine) {
+  public static HostNodes scan(Path parent, MachineIdentity machine) {
     try {
-      List<Path> named =
+      List<Path> hostNamedFolders =
           FolderListing.orEmpty(parent).stream()
               .filter(folder -> read(folder).isPresent())
               .toList();
-      List<Path> own =
-          named.stream()
-              .filter(folder -> read(folder).filter(text -> isOf(text, machine)).isPresent())
+      List<Path> ownFolder =
+          hostNamedFolders.stream()
+              .filter(folder -> read(folder).filter(text -> belongsTo(text, machine)).isPresent())
               .toList();
-      return own.size() == 1
-          ? new HostNodes(Optional.of(own.get(0)), List.of())
+      return ownFolder.size() == 1
+          ? new HostNodes(Optional.of(ownFolder.get(0)), List.of())
           : new HostNodes(
-              Optional.empty(), named.stream().map(f -> f.getFileName().toString()).toList());
+              Optional.empty(),
+              hostNamedFolders.stream().map(f -> f.getFileName().toString()).toList());
     } catch (IOException e) {
       // The code that opens the folder reports the error.
       return new HostNodes(Optional.empty(), List.of());
@@ -44,13 +46,13 @@ public record HostNodes(Optional<Path> own, List<String> others) {
    * Returns the last name of the node in a folder. Empty if it is unknown, or the name of another
    * host: a clone must get its own name.
    */
-  public static Optional<NodeId> nameIn(Path folder, MachineIdentity machine) {
-    return ContinuityText.in(folder)
-        .filter(text -> !isHostName(text) || !machine.differ(text.machine()))
+  public static Optional<NodeId> lastNodeName(Path folder, MachineIdentity machine) {
+    return ContinuityText.readFrom(folder)
+        .filter(text -> !isNamedAfterHost(text) || !machine.differsFrom(text.machine()))
         .flatMap(ContinuityText::node);
   }
 
-  private static boolean isHostName(ContinuityText text) {
+  private static boolean isNamedAfterHost(ContinuityText text) {
     return text.host().map(NodeId::nearest).equals(text.node());
   }
 
@@ -58,7 +60,7 @@ public record HostNodes(Optional<Path> own, List<String> others) {
    * Whether the node was created on this machine. Earlier versions did not store the host's name,
    * so their nodes may belong to any host.
    */
-  private static boolean isOf(ContinuityText text, MachineIdentity machine) {
+  private static boolean belongsTo(ContinuityText text, MachineIdentity machine) {
     return text.host().isPresent() && machine.isSameHardware(text.machine());
   }
 
@@ -68,7 +70,7 @@ public record HostNodes(Optional<Path> own, List<String> others) {
    */
   private static Optional<ContinuityText> read(Path folder) {
     String name = folder.getFileName().toString();
-    return ContinuityText.in(folder)
+    return ContinuityText.readFrom(folder)
         .filter(text -> text.host().map(h -> NodeId.nearest(h).text()).orElse(name).equals(name));
   }
 }

@@ -28,7 +28,7 @@ public final class MountWait {
    * Maximum wait for the disk. Booting may block until the node runs or fails, and the disk may
    * never be attached. The service manager restarts a failed node.
    */
-  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private static final long POLL_MILLIS = 500;
 
@@ -53,11 +53,11 @@ public final class MountWait {
         folder,
         missing.get().reason(),
         missing.get().next());
-    if (!appears(disk)) {
+    if (!awaitMount(disk)) {
       return;
     }
     LOG.info("data_dir={} state=mounted", folder);
-    if (!fits(loaded)) {
+    if (!settingsStillApply(loaded)) {
       throw new AgentException(
           Exit.UNAVAILABLE,
           "the disk of the data folder " + folder + " was mounted after the start",
@@ -66,12 +66,12 @@ public final class MountWait {
   }
 
   /** Waits for the disk, and returns whether it was mounted before the timeout. */
-  private static boolean appears(FolderDisk disk) throws AgentException {
+  private static boolean awaitMount(FolderDisk disk) throws AgentException {
     // A termination signal must interrupt the wait, because shutdown waits for startup to finish.
-    StopHook end = StopHook.of(Thread.currentThread()::interrupt);
+    StopHook stopHook = StopHook.of(Thread.currentThread()::interrupt);
     try {
-      long begun = System.nanoTime();
-      while (System.nanoTime() - begun < WAIT_NANOS) {
+      long startNanos = System.nanoTime();
+      while (System.nanoTime() - startNanos < TIMEOUT_NANOS) {
         Thread.sleep(POLL_MILLIS);
         if (disk.missing().isEmpty()) {
           return true;
@@ -86,7 +86,7 @@ public final class MountWait {
           "start it again",
           e);
     } finally {
-      end.close();
+      stopHook.close();
     }
   }
 
@@ -94,16 +94,16 @@ public final class MountWait {
    * Returns whether a start with the disk mounted would choose the same node name and user. The
    * folder supplies the default node name, and root switches to the folder's owner.
    */
-  private static boolean fits(SettingsResult.Loaded loaded) {
+  private static boolean settingsStillApply(SettingsResult.Loaded loaded) {
     Path folder = loaded.settings().dataDir();
     NodeId node = loaded.settings().nodeId();
-    boolean isNamed =
+    boolean nameMatches =
         !loaded.chosen().get("node_id").origin().equals(Origin.HOST_NAME)
-            || HostNodes.nameIn(folder, MachineIdentity.ofThisMachine())
+            || HostNodes.lastNodeName(folder, MachineIdentity.ofThisMachine())
                 .filter(name -> !name.equals(node))
                 .isEmpty();
     try {
-      return isNamed
+      return nameMatches
           && (!ThisUser.isRoot()
               || Files.notExists(folder)
               || Files.getOwner(folder).equals(ThisUser.principal()));

@@ -36,7 +36,7 @@ public final class RepeatableCalls {
    * Whether the file lists this call. Returns false if it cannot be read; earlier releases do not
    * write it.
    */
-  public static boolean include(Path tokenFile, String call) {
+  public static boolean contains(Path tokenFile, String call) {
     try {
       return TimedFileReads.await(
               () -> OwnedText.read(tokenFile.resolveSibling(FILE), FILE_BYTES_MAX))

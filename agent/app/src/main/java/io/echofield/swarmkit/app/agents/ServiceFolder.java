@@ -20,24 +20,27 @@ import java.util.Optional;
  */
 public record ServiceFolder(Path path) {
   /** The environment variable that overrides the folder's path. */
-  public static final String VARIABLE = "ECHOFIELD_RUN";
+  public static final String ENVIRONMENT_VARIABLE = "ECHOFIELD_RUN";
 
   /**
    * The default path. Tests set the property, so that none of them finds a service installed on
    * their machine.
    */
-  private static final Path USUAL =
+  private static final Path DEFAULT_PATH =
       Path.of(System.getProperty("echofield.service-folder", "/run/echofield"));
 
   private static final String SUFFIX_TOKEN = ".token";
 
   public static ServiceFolder of(Surroundings surroundings) {
     return new ServiceFolder(
-        surroundings.variable(VARIABLE).map(surroundings.workingFolder()::resolve).orElse(USUAL));
+        surroundings
+            .variable(ENVIRONMENT_VARIABLE)
+            .map(surroundings.workingFolder()::resolve)
+            .orElse(DEFAULT_PATH));
   }
 
   /** Returns whether this process runs as the user of the service. */
-  public boolean isOurs() {
+  public boolean isOwnedByThisUser() {
     try {
       return Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(ThisUser.principal())
           && !PrivateText.othersMayWrite(path);
@@ -47,7 +50,7 @@ public record ServiceFolder(Path path) {
   }
 
   /** Returns the file with the copy of the token for a record. */
-  public static Path token(Path record) {
+  public static Path tokenFile(Path record) {
     return record.resolveSibling(record.getFileName() + SUFFIX_TOKEN);
   }
 
@@ -56,14 +59,14 @@ public record ServiceFolder(Path path) {
    *
    * @return empty if the current user has access, or the folder does not exist
    */
-  public Optional<InaccessibleService> closed() {
+  public Optional<InaccessibleService> inaccessibleService() {
     if (!Files.isDirectory(path) || Files.isReadable(path)) {
       return Optional.empty();
     }
     try {
-      PosixFileAttributes rights = Files.readAttributes(path, PosixFileAttributes.class);
+      PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
       return Optional.of(
-          new InaccessibleService(rights.owner().getName(), rights.group().getName()));
+          new InaccessibleService(attributes.owner().getName(), attributes.group().getName()));
     } catch (IOException e) {
       return Optional.empty(); // The folder has just been deleted.
     }

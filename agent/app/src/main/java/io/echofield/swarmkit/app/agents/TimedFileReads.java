@@ -12,7 +12,7 @@ public final class TimedFileReads {
    * The read timeout. It is shorter than the ten seconds that a sleeping disk may need, because the
    * user may prefer to ask another node.
    */
-  private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private TimedFileReads() {}
 
@@ -22,9 +22,9 @@ public final class TimedFileReads {
    * @throws IOException if the read fails or times out; after a timeout it continues in the
    *     background
    */
-  public static <T> T await(Callable<T> look) throws IOException {
+  public static <T> T await(Callable<T> read) throws IOException {
     try {
-      return new HangGuard().call(look, System.nanoTime() + NANOS_MAX);
+      return new HangGuard().call(read, System.nanoTime() + TIMEOUT_NANOS);
     } catch (TimeoutException e) {
       throw new IOException("the disk is not responding", e);
     } catch (InterruptedException e) {

@@ -38,12 +38,12 @@ final class AgentReload {
    * Maximum time that the call waits for a running action, which may itself have requested the
    * reload.
    */
-  private static final long ANSWER_MILLIS = 3_000;
+  private static final long ACTION_WAIT_MILLIS = 3_000;
 
   private static final long POLL_MILLIS = 250;
 
   /** Settings that only a restart of the process can change. */
-  private static final List<SettingKey<?>> NEED_RESTART =
+  private static final List<SettingKey<?>> RESTART_ONLY_KEYS =
       List.of(
           SettingKey.NODE_ID,
           SettingKey.DATA_DIR,
@@ -56,17 +56,17 @@ final class AgentReload {
   private final NodeHost agent;
 
   /** Settings to apply once the running action has finished. Guarded by this object's monitor. */
-  private Optional<SettingsResult.Loaded> waiting = Optional.empty();
+  private Optional<SettingsResult.Loaded> pendingSettings = Optional.empty();
 
   AgentReload(NodeHost agent) {
     this.agent = agent;
   }
 
   synchronized Map<String, Object> reload(Arguments arguments) throws AgentException {
-    SettingsResult.Loaded next = read();
-    SettingsResult.Loaded now = agent.loaded().orElseThrow();
-    List<String> changed = changed(now, next);
-    requireSameProcess(changed, now.settings(), next.settings());
+    SettingsResult.Loaded next = readSettings();
+    SettingsResult.Loaded current = agent.loaded().orElseThrow();
+    List<String> changed = changedKeys(current, next);
+    requireReloadable(changed, current.settings(), next.settings());
     Row answer =
         Documents.of("agent.reload")
             .with("node", agent.name().text())
@@ -78,22 +78,22 @@ final class AgentReload {
     if (arguments.flag("check")) {
       return answer.with("state", "valid");
     }
-    boolean wasWaiting = waiting.isPresent();
-    waiting = Optional.empty();
-    for (long waited = 0; waited < ANSWER_MILLIS; waited += POLL_MILLIS) {
-      if (apply(next)) {
+    boolean wasWaiting = pendingSettings.isPresent();
+    pendingSettings = Optional.empty();
+    for (long waited = 0; waited < ACTION_WAIT_MILLIS; waited += POLL_MILLIS) {
+      if (tryApply(next)) {
         return answer.with("state", "applied");
       }
       pause();
     }
-    waiting = Optional.of(next);
+    pendingSettings = Optional.of(next);
     if (!wasWaiting) {
       Daemons.start("reload", this::applyLater);
     }
     return answer.with("state", "waiting");
   }
 
-  private SettingsResult.Loaded read() throws AgentException {
+  private SettingsResult.Loaded readSettings() throws AgentException {
     SettingsResult result =
         agent
             .settingsSource()
@@ -105,19 +105,19 @@ final class AgentReload {
                         "another program started this node, so it cannot read its settings again",
                         "restart that program"));
     if (result instanceof SettingsResult.Faulty faulty) {
-      throw refusal(faulty.faults());
+      throw configError(faulty.faults());
     }
     SettingsResult.Loaded loaded = (SettingsResult.Loaded) result;
     List<Fault> faults = new ArrayList<>(ClientKeyFaults.of(loaded.settings(), loaded.chosen()));
     // Errors with which the node started must not block other changes, such as withdrawn consent.
-    faults.addAll(ToleratedErrors.added(agent.configured(), loaded.settings()));
+    faults.addAll(ToleratedErrors.newErrors(agent.configured(), loaded.settings()));
     if (!faults.isEmpty()) {
-      throw refusal(faults);
+      throw configError(faults);
     }
     return loaded;
   }
 
-  private AgentException refusal(List<Fault> faults) {
+  private AgentException configError(List<Fault> faults) {
     String file =
         agent
             .loaded()
@@ -131,13 +131,13 @@ final class AgentReload {
         "the node keeps its settings; list all errors: echofield config check" + file);
   }
 
-  private List<String> changed(SettingsResult.Loaded now, SettingsResult.Loaded next) {
+  private List<String> changedKeys(SettingsResult.Loaded current, SettingsResult.Loaded next) {
     // A join may have renamed the node since its settings were read.
     boolean keepsName = next.settings().nodeId().equals(agent.name());
-    return Stream.concat(next.chosen().keySet().stream(), now.chosen().keySet().stream())
+    return Stream.concat(next.chosen().keySet().stream(), current.chosen().keySet().stream())
         .distinct()
         .filter(key -> !(keepsName && key.equals(SettingKey.NODE_ID.name())))
-        .filter(key -> !value(now, key).equals(value(next, key)))
+        .filter(key -> !value(current, key).equals(value(next, key)))
         .toList();
   }
 
@@ -145,10 +145,10 @@ final class AgentReload {
     return Optional.ofNullable(loaded.chosen().get(key)).map(EffectiveSetting::value);
   }
 
-  private static void requireSameProcess(List<String> changed, Settings now, Settings next)
+  private static void requireReloadable(List<String> changed, Settings current, Settings next)
       throws AgentException {
-    List<String> keys = new ArrayList<>(NEED_RESTART.stream().map(SettingKey::name).toList());
-    if (now.tools().page().isPresent() && now.tools().pageTls() != next.tools().pageTls()) {
+    List<String> keys = new ArrayList<>(RESTART_ONLY_KEYS.stream().map(SettingKey::name).toList());
+    if (current.tools().page().isPresent() && current.tools().pageTls() != next.tools().pageTls()) {
       keys.add(SettingKey.HTTP_INSECURE.name());
     }
     keys.retainAll(changed);
@@ -164,10 +164,10 @@ final class AgentReload {
    * Restarts the node with new settings. Returns false if an action is still running; no further
    * action starts in the meantime.
    */
-  private boolean apply(SettingsResult.Loaded next) throws AgentException {
+  private boolean tryApply(SettingsResult.Loaded next) throws AgentException {
     AgentNode node = agent.node();
     node.jobs().hold().begin();
-    if (node.acts()) {
+    if (node.isRunningAction()) {
       return false;
     }
     try {
@@ -182,7 +182,7 @@ final class AgentReload {
 
   private void applyLater() {
     try {
-      while (!agent.isClosed() && isWaiting()) {
+      while (!agent.isClosed() && isPendingAfterRetry()) {
         pause();
       }
     } catch (AgentException e) {
@@ -190,13 +190,13 @@ final class AgentReload {
     }
   }
 
-  private synchronized boolean isWaiting() throws AgentException {
-    Optional<SettingsResult.Loaded> next = waiting;
-    waiting = Optional.empty();
-    if (next.isPresent() && !apply(next.get())) {
-      waiting = next;
+  private synchronized boolean isPendingAfterRetry() throws AgentException {
+    Optional<SettingsResult.Loaded> next = pendingSettings;
+    pendingSettings = Optional.empty();
+    if (next.isPresent() && !tryApply(next.get())) {
+      pendingSettings = next;
     }
-    return waiting.isPresent();
+    return pendingSettings.isPresent();
   }
 
   private static void pause() throws AgentException {

@@ -24,7 +24,7 @@ final class AnswerAdditions {
 
   /** Adds fields to a document that was generated from the record {@code core}. */
   static void add(NodeHost agent, AgentNode node, Record core, Row document) {
-    ofAgent(node, core).ifPresent(document::with);
+    agentFields(node, core).ifPresent(document::with);
     document.putAll(node.features().additions(core));
     Optional<Commands> suggested = commands(core, " -n " + agent.name());
     if (suggested.isPresent() && agent.isOneOfSeveral()) {
@@ -32,9 +32,9 @@ final class AnswerAdditions {
     }
   }
 
-  private static Optional<Record> ofAgent(AgentNode node, Record core) {
+  private static Optional<Record> agentFields(AgentNode node, Record core) {
     Settings settings = node.settings();
-    Optional<String> title = node.closed().map(swarm -> swarm.title());
+    Optional<String> title = node.closedSwarm().map(swarm -> swarm.title());
     if (core instanceof NodeStatus status) {
       List<NodeStatus.Suggestion> steps =
           Stream.concat(OwnerAdvice.of(node).stream(), node.features().suggestions()).toList();
@@ -50,7 +50,7 @@ final class AnswerAdditions {
       long interval = Math.max(1, settings.syncIntervalMillis() / 1_000);
       return Optional.of(new Overview.Configured(interval, settings.maxAgeMillis() / 1_000, title));
     } else if (core instanceof NodeHealth own) { // A peer's health uses a different record type.
-      return own.measured().map(readings -> ReadingLimits.in(readings, settings.checks()));
+      return own.measured().map(readings -> ReadingLimits.addTo(readings, settings.checks()));
     }
     return Optional.empty();
   }

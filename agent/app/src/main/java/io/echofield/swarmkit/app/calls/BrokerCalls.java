@@ -38,17 +38,17 @@ final class BrokerCalls {
   Map<String, Object> addAccount(Arguments arguments) throws AgentException, IOException {
     AgentNode node = agent.node();
     if (!node.settings().broker().enabled()) {
-      throw noBroker(node);
+      throw noBrokerError(node);
     }
     String name = arguments.text("name");
-    if (NodeId.isLegal(name) && node.authority().named(new NodeId(name)).isPresent()) {
+    if (NodeId.isLegal(name) && node.authority().findByName(new NodeId(name)).isPresent()) {
       throw new IllegalArgumentException(
           name + " is a member of the swarm and needs no account; choose another name");
     }
     List<String> read = arguments.list("read");
     List<String> write = arguments.list("write");
-    String password = node.admissions().tools().add(name, read, write);
-    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    String password = node.admissions().toolAccounts().add(name, read, write);
+    node.broker().ifPresent(BrokerHost::refreshAccess);
     return Documents.of("broker.account.add")
         .with("name", name)
         .with("password", password)
@@ -56,9 +56,9 @@ final class BrokerCalls {
         .with("write", write);
   }
 
-  Map<String, Object> accounts(Arguments unused) {
+  Map<String, Object> listAccounts(Arguments unused) {
     List<Object> rows = new ArrayList<>();
-    for (ToolAccount account : agent.node().admissions().tools().all()) {
+    for (ToolAccount account : agent.node().admissions().toolAccounts().all()) {
       rows.add(
           new Row()
               .with("name", account.name())
@@ -70,11 +70,11 @@ final class BrokerCalls {
 
   Map<String, Object> removeAccount(Arguments arguments) throws IOException {
     String name = arguments.text("name");
-    if (!agent.node().admissions().tools().remove(name)) {
+    if (!agent.node().admissions().toolAccounts().remove(name)) {
       throw new IllegalArgumentException(
           "there is no account \"%s\"; see: echofield broker account list".formatted(name));
     }
-    agent.node().broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    agent.node().broker().ifPresent(BrokerHost::refreshAccess);
     return Documents.of("broker.account.remove").with("name", name);
   }
 
@@ -92,7 +92,7 @@ final class BrokerCalls {
             .or(() -> tools.page().filter(address -> tools.pageTls()))
             .map(HostPort::port);
     if (port.isEmpty()) {
-      throw noBroker(node);
+      throw noBrokerError(node);
     }
     NodeFolders folders = new NodeFolders(node.settings().dataDir());
     // A running node renews the certificate itself; a stopped one would do so at its start.
@@ -118,7 +118,7 @@ final class BrokerCalls {
     }
   }
 
-  private static AgentException noBroker(AgentNode node) {
+  private static AgentException noBrokerError(AgentNode node) {
     return new AgentException(
         Exit.FAILED,
         "%s has no broker that other machines can use".formatted(node.settings().nodeId()),

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public final class CallRouter implements DeclaredCalls {
   private final NodeHost agent;
   private final ChangeGate gate;
-  private final SortedMap<String, Call> own = new TreeMap<>();
+  private final SortedMap<String, Call> ownCallByName = new TreeMap<>();
 
   public CallRouter(NodeHost agent, ChangeGate gate) {
     this.agent = agent;
@@ -50,22 +50,22 @@ public final class CallRouter implements DeclaredCalls {
             OwnCalls.of(
                 CallSignature.of("link.remove", text("name")).mutating("remove the link"),
                 this::removeLink),
-            OwnCalls.of(CallSignature.of("config.show", flag("effective")), this::config)
+            OwnCalls.of(CallSignature.of("config.show", flag("effective")), this::showConfig)
                 .asShortRunning());
     Stream.of(
             settings,
-            OwnCalls.aboutJoining(agent),
-            OwnCalls.aboutMembers(agent),
-            OwnCalls.aboutBroker(agent))
+            OwnCalls.joinCalls(agent),
+            OwnCalls.memberCalls(agent),
+            OwnCalls.brokerCalls(agent))
         .flatMap(List::stream)
-        .forEach(call -> own.put(call.name(), call));
+        .forEach(call -> ownCallByName.put(call.name(), call));
   }
 
   @Override
   public Stream<CallSignature> signatures() {
     AgentNode node = agent.node();
     return Stream.of(
-            own.values().stream().map(Call::signature),
+            ownCallByName.values().stream().map(Call::signature),
             node.features().signatures(),
             node.api().signatures())
         .flatMap(Function.identity());
@@ -90,36 +90,42 @@ public final class CallRouter implements DeclaredCalls {
    */
   private ApiAnswer dryRun(Call call, Map<String, Object> arguments) {
     return call.dryRun()
-        .map(how -> how.answer(this::route, arguments))
-        .orElseGet(() -> withMachines(call.signature(), arguments));
+        .map(handler -> handler.answer(this::route, arguments))
+        .orElseGet(() -> previewWithMachines(call.signature(), arguments));
   }
 
   /** Lists the machines of a dry run, if the call names several. */
-  private ApiAnswer withMachines(CallSignature form, Map<String, Object> arguments) {
-    Row would = form.dryRunAnswer();
+  private ApiAnswer previewWithMachines(CallSignature signature, Map<String, Object> arguments) {
+    Row preview = signature.dryRunAnswer();
     MachineChoice choice = MachineChoice.of(new Arguments(arguments));
-    if (!form.takesMachines() || choice.isEmpty() || choice.isSingleName()) {
-      return would.ok();
+    if (!signature.takesMachines() || choice.isEmpty() || choice.isSingleName()) {
+      return preview.ok();
     }
     ApiAnswer matched = route("node.match", arguments);
-    return matched.isError() ? matched : would.with("nodes", matched.document().get("nodes")).ok();
+    return matched.isError()
+        ? matched
+        : preview.with("nodes", matched.document().get("nodes")).ok();
   }
 
   private Optional<Call> find(String name) {
-    return besideCore(name).or(() -> agent.node().api().find(name));
+    return findOutsideCore(name).or(() -> agent.node().api().find(name));
   }
 
-  private Optional<Call> besideCore(String name) {
-    return agent.node().features().call(name).or(() -> Optional.ofNullable(own.get(name)));
+  private Optional<Call> findOutsideCore(String name) {
+    return agent
+        .node()
+        .features()
+        .call(name)
+        .or(() -> Optional.ofNullable(ownCallByName.get(name)));
   }
 
   private ApiAnswer route(String call, Map<String, Object> arguments) {
     if (find(call).orElseThrow().isShortRunning()) {
-      return gate.pass(() -> answer(call, arguments));
+      return gate.runCall(() -> answer(call, arguments));
     }
     // Calls that are not brief may restart the node or take long. They wait for a restart in
     // progress, but do not hold the lock.
-    ApiAnswer waited = gate.pass(() -> Documents.of(call).ok());
+    ApiAnswer waited = gate.runCall(() -> Documents.of(call).ok());
     return waited.isError() ? waited : answer(call, arguments);
   }
 
@@ -128,13 +134,13 @@ public final class CallRouter implements DeclaredCalls {
    * for a restart.
    */
   private ApiAnswer answer(String call, Map<String, Object> arguments) {
-    return besideCore(call)
+    return findOutsideCore(call)
         .map(found -> found.answer(arguments))
-        .orElseGet(() -> askCore(call, arguments));
+        .orElseGet(() -> callCore(call, arguments));
   }
 
   /** Returns the core's answer with the fields that the agent and its features add. */
-  private ApiAnswer askCore(String call, Map<String, Object> arguments) {
+  private ApiAnswer callCore(String call, Map<String, Object> arguments) {
     AgentNode node = agent.node();
     ApiAnswer answer = node.api().call(call, arguments);
     if (answer.isError()) {
@@ -147,7 +153,7 @@ public final class CallRouter implements DeclaredCalls {
   }
 
   /** Returns the settings of this process, even if its file has changed since. */
-  private Map<String, Object> config(Arguments arguments) throws AgentException {
+  private Map<String, Object> showConfig(Arguments arguments) throws AgentException {
     SettingsResult.Loaded loaded =
         agent
             .loaded()
@@ -164,7 +170,7 @@ public final class CallRouter implements DeclaredCalls {
   private Map<String, Object> removeLink(Arguments arguments) throws AgentException {
     String name = arguments.text("name");
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
-    StoredSettings rest = StoredSettings.read(folders).without(agent.configured(), name);
+    StoredSettings rest = StoredSettings.read(folders).withoutLink(agent.configured(), name);
     agent.change(
         agent.node(),
         () -> {

@@ -18,13 +18,13 @@ public final class ChangeGate {
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
   /** Returns the lock that a restart holds. */
-  public Lock restart() {
+  public Lock restartLock() {
     return lock.writeLock();
   }
 
   /** Runs a call while blocking restarts. The call itself must not restart the node. */
-  ApiAnswer pass(Supplier<ApiAnswer> call) {
-    if (!enter()) {
+  ApiAnswer runCall(Supplier<ApiAnswer> call) {
+    if (!tryAcquireReadLock()) {
       return ApiAnswer.error(
           Exit.UNAVAILABLE,
           "the node is restarting, so nothing was done",
@@ -37,7 +37,7 @@ public final class ChangeGate {
     }
   }
 
-  private boolean enter() {
+  private boolean tryAcquireReadLock() {
     try {
       return lock.readLock().tryLock(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

@@ -41,7 +41,8 @@ final class OwnCalls {
   private OwnCalls() {}
 
   static Call of(CallSignature signature, Handler<Map<String, Object>> handler) {
-    return Call.of(signature, arguments -> RefusalMapper.inCall(() -> handler.answer(arguments)));
+    return Call.of(
+        signature, arguments -> RefusalMapper.runForCall(() -> handler.answer(arguments)));
   }
 
   private static Call ofRecord(CallSignature signature, Handler<Record> handler) {
@@ -49,7 +50,7 @@ final class OwnCalls {
   }
 
   /** Returns the calls with which a machine creates, joins or leaves a swarm. */
-  static List<Call> aboutJoining(NodeHost agent) {
+  static List<Call> joinCalls(NodeHost agent) {
     SwarmJoin join = new SwarmJoin(agent);
     MembershipFile roster = new MembershipFile(agent);
     return List.of(
@@ -81,14 +82,14 @@ final class OwnCalls {
         ofRecord(CallSignature.of("roster.read", number("after")), roster::readPage),
         ofRecord(
             CallSignature.of("roster.take", file("page")).mutatingIdempotently("store the roster"),
-            roster::takePage),
+            roster::importPage),
         ofRecord(
                 CallSignature.of("swarm.leave").mutating("leave the swarm"),
                 new SwarmLeave(agent)::leave)
             .withDryRun("dry_run"));
   }
 
-  static List<Call> aboutMembers(NodeHost agent) {
+  static List<Call> memberCalls(NodeHost agent) {
     SwarmInvite invite = new SwarmInvite(agent);
     SwarmMembership members = new SwarmMembership(agent);
     SwarmRecovery recovery = new SwarmRecovery(agent);
@@ -110,7 +111,7 @@ final class OwnCalls {
             members::replace),
         ofRecord(
             CallSignature.of("swarm.operator", NODE).mutating("make the member an operator"),
-            members::operator),
+            members::appointOperator),
         ofRecord(
             CallSignature.of("swarm.rotate").mutating("change the swarm's key"), members::rotate),
         ofRecord(
@@ -125,14 +126,14 @@ final class OwnCalls {
             recovery::recover));
   }
 
-  static List<Call> aboutBroker(NodeHost agent) {
+  static List<Call> brokerCalls(NodeHost agent) {
     BrokerCalls broker = new BrokerCalls(agent);
     return List.of(
         of(
             CallSignature.of("broker.account.add", NAME, list("read"), list("write"))
                 .mutating("add the account"),
             broker::addAccount),
-        of(CallSignature.of("broker.account.list"), broker::accounts),
+        of(CallSignature.of("broker.account.list"), broker::listAccounts),
         of(
             CallSignature.of("broker.account.remove", NAME).mutating("remove the account"),
             broker::removeAccount),

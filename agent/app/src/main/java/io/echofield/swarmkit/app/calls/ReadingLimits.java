@@ -17,7 +17,7 @@ final class ReadingLimits {
   private ReadingLimits() {}
 
   /** Returns this node's readings with their limits. */
-  static NodeHealth.Readings in(NodeHealth.Readings own, CheckSettings checks) {
+  static NodeHealth.Readings addTo(NodeHealth.Readings own, CheckSettings checks) {
     HostThresholds thresholds = checks.thresholds();
     Map<String, Limit> limits =
         new TreeMap<>(

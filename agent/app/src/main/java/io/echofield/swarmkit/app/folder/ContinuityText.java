@@ -64,30 +64,30 @@ public record ContinuityText(
   public static final int BYTES_MAX = 16_384;
 
   private static final String HEADER = "echofield continuity 1";
-  private static final String CRC = "crc ";
+  private static final String CRC_PREFIX = "crc ";
   private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,18}");
 
   public String render() {
     StringBuilder text = new StringBuilder(HEADER).append('\n');
-    line(text, "author", record.author().toString());
-    line(text, "nonce", HexFormat.of().toHexDigits(record.nonce()));
-    line(text, "session", Long.toString(record.session()));
-    line(text, "epoch", HexFormat.of().toHexDigits((int) record.epoch()));
-    line(text, "seq", Long.toString(record.ownSeq()));
-    file.ifPresent(number -> line(text, "file", number));
-    folder.ifPresent(number -> line(text, "folder", number));
-    writtenMillis.ifPresent(at -> line(text, "written", Long.toString(at)));
-    line(text, "path", path);
-    host.ifPresent(name -> line(text, "host", name));
-    node.ifPresent(name -> line(text, "node", name.text()));
-    machine.hashes().forEach((name, hash) -> line(text, "machine", name + " " + hash));
+    appendLine(text, "author", record.author().toString());
+    appendLine(text, "nonce", HexFormat.of().toHexDigits(record.nonce()));
+    appendLine(text, "session", Long.toString(record.session()));
+    appendLine(text, "epoch", HexFormat.of().toHexDigits((int) record.epoch()));
+    appendLine(text, "seq", Long.toString(record.ownSeq()));
+    file.ifPresent(number -> appendLine(text, "file", number));
+    folder.ifPresent(number -> appendLine(text, "folder", number));
+    writtenMillis.ifPresent(at -> appendLine(text, "written", Long.toString(at)));
+    appendLine(text, "path", path);
+    host.ifPresent(name -> appendLine(text, "host", name));
+    node.ifPresent(name -> appendLine(text, "node", name.text()));
+    machine.hashes().forEach((name, hash) -> appendLine(text, "machine", name + " " + hash));
     record
         .lastBreak()
         .ifPresent(
             b ->
-                line(
+                appendLine(
                     text, "break", b.kind().word() + " " + b.sinceWallMillis() + " " + b.detail()));
-    return text + CRC + crc(text.toString()) + "\n";
+    return text + CRC_PREFIX + crc(text.toString()) + "\n";
   }
 
   /**
@@ -95,21 +95,21 @@ public record ContinuityText(
    * does not know.
    */
   public static Optional<ContinuityText> parse(String text) {
-    int end = text.lastIndexOf(CRC);
+    int end = text.lastIndexOf(CRC_PREFIX);
     if (end < 0
         || !text.startsWith(HEADER + "\n")
-        || !text.substring(end).equals(CRC + crc(text.substring(0, end)) + "\n")) {
+        || !text.substring(end).equals(CRC_PREFIX + crc(text.substring(0, end)) + "\n")) {
       return Optional.empty();
     }
     try {
-      return Optional.of(ofLines(text.substring(HEADER.length() + 1, end).lines().toList()));
+      return Optional.of(parseLines(text.substring(HEADER.length() + 1, end).lines().toList()));
     } catch (IllegalArgumentException e) {
       return Optional.empty(); // The text is intact, but was written by a later release.
     }
   }
 
   /** Reads the file of a data folder; empty if it is missing, damaged or cannot be read. */
-  public static Optional<ContinuityText> in(Path dataDir) {
+  public static Optional<ContinuityText> readFrom(Path dataDir) {
     try {
       return parse(PrivateText.read(new NodeFolders(dataDir).continuity(), BYTES_MAX));
     } catch (IOException e) {
@@ -117,44 +117,44 @@ public record ContinuityText(
     }
   }
 
-  private static ContinuityText ofLines(List<String> lines) {
+  private static ContinuityText parseLines(List<String> lines) {
     SortedMap<String, String> values = new TreeMap<>();
-    SortedMap<String, String> marks = new TreeMap<>();
+    SortedMap<String, String> machineHashes = new TreeMap<>();
     for (String line : lines) {
-      List<String> pair = words(line, 2);
+      List<String> pair = splitWords(line, 2);
       String name = pair.get(0);
       String value = pair.get(1);
       if (name.equals("machine")) {
-        List<String> words = words(value, 2);
-        marks.put(words.get(0), words.get(1));
+        List<String> words = splitWords(value, 2);
+        machineHashes.put(words.get(0), words.get(1));
       } else {
         values.put(name, value);
       }
     }
     Continuity record =
         new Continuity(
-            new Author(Bytes.ofHex(value(values, "author"))),
-            HexFormat.fromHexDigitsToLong(value(values, "nonce")),
-            number(value(values, "session")),
-            HexFormat.fromHexDigitsToLong(value(values, "epoch")),
-            number(value(values, "seq")),
+            new Author(Bytes.ofHex(requireValue(values, "author"))),
+            HexFormat.fromHexDigitsToLong(requireValue(values, "nonce")),
+            parseNumber(requireValue(values, "session")),
+            HexFormat.fromHexDigitsToLong(requireValue(values, "epoch")),
+            parseNumber(requireValue(values, "seq")),
             Optional.ofNullable(values.get("break")).map(ContinuityText::parseBreak));
     return new ContinuityText(
         record,
         Optional.ofNullable(values.get("file")),
         Optional.ofNullable(values.get("folder")),
-        Optional.ofNullable(values.get("written")).map(ContinuityText::number),
-        value(values, "path"),
+        Optional.ofNullable(values.get("written")).map(ContinuityText::parseNumber),
+        requireValue(values, "path"),
         Optional.ofNullable(values.get("host")),
         Optional.ofNullable(values.get("node")).map(NodeId::new),
-        new MachineIdentity(marks));
+        new MachineIdentity(machineHashes));
   }
 
   private static ContinuityBreak parseBreak(String value) {
-    List<String> words = words(value, 3);
+    List<String> words = splitWords(value, 3);
     for (ContinuityBreak.Kind kind : ContinuityBreak.Kind.values()) {
       if (kind.word().equals(words.get(0))) {
-        return new ContinuityBreak(kind, number(words.get(1)), words.get(2));
+        return new ContinuityBreak(kind, parseNumber(words.get(1)), words.get(2));
       }
     }
     throw new IllegalArgumentException("unknown kind of break");
@@ -163,7 +163,7 @@ public record ContinuityText(
   /**
    * Splits text at spaces into exactly {@code count} parts; the last one contains the remainder.
    */
-  private static List<String> words(String text, int count) {
+  private static List<String> splitWords(String text, int count) {
     List<String> words = List.of(text.split(" ", count));
     if (words.size() < count) {
       throw new IllegalArgumentException("too few words");
@@ -171,19 +171,19 @@ public record ContinuityText(
     return words;
   }
 
-  private static String value(Map<String, String> values, String name) {
+  private static String requireValue(Map<String, String> values, String name) {
     return Optional.ofNullable(values.get(name))
         .orElseThrow(() -> new IllegalArgumentException(name + " is missing"));
   }
 
-  private static long number(String digits) {
+  private static long parseNumber(String digits) {
     if (!NUMBER.matcher(digits).matches()) {
       throw new IllegalArgumentException("not a number");
     }
     return Long.parseLong(digits);
   }
 
-  private static void line(StringBuilder text, String name, String value) {
+  private static void appendLine(StringBuilder text, String name, String value) {
     text.append(name).append(' ').append(value).append('\n');
   }
 

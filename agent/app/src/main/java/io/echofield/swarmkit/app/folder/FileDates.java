@@ -22,26 +22,26 @@ public final class FileDates {
   private FileDates() {}
 
   /** Repairs the timestamps of a folder and its contents. Does nothing unless the JVM is 32-bit. */
-  public static void mend(Path folder) throws IOException {
+  public static void repair(Path folder) throws IOException {
     if ("32".equals(System.getProperty("sun.arch.data.model"))) {
-      mend(folder, DEPTH_MAX);
+      repair(folder, DEPTH_MAX);
     }
   }
 
-  static void mend(Path path, int depth) throws IOException {
-    if (isAhead(path)) {
+  static void repair(Path path, int depth) throws IOException {
+    if (isDatedAfter2038(path)) {
       FileTime now = FileTime.from(Instant.now());
       Files.getFileAttributeView(path, BasicFileAttributeView.class).setTimes(now, now, null);
       LOG.warn("file={} action=set-date reason=\"it was dated after 2038\"", path);
     }
     if (depth > 0 && Files.isDirectory(path)) {
       for (Path entry : FolderListing.of(path)) {
-        mend(entry, depth - 1);
+        repair(entry, depth - 1);
       }
     }
   }
 
-  private static boolean isAhead(Path path) throws IOException {
+  private static boolean isDatedAfter2038(Path path) throws IOException {
     return Files.exists(path)
         && Files.readAttributes(path, "unix:ctime,lastModifiedTime,lastAccessTime")
             .values()

@@ -21,7 +21,7 @@ import java.util.Set;
  *     this machine's clock
  */
 public record FileIdentity(Optional<String> inode, Optional<Long> changedMillis) {
-  private static final Set<String> LASTING =
+  private static final Set<String> STABLE_INODE_FILE_SYSTEMS =
       Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "tmpfs");
   private static final String OVERLAY = "overlay";
   private static final FileIdentity NONE = new FileIdentity(Optional.empty(), Optional.empty());
@@ -30,7 +30,8 @@ public record FileIdentity(Optional<String> inode, Optional<Long> changedMillis)
   public static FileIdentity of(Path path) {
     try {
       String type = Files.getFileStore(path).type();
-      FileIdentity all = LASTING.contains(type) || type.equals(OVERLAY) ? read(path) : NONE;
+      FileIdentity all =
+          STABLE_INODE_FILE_SYSTEMS.contains(type) || type.equals(OVERLAY) ? read(path) : NONE;
       return type.equals(OVERLAY) ? new FileIdentity(Optional.empty(), all.changedMillis()) : all;
     } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
       return NONE;

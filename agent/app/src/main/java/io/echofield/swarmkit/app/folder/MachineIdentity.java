@@ -22,16 +22,16 @@ import java.util.TreeMap;
  */
 public record MachineIdentity(SortedMap<String, String> hashes) {
   /** The key for the hash of the operating system's machine ID, which a cloned disk shares. */
-  static final String SYSTEM = "system";
+  static final String SYSTEM_ID_KEY = "system";
 
-  private static final String CARD = "card-";
-  private static final Path CARDS = Path.of("sys/class/net");
+  private static final String NETWORK_CARD_PREFIX = "card-";
+  private static final Path NETWORK_CARDS_PATH = Path.of("sys/class/net");
 
   private static final int SOURCE_BYTES_MAX = 256;
   private static final int HASH_BYTES = 8;
-  private static final String DOMAIN = "echofield machine v1";
+  private static final String HASH_DOMAIN = "echofield machine v1";
 
-  private static final Map<String, String> SOURCES =
+  private static final Map<String, String> SOURCE_PATH_BY_NAME =
       Map.of(
           "board",
           "proc/device-tree/serial-number",
@@ -39,7 +39,7 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
           "sys/class/dmi/id/product_uuid",
           "mainboard",
           "sys/class/dmi/id/board_serial",
-          SYSTEM,
+          SYSTEM_ID_KEY,
           "etc/machine-id");
 
   public static MachineIdentity ofThisMachine() {
@@ -49,25 +49,27 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
   /** Reads the identifiers of the machine whose file system is mounted at {@code root}. */
   static MachineIdentity read(Path root) {
     SortedMap<String, String> hashes = new TreeMap<>();
-    SOURCES.forEach(
+    SOURCE_PATH_BY_NAME.forEach(
         (name, source) -> {
-          String text = text(root.resolve(source));
+          String text = readIdentifier(root.resolve(source));
           if (!text.isEmpty()) {
             hashes.put(name, hash(name, text));
           }
         });
-    cards(root.resolve(CARDS))
-        .forEach((name, address) -> hashes.put(CARD + name, hash(CARD, address)));
+    readMacAddresses(root.resolve(NETWORK_CARDS_PATH))
+        .forEach(
+            (name, address) ->
+                hashes.put(NETWORK_CARD_PREFIX + name, hash(NETWORK_CARD_PREFIX, address)));
     return new MachineIdentity(hashes);
   }
 
   /** Returns the permanent addresses of network cards, which every user may read. */
-  private static Map<String, String> cards(Path folder) {
+  private static Map<String, String> readMacAddresses(Path folder) {
     Map<String, String> addresses = new TreeMap<>();
     for (Path card : KernelFiles.list(folder, "*")) {
-      boolean isMade = text(card.resolve("addr_assign_type")).equals("0");
-      if (isMade && Files.exists(card.resolve("device"))) {
-        addresses.put(card.getFileName().toString(), text(card.resolve("address")));
+      boolean isPermanent = readIdentifier(card.resolve("addr_assign_type")).equals("0");
+      if (isPermanent && Files.exists(card.resolve("device"))) {
+        addresses.put(card.getFileName().toString(), readIdentifier(card.resolve("address")));
       }
     }
 
@@ -76,33 +78,38 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
 
   /** Returns whether the identities share a hardware identifier and do not conflict. */
   public boolean isSameHardware(MachineIdentity other) {
-    return !differ(other)
+    return !differsFrom(other)
         && hashes.entrySet().stream()
-            .filter(mark -> !mark.getKey().equals(SYSTEM))
-            .anyMatch(mark -> other.hashes.containsValue(mark.getValue()));
+            .filter(identifier -> !identifier.getKey().equals(SYSTEM_ID_KEY))
+            .anyMatch(identifier -> other.hashes.containsValue(identifier.getValue()));
   }
 
   /** Returns whether these are two different machines; false if nothing can be compared. */
-  public boolean differ(MachineIdentity other) {
+  public boolean differsFrom(MachineIdentity other) {
     boolean hardware = false;
-    for (Map.Entry<String, String> mark : hashes.entrySet()) {
-      String theirs = other.hashes.get(mark.getKey());
-      if (theirs != null && !mark.getKey().equals(SYSTEM) && !mark.getKey().startsWith(CARD)) {
+    for (Map.Entry<String, String> identifier : hashes.entrySet()) {
+      String theirs = other.hashes.get(identifier.getKey());
+      if (theirs != null
+          && !identifier.getKey().equals(SYSTEM_ID_KEY)
+          && !identifier.getKey().startsWith(NETWORK_CARD_PREFIX)) {
         hardware = true;
-        if (!theirs.equals(mark.getValue())) {
+        if (!theirs.equals(identifier.getValue())) {
           return true;
         }
       }
     }
-    String here = hashes.get(SYSTEM);
-    String there = other.hashes.get(SYSTEM);
-    return !hardware && here != null && there != null && !here.equals(there);
+    String ownSystemId = hashes.get(SYSTEM_ID_KEY);
+    String otherSystemId = other.hashes.get(SYSTEM_ID_KEY);
+    return !hardware
+        && ownSystemId != null
+        && otherSystemId != null
+        && !ownSystemId.equals(otherSystemId);
   }
 
   /**
    * Reads an identifier without NUL bytes or surrounding whitespace; empty if it cannot be read.
    */
-  private static String text(Path source) {
+  private static String readIdentifier(Path source) {
     try (InputStream stream = Files.newInputStream(source)) {
       byte[] bytes = stream.readNBytes(SOURCE_BYTES_MAX);
       return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "").strip();
@@ -112,7 +119,7 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
   }
 
   private static String hash(String name, String text) {
-    byte[] input = (DOMAIN + "\0" + name + "\0" + text).getBytes(StandardCharsets.ISO_8859_1);
+    byte[] input = (HASH_DOMAIN + "\0" + name + "\0" + text).getBytes(StandardCharsets.ISO_8859_1);
     return HexFormat.of().formatHex(SwarmHash.sha256().digest(input), 0, HASH_BYTES);
   }
 }

@@ -34,12 +34,12 @@ public record NodeFolders(Path root) {
    * Returns the file that records when the node moved to its swarm and began a new ledger; see
    * {@code SwarmMove}.
    */
-  public Path entered() {
+  public Path joinTimeFile() {
     return root.resolve("entered");
   }
 
   /** Returns the cache file of computed task states, which may be deleted at any time. */
-  public Path foldedTasks() {
+  public Path taskStateCache() {
     return root.resolve("folded-tasks");
   }
 
@@ -48,7 +48,7 @@ public record NodeFolders(Path root) {
   }
 
   /** Returns the file with the settings that {@code swarm create} and {@code join} store. */
-  public Path kept() {
+  public Path storedSettings() {
     return root.resolve("fleet.yaml");
   }
 
@@ -57,7 +57,7 @@ public record NodeFolders(Path root) {
   }
 
   /** Returns the record file of the current or most recent agent on this folder. */
-  public Path running() {
+  public Path agentRecord() {
     return root.resolve("running.json");
   }
 
@@ -91,7 +91,7 @@ public record NodeFolders(Path root) {
    * @param unprotected whether to accept a file system without permissions, where other users can
    *     read the folder
    */
-  public void make(boolean unprotected) throws AgentException {
+  public void create(boolean unprotected) throws AgentException {
     try {
       boolean isNew = !Files.isDirectory(root);
       if (isNew) {

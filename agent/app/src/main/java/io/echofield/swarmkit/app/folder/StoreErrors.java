@@ -9,7 +9,7 @@ public final class StoreErrors {
   private StoreErrors() {}
 
   /** Converts a store failure to an error with the matching exit code. */
-  public static AgentException refusal(StoreException e) {
+  public static AgentException toAgentException(StoreException e) {
     int exit =
         switch (e.reason()) {
           case HELD, NOT_WRITABLE, NO_SPACE -> Exit.CANNOT_CREATE;

@@ -41,7 +41,7 @@ public final class AgentJobs {
    * Returns a view of the machine's state that also includes the start hold and the resumable
    * scripts.
    */
-  public SafetyGate.Machine on(SafetyGate.Machine machine) {
+  public SafetyGate.Machine decorate(SafetyGate.Machine machine) {
     return new SafetyGate.Machine() {
       @Override
       public Optional<String> held(boolean restarts) {
@@ -65,7 +65,7 @@ public final class AgentJobs {
 
       @Override
       public boolean awaitsSettings() {
-        return hold.isOn();
+        return hold.isActive();
       }
 
       @Override

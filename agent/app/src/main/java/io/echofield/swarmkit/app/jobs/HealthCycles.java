@@ -32,62 +32,65 @@ import java.util.function.Function;
  * a rule may need its readings together with others.
  */
 final class HealthCycles {
-  private static final String FAILED = "_check_failed";
+  private static final String FAILED_SUFFIX = "_check_failed";
 
   /** Maximum wait for a call's future to complete after its check has returned. */
-  private static final long RETURN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long COMPLETION_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private static final int NAME_CHARACTERS_MAX = 32 - FAILED.length();
+  private static final int NAME_CHARACTERS_MAX = 32 - FAILED_SUFFIX.length();
 
   private final SortedMap<String, HealthCheck> checks;
-  private final long patienceNanos;
-  private final long limitNanos;
+  private final long cycleWaitNanos;
+  private final long timeoutNanos;
   private final TimedCalls calls = new TimedCalls("check");
 
   // Guarded by this.
-  private final SortedMap<String, Look> newest = new TreeMap<>();
-  private final Set<String> looking = new TreeSet<>();
+  private final SortedMap<String, CheckResult> latestResultByCheck = new TreeMap<>();
+  private final Set<String> runningChecks = new TreeSet<>();
 
-  /** The result of one health check. {@code tookNanos} is 0 if the check failed. */
-  private record Look(Findings findings, Optional<String> fault, long tookNanos) {}
+  /** The result of one health check. {@code durationNanos} is 0 if the check failed. */
+  private record CheckResult(Findings findings, Optional<String> error, long durationNanos) {}
 
   /**
    * Runs the checks of one node.
    *
-   * @param patienceNanos how long a cycle waits for its checks
-   * @param limitNanos the time after which a running check is treated as failed
+   * @param cycleWaitNanos how long a cycle waits for its checks
+   * @param timeoutNanos the time after which a running check is treated as failed
    */
-  HealthCycles(Map<String, HealthCheck> checks, long patienceNanos, long limitNanos) {
+  HealthCycles(Map<String, HealthCheck> checks, long cycleWaitNanos, long timeoutNanos) {
     this.checks = new TreeMap<>(checks);
-    this.patienceNanos = patienceNanos;
-    this.limitNanos = limitNanos;
+    this.cycleWaitNanos = cycleWaitNanos;
+    this.timeoutNanos = timeoutNanos;
   }
 
   /** Starts a cycle; {@code results} receives its result, then the result of each late check. */
   void start(Consumer<Function<Now, Event>> results) {
-    calls.execute(() -> cycle(results));
+    calls.execute(() -> runCycle(results));
   }
 
   void stop() {
     calls.stop(0);
   }
 
-  private void cycle(Consumer<Function<Now, Event>> results) {
-    long begun = System.nanoTime();
-    long limit = begun + limitNanos;
+  private void runCycle(Consumer<Function<Now, Event>> results) {
+    long startNanos = System.nanoTime();
+    long limit = startNanos + timeoutNanos;
     BlockingQueue<String> ended = new LinkedBlockingQueue<>();
-    SortedMap<String, Future<Findings>> open = begin(limit, ended);
+    SortedMap<String, Future<Findings>> pending = launch(limit, ended);
     try {
-      long patience = begun + patienceNanos();
-      SortedMap<String, Look> looks = new TreeMap<>();
-      while (!open.isEmpty() && take(open, next(ended, patience), begun, looks)) {}
-      report(looks, begun, false, results);
-      while (!open.isEmpty()) {
-        SortedMap<String, Look> late = new TreeMap<>();
-        if (!take(open, next(ended, limit), begun, late)) {
-          List.copyOf(open.keySet()).forEach(name -> take(open, Optional.of(name), begun, late));
+      long waitDeadline = startNanos + adaptiveWaitNanos();
+      SortedMap<String, CheckResult> resultByCheck = new TreeMap<>();
+      while (!pending.isEmpty()
+          && collectResult(
+              pending, awaitNextCheck(ended, waitDeadline), startNanos, resultByCheck)) {}
+      report(resultByCheck, startNanos, false, results);
+      while (!pending.isEmpty()) {
+        SortedMap<String, CheckResult> late = new TreeMap<>();
+        if (!collectResult(pending, awaitNextCheck(ended, limit), startNanos, late)) {
+          List.copyOf(pending.keySet())
+              .forEach(name -> collectResult(pending, Optional.of(name), startNanos, late));
         }
-        report(late, begun, true, results);
+        report(late, startNanos, true, results);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The agent is stopping.
@@ -95,19 +98,19 @@ final class HealthCycles {
   }
 
   /** Calls all checks except those that are still running from an earlier cycle. */
-  private synchronized SortedMap<String, Future<Findings>> begin(
+  private synchronized SortedMap<String, Future<Findings>> launch(
       long deadlineNanos, BlockingQueue<String> ended) {
-    SortedMap<String, Future<Findings>> begun = new TreeMap<>();
+    SortedMap<String, Future<Findings>> callByCheck = new TreeMap<>();
     checks.forEach(
         (name, check) -> {
-          if (looking.add(name)) {
-            begun.put(name, begin(name, check, deadlineNanos, ended));
+          if (runningChecks.add(name)) {
+            callByCheck.put(name, launch(name, check, deadlineNanos, ended));
           }
         });
-    return begun;
+    return callByCheck;
   }
 
-  private Future<Findings> begin(
+  private Future<Findings> launch(
       String name, HealthCheck check, long deadlineNanos, BlockingQueue<String> ended) {
     Future<Findings> call =
         calls.start(
@@ -126,42 +129,43 @@ final class HealthCycles {
     return call;
   }
 
-  private synchronized long patienceNanos() {
-    long slowest = newest.values().stream().mapToLong(Look::tookNanos).max().orElse(0);
-    return Math.min(limitNanos, Math.max(patienceNanos, 2 * slowest));
+  private synchronized long adaptiveWaitNanos() {
+    long slowest =
+        latestResultByCheck.values().stream().mapToLong(CheckResult::durationNanos).max().orElse(0);
+    return Math.min(timeoutNanos, Math.max(cycleWaitNanos, 2 * slowest));
   }
 
   /**
    * Returns the name of the next check to finish, or empty if none finishes before the deadline.
    */
-  private static Optional<String> next(BlockingQueue<String> ended, long untilNanos)
+  private static Optional<String> awaitNextCheck(BlockingQueue<String> ended, long untilNanos)
       throws InterruptedException {
     long left = Math.max(0, untilNanos - System.nanoTime());
     return Optional.ofNullable(ended.poll(left, TimeUnit.NANOSECONDS));
   }
 
   /** Stores the result of the named check. Returns false if {@code name} is empty. */
-  private static boolean take(
-      SortedMap<String, Future<Findings>> open,
+  private static boolean collectResult(
+      SortedMap<String, Future<Findings>> pending,
       Optional<String> name,
-      long begunNanos,
-      SortedMap<String, Look> looks) {
+      long startNanos,
+      SortedMap<String, CheckResult> resultByCheck) {
     name.ifPresent(
         check ->
-            Optional.ofNullable(open.remove(check))
-                .ifPresent(call -> looks.put(check, look(check, call, begunNanos))));
+            Optional.ofNullable(pending.remove(check))
+                .ifPresent(call -> resultByCheck.put(check, awaitResult(check, call, startNanos))));
     return name.isPresent();
   }
 
-  private static Look look(String name, Future<Findings> call, long begunNanos) {
+  private static CheckResult awaitResult(String name, Future<Findings> call, long startNanos) {
     try {
-      Findings found = TimedCalls.await(call, System.nanoTime() + RETURN_NANOS);
-      return new Look(found, Optional.empty(), System.nanoTime() - begunNanos);
+      Findings found = TimedCalls.await(call, System.nanoTime() + COMPLETION_WAIT_NANOS);
+      return new CheckResult(found, Optional.empty(), System.nanoTime() - startNanos);
     } catch (ExecutionException e) {
       String why = TimedCalls.describe(e.getCause());
-      Reading failed = new Reading(failed(name), 1_000, HealthState.DEGRADED);
+      Reading failed = new Reading(failureReadingName(name), 1_000, HealthState.DEGRADED);
       SortedMap<String, String> reasons = new TreeMap<>(Map.of(failed.name(), why));
-      return new Look(
+      return new CheckResult(
           new Findings(List.of(failed), List.of(), reasons),
           Optional.of(new CheckFault(name, why).text()),
           0);
@@ -172,10 +176,10 @@ final class HealthCycles {
    * Returns the name of the reading that reports a failed check. A plugin may choose any check
    * name, but reading names are restricted.
    */
-  private static String failed(String check) {
+  private static String failureReadingName(String check) {
     String legal = check.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
     String name = Reading.isLegalName(legal) ? legal : "x" + legal;
-    return name.substring(0, Math.min(NAME_CHARACTERS_MAX, name.length())) + FAILED;
+    return name.substring(0, Math.min(NAME_CHARACTERS_MAX, name.length())) + FAILED_SUFFIX;
   }
 
   /**
@@ -183,26 +187,31 @@ final class HealthCycles {
    * newer one.
    */
   private synchronized void report(
-      SortedMap<String, Look> looks,
-      long begunNanos,
+      SortedMap<String, CheckResult> resultByCheck,
+      long startNanos,
       boolean late,
       Consumer<Function<Now, Event>> results) {
-    newest.putAll(looks);
-    looking.removeAll(looks.keySet());
-    Findings all = findings(newest.values());
-    Findings fresh = findings(looks.values());
+    latestResultByCheck.putAll(resultByCheck);
+    runningChecks.removeAll(resultByCheck.keySet());
+    Findings all = findings(latestResultByCheck.values());
+    Findings fresh = findings(resultByCheck.values());
     List<String> faults =
-        newest.values().stream().map(Look::fault).flatMap(Optional::stream).toList();
-    boolean complete = looking.isEmpty();
+        latestResultByCheck.values().stream()
+            .map(CheckResult::error)
+            .flatMap(Optional::stream)
+            .toList();
+    boolean complete = runningChecks.isEmpty();
     results.accept(
         now -> {
-          long age = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
-          long begunMono = now.monoMillis() - age;
-          return new Event.CheckFinished(now, all, fresh, faults, late, begunMono, complete);
+          long age = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+          long startMono = now.monoMillis() - age;
+          return new Event.CheckFinished(now, all, fresh, faults, late, startMono, complete);
         });
   }
 
-  private static Findings findings(Collection<Look> looks) {
-    return looks.stream().map(Look::findings).reduce(Findings.of(List.of()), Findings::and);
+  private static Findings findings(Collection<CheckResult> resultByCheck) {
+    return resultByCheck.stream()
+        .map(CheckResult::findings)
+        .reduce(Findings.of(List.of()), Findings::and);
   }
 }

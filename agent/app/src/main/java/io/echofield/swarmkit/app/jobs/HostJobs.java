@@ -37,20 +37,20 @@ public final class HostJobs implements Jobs {
   /** Time limit for all checks of a cycle. */
   static final long CHECKS_SECONDS_MAX = 20;
 
-  static final long REMEDY_SECONDS_MAX = 60;
+  static final long ACTION_SECONDS_MAX = 60;
 
   /** Maximum time that a cycle waits for a hanging check. A shorter health interval lowers it. */
-  private static final long PATIENCE_MILLIS_MAX = 5_000;
+  private static final long CYCLE_WAIT_MILLIS_MAX = 5_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(HostJobs.class);
 
   private final ActionCatalog catalog;
-  private final ActionCatalog configured;
+  private final ActionCatalog configuredActions;
   private final Handlers handlers;
   private final HealthCycles cycles;
   private final RunningScripts scripts;
-  private final TimedCalls remedies = new TimedCalls("remedy");
-  private final long remedyNanos;
+  private final TimedCalls actionCalls = new TimedCalls("remedy");
+  private final long actionTimeoutNanos;
 
   /** Looks up the handler of an action. */
   public interface Handlers {
@@ -85,9 +85,9 @@ public final class HostJobs implements Jobs {
         catalog,
         handlers,
         scripts,
-        TimeUnit.MILLISECONDS.toNanos(Math.min(PATIENCE_MILLIS_MAX, healthIntervalMillis)),
+        TimeUnit.MILLISECONDS.toNanos(Math.min(CYCLE_WAIT_MILLIS_MAX, healthIntervalMillis)),
         TimeUnit.SECONDS.toNanos(CHECKS_SECONDS_MAX),
-        TimeUnit.SECONDS.toNanos(REMEDY_SECONDS_MAX));
+        TimeUnit.SECONDS.toNanos(ACTION_SECONDS_MAX));
   }
 
   /** Creates an instance with custom timeouts. */
@@ -96,53 +96,54 @@ public final class HostJobs implements Jobs {
       ActionCatalog catalog,
       Handlers handlers,
       RunningScripts scripts,
-      long patienceNanos,
-      long checksNanos,
-      long remedyNanos) {
-    this.cycles = new HealthCycles(checks, patienceNanos, checksNanos);
+      long cycleWaitNanos,
+      long checkTimeoutNanos,
+      long actionTimeoutNanos) {
+    this.cycles = new HealthCycles(checks, cycleWaitNanos, checkTimeoutNanos);
     this.catalog = catalog;
-    this.configured = catalog.withoutOrders();
+    this.configuredActions = catalog.withoutOrders();
     this.handlers = handlers;
     this.scripts = scripts;
-    this.remedyNanos = remedyNanos;
+    this.actionTimeoutNanos = actionTimeoutNanos;
   }
 
   @Override
-  public void start(Job job, Consumer<Function<Now, Event>> ended) {
+  public void start(Job job, Consumer<Function<Now, Event>> onFinished) {
     if (job instanceof Job.Stop stop) {
       scripts.stop(stop.run());
     } else if (job instanceof Job.RunRemedy remedy) {
       Optional<Action> action =
           remedy.order()
               ? catalog.orders().action(remedy.action())
-              : configured.action(remedy.action());
+              : configuredActions.action(remedy.action());
       if (remedy.isScript()) {
-        boolean ofRoot = remedy.resumed() || action.filter(RootActions::isHandedOver).isPresent();
-        scripts.start(remedy, ofRoot, () -> remedy(remedy, action), ended);
+        boolean runsAsRoot =
+            remedy.resumed() || action.filter(RootActions::isDelegated).isPresent();
+        scripts.start(remedy, runsAsRoot, () -> runAction(remedy, action), onFinished);
       } else {
-        remedies.execute(() -> ended.accept(remedy(remedy, action)::event));
+        actionCalls.execute(() -> onFinished.accept(runAction(remedy, action)::event));
       }
     } else {
       // Refreshes the time zone, which quiet hours and times in messages also use.
       ZoneId unused = MachineZone.current();
-      cycles.start(ended);
+      cycles.start(onFinished);
     }
   }
 
   @Override
   public void stop(long graceMillis) {
-    remedies.stop(graceMillis);
+    actionCalls.stop(graceMillis);
     cycles.stop();
   }
 
-  private Result remedy(Job.RunRemedy job, Optional<Action> action) {
+  private Result runAction(Job.RunRemedy job, Optional<Action> action) {
     String text;
     boolean done = false;
     boolean untried = false;
     try {
-      String said = job.resumed() ? resume(job) : run(job, action);
-      done = said != null;
-      text = done ? said : "its handler returned null instead of a result";
+      String output = job.resumed() ? resume(job) : run(job, action);
+      done = output != null;
+      text = done ? output : "its handler returned null instead of a result";
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
       untried = cause instanceof RemedyException refused && refused.isUntried();
@@ -185,10 +186,10 @@ public final class HostJobs implements Jobs {
 
   private String call(Job.RunRemedy job, String name, RemediationHandler handler, long extraNanos)
       throws ExecutionException {
-    long deadline = System.nanoTime() + remedyNanos + extraNanos;
+    long deadline = System.nanoTime() + actionTimeoutNanos + extraNanos;
     Callable<String> call = () -> handler.run(job.parameters(), job.dryRun(), deadline);
     if (!job.isScript()) {
-      return TimedCalls.await(remedies.start(name, call), deadline);
+      return TimedCalls.await(actionCalls.start(name, call), deadline);
     }
     // A script's handler enforces the timeout by ending the process, so the job waits for the
     // handler.

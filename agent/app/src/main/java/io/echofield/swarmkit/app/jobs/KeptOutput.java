@@ -28,12 +28,12 @@ public final class KeptOutput {
   }
 
   /** Sets the file that contains the report on the machine's state. */
-  public void report(Path file) {
+  public void setReport(Path file) {
     report = Optional.of(file);
   }
 
   /** Sets the output of a script, or the state of a service before its restart. */
-  public void text(String output) {
+  public void setText(String output) {
     text = output;
   }
 
@@ -42,7 +42,7 @@ public final class KeptOutput {
    *
    * @param restarts whether the action restarts the service that its parameters name
    */
-  public RemediationHandler around(RemediationHandler handler, boolean restarts) {
+  public RemediationHandler wrap(RemediationHandler handler, boolean restarts) {
     return (parameters, dryRun, deadlineNanos) -> {
       boolean failed = true;
       try {
@@ -62,7 +62,8 @@ public final class KeptOutput {
 
   private void store(String service) {
     String own = text.isEmpty() ? new RootResults(Path.of("/")).output(job).orElse("") : text;
-    String machine = report.map(file -> extend(file, service.isEmpty() ? "" : own)).orElse("");
+    String machine =
+        report.map(file -> appendToReport(file, service.isEmpty() ? "" : own)).orElse("");
     if (!own.isEmpty() || !machine.isEmpty()) {
       outputs.keep(
           job.term() == Job.RunRemedy.NO_TASK
@@ -75,7 +76,7 @@ public final class KeptOutput {
   }
 
   /** Appends text to a report file and returns the file's previous content. */
-  private static String extend(Path file, String more) {
+  private static String appendToReport(Path file, String more) {
     try {
       String before = Files.readString(file);
       Files.writeString(file, more, StandardOpenOption.APPEND);

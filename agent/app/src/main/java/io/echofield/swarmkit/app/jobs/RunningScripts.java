@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class RunningScripts {
   /** Time that scripts get to finish at shutdown before they are interrupted. */
-  private static final long LAST_MILLIS = 1_000;
+  private static final long GRACE_MILLIS = 1_000;
 
   /**
    * The latest script of each lane. Finished scripts stay listed, since the node may have missed
@@ -32,40 +32,40 @@ public final class RunningScripts {
   /** One run of a script. Its thread is interrupted only if the agent stops the script. */
   private static final class Script {
     private final Job.RunRemedy job;
-    private final boolean ofRoot;
-    private final CompletableFuture<Function<Now, Event>> end = new CompletableFuture<>();
+    private final boolean runsAsRoot;
+    private final CompletableFuture<Function<Now, Event>> completion = new CompletableFuture<>();
     private Thread thread;
     private boolean stopped;
     private volatile boolean abandoned;
 
-    private Script(Job.RunRemedy job, boolean ofRoot) {
+    private Script(Job.RunRemedy job, boolean runsAsRoot) {
       this.job = job;
-      this.ofRoot = ofRoot;
+      this.runsAsRoot = runsAsRoot;
     }
   }
 
   /**
    * Starts a script, or attaches to it if the job resumes a script that this agent already started.
    *
-   * @param ofRoot whether {@code run} only waits for root's process
+   * @param runsAsRoot whether {@code run} only waits for root's process
    * @param run returns within the script's timeout, or once an interrupt has ended the script
    */
   synchronized void start(
       Job.RunRemedy job,
-      boolean ofRoot,
+      boolean runsAsRoot,
       Supplier<HostJobs.Result> run,
-      Consumer<Function<Now, Event>> ended) {
+      Consumer<Function<Now, Event>> onFinished) {
     Script script =
         job.resumed()
-            ? find(job).orElseGet(() -> launch(job, ofRoot, run))
-            : launch(job, ofRoot, run);
-    CompletableFuture<Void> unused = script.end.thenAccept(ended);
+            ? find(job).orElseGet(() -> launch(job, runsAsRoot, run))
+            : launch(job, runsAsRoot, run);
+    CompletableFuture<Void> unused = script.completion.thenAccept(onFinished);
   }
 
-  private Script launch(Job.RunRemedy job, boolean ofRoot, Supplier<HostJobs.Result> run) {
+  private Script launch(Job.RunRemedy job, boolean runsAsRoot, Supplier<HostJobs.Result> run) {
     scripts.removeIf(
-        old -> !job.resumed() && old.end.isDone() && old.job.lane().equals(job.lane()));
-    Script script = new Script(job, ofRoot);
+        old -> !job.resumed() && old.completion.isDone() && old.job.lane().equals(job.lane()));
+    Script script = new Script(job, runsAsRoot);
     scripts.add(script);
     script.thread =
         Daemons.start(
@@ -75,7 +75,7 @@ public final class RunningScripts {
               // The next agent reports an abandoned script, as interrupted or with the root
               // process's result.
               if (result.done() || !script.abandoned) {
-                script.end.complete(result::event);
+                script.completion.complete(result::event);
               }
             });
 
@@ -93,8 +93,8 @@ public final class RunningScripts {
         .ifPresent(
             script -> {
               script.stopped = true;
-              if (script.ofRoot) {
-                Daemons.start("stop-script", () -> RootStop.ask(job, script.thread));
+              if (script.runsAsRoot) {
+                Daemons.start("stop-script", () -> RootStop.requestStop(job, script.thread));
               } else {
                 script.thread.interrupt();
               }
@@ -113,13 +113,13 @@ public final class RunningScripts {
    * Stops all scripts except those run by root, giving them time to clean up. The node must not
    * start further scripts.
    */
-  public void endAll() {
+  public void stopAll() {
     List<Script> all;
     synchronized (this) {
       all = List.copyOf(scripts);
       scripts.clear();
     }
-    await(all, LAST_MILLIS);
+    await(all, GRACE_MILLIS);
     for (Script script : all) {
       script.abandoned = true;
       script.thread.interrupt();

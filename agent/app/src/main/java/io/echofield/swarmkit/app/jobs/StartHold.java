@@ -11,20 +11,20 @@ public final class StartHold {
    * Maximum duration of a hold, in case the command that changes the settings is killed. A join may
    * take 2 minutes.
    */
-  private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
+  private static final long HOLD_NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
 
   private volatile long endNanos = System.nanoTime();
 
   /** Begins or renews the hold. */
   public void begin() {
-    endNanos = System.nanoTime() + NANOS_MAX;
+    endNanos = System.nanoTime() + HOLD_NANOS_MAX;
   }
 
   public void end() {
     endNanos = System.nanoTime();
   }
 
-  public boolean isOn() {
+  public boolean isActive() {
     return endNanos - System.nanoTime() > 0;
   }
 }

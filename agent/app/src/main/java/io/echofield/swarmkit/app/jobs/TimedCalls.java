@@ -34,11 +34,11 @@ final class TimedCalls implements Executor {
   private static final long IDLE_MILLIS_MAX = 1_000;
 
   /** Time for an interrupted call to end the programs that it started. */
-  private static final long END_MILLIS_MAX = 2_500;
+  private static final long TERMINATION_MILLIS_MAX = 2_500;
 
   private final ThreadPoolExecutor threads;
-  private final Map<String, String> defects = new ConcurrentHashMap<>();
-  private final Map<String, Long> begunNanos = new ConcurrentHashMap<>();
+  private final Map<String, String> lastDefectByName = new ConcurrentHashMap<>();
+  private final Map<String, Long> startNanosByName = new ConcurrentHashMap<>();
 
   TimedCalls(String threadName) {
     threads =
@@ -61,7 +61,7 @@ final class TimedCalls implements Executor {
   /** Starts a call. It fails immediately if the previous one of this name is still running. */
   <T> Future<T> start(String name, Callable<T> call) {
     long now = System.nanoTime();
-    Optional<Long> earlier = Optional.ofNullable(begunNanos.putIfAbsent(name, now));
+    Optional<Long> earlier = Optional.ofNullable(startNanosByName.putIfAbsent(name, now));
     if (earlier.isPresent()) {
       return CompletableFuture.failedFuture(
           new TimeoutException(
@@ -82,13 +82,13 @@ final class TimedCalls implements Executor {
               } finally {
                 // Free the name before the future completes, so the waiting caller can start the
                 // next call.
-                begunNanos.remove(name, now);
+                startNanosByName.remove(name, now);
               }
             });
     threads.execute(
         () -> {
           task.run();
-          begunNanos.remove(name, now); // Covers a call that was cancelled before it started.
+          startNanosByName.remove(name, now); // Covers a call that was cancelled before it started.
           if (task.isCancelled()) {
             LOG.info("call=\"{}\" state=ended-late after_s={}", name, secondsSince(now));
           }
@@ -101,7 +101,7 @@ final class TimedCalls implements Executor {
    * location.
    */
   private void logDefect(String name, Throwable defect) {
-    String place =
+    String location =
         Stream.of(defect.getStackTrace())
             .filter(
                 frame ->
@@ -109,13 +109,13 @@ final class TimedCalls implements Executor {
             .findFirst()
             .map(Object::toString)
             .orElse("unknown");
-    String kind = defect.getClass().getName() + " at " + place;
-    if (!kind.equals(defects.put(name, kind))) {
+    String kind = defect.getClass().getName() + " at " + location;
+    if (!kind.equals(lastDefectByName.put(name, kind))) {
       LOG.warn(
           "call=\"{}\" state=failed exception=\"{}\" at=\"{}\"",
           name,
           defect.toString(),
-          place,
+          location,
           defect);
     }
   }
@@ -159,8 +159,8 @@ final class TimedCalls implements Executor {
   /** Waits for running calls, then interrupts them, and abandons those that ignore it. */
   void stop(long graceMillis) {
     Daemons.end(threads, graceMillis);
-    if (!Daemons.awaitEnd(threads, END_MILLIS_MAX)) {
-      LOG.info("stop=left-behind calls={}", begunNanos.keySet());
+    if (!Daemons.awaitEnd(threads, TERMINATION_MILLIS_MAX)) {
+      LOG.info("stop=left-behind calls={}", startNanosByName.keySet());
     }
   }
 }

@@ -28,16 +28,16 @@ import java.util.function.Function;
 /** Decodes a captured frame or a bundle to text, using a member's keys or the recovery file. */
 public final class CaptureDecoder {
   private final SwarmId swarm;
-  private final Function<Bytes, Decoded<String>> frames;
-  private final Function<BundleHead, Optional<Bytes>> keys;
+  private final Function<Bytes, Decoded<String>> frameDecoder;
+  private final Function<BundleHead, Optional<Bytes>> keyFinder;
 
   public CaptureDecoder(
       SwarmId swarm,
-      Function<Bytes, Decoded<String>> frames,
-      Function<BundleHead, Optional<Bytes>> keys) {
+      Function<Bytes, Decoded<String>> frameDecoder,
+      Function<BundleHead, Optional<Bytes>> keyFinder) {
     this.swarm = swarm;
-    this.frames = frames;
-    this.keys = keys;
+    this.frameDecoder = frameDecoder;
+    this.keyFinder = keyFinder;
   }
 
   static CaptureDecoder of(StoredKeys member) {
@@ -75,7 +75,9 @@ public final class CaptureDecoder {
     if (isBundle) {
       BundleReader.End end =
           new BundleReader(in, swarm, new EntryWire(new SwarmHash(swarm)))
-              .read(entries -> entries.forEach(entry -> out.accept(WireText.ofEntry(entry))), keys);
+              .read(
+                  entries -> entries.forEach(entry -> out.accept(WireText.ofEntry(entry))),
+                  keyFinder);
       return end instanceof BundleReader.Broken broken
           ? Optional.of(broken.reason())
           : Optional.empty();
@@ -83,24 +85,24 @@ public final class CaptureDecoder {
     byte[] bytes = in.readNBytes(FrameFile.FILE_BYTES_MAX);
     List<Bytes> batch = FrameFile.payloads(bytes);
     if (!batch.isEmpty()) {
-      return batch.stream().map(frame -> show(frame, out)).toList().stream()
+      return batch.stream().map(frame -> decodeFrame(frame, out)).toList().stream()
           .flatMap(Optional::stream)
           .findFirst();
     }
     String hex = new String(bytes, StandardCharsets.ISO_8859_1).strip();
-    return show(
+    return decodeFrame(
         hex.length() % 2 == 0 && hex.matches("\\p{XDigit}+")
             ? Bytes.ofHex(hex.toLowerCase(Locale.ROOT))
             : Bytes.copyOf(bytes),
         out);
   }
 
-  private Optional<String> show(Bytes frame, Consumer<String> out) {
+  private Optional<String> decodeFrame(Bytes frame, Consumer<String> out) {
     if (EnrolWire.isEnrolment(frame)) {
       out.accept("# a message to join the swarm or to fetch its roster\n");
       return Optional.empty();
     }
-    return frames
+    return frameDecoder
         .apply(frame)
         .fold(
             text -> {

@@ -38,22 +38,22 @@ public final class ContinuityFile implements ContinuityStore {
    * Maximum gap between the recorded write time and the change time. A larger gap means that
    * another program touched the file.
    */
-  static final long LATE_MILLIS = 2_000;
+  static final long CHANGE_TOLERANCE_MILLIS = 2_000;
 
   /** Maximum duration of a write for which the recorded write time is trusted. */
-  private static final long SETTLE_MILLIS = 1_000;
+  private static final long WRITE_MILLIS_MAX = 1_000;
 
   /**
    * Maximum number of attempts to write fast enough. After that, the file is written without a
    * write time.
    */
-  private static final int TRIES = 3;
+  private static final int WRITE_ATTEMPTS_MAX = 3;
 
-  private static final int ENTERED_BYTES_MAX = 64;
+  private static final int JOIN_TIME_BYTES_MAX = 64;
 
   private final Path file;
   private final MachineIdentity machine;
-  private final Function<Path, FileIdentity> marks;
+  private final Function<Path, FileIdentity> identityReader;
   private final LongSupplier wallMillis;
   private final boolean live;
 
@@ -67,7 +67,7 @@ public final class ContinuityFile implements ContinuityStore {
    * Creates the store without accessing the file.
    *
    * @param machine identifies the machine
-   * @param marks returns the inode number and change time of a path
+   * @param identityReader returns the inode number and change time of a path
    * @param host the name of the machine
    * @param node the name of the node
    * @param live whether an agent runs; a command that only opens the files does not rename the node
@@ -75,14 +75,14 @@ public final class ContinuityFile implements ContinuityStore {
   public ContinuityFile(
       Path file,
       MachineIdentity machine,
-      Function<Path, FileIdentity> marks,
+      Function<Path, FileIdentity> identityReader,
       LongSupplier wallMillis,
       String host,
       NodeId node,
       boolean live) {
     this.file = file.toAbsolutePath().normalize();
     this.machine = machine;
-    this.marks = marks;
+    this.identityReader = identityReader;
     this.wallMillis = wallMillis;
     this.node = node;
     this.live = live;
@@ -103,44 +103,47 @@ public final class ContinuityFile implements ContinuityStore {
 
   @Override
   public ContinuityFound look() {
-    return record().entered(enteredMillis());
+    return readRecord().entered(readJoinTimeMillis());
   }
 
-  private long enteredMillis() {
+  private long readJoinTimeMillis() {
     try {
-      Path entered = new NodeFolders(file.getParent()).entered();
+      Path entered = new NodeFolders(file.getParent()).joinTimeFile();
       return Files.exists(entered)
-          ? Long.parseLong(PrivateText.read(entered, ENTERED_BYTES_MAX).strip())
+          ? Long.parseLong(PrivateText.read(entered, JOIN_TIME_BYTES_MAX).strip())
           : 0;
     } catch (IOException | NumberFormatException e) {
       return 0; // The only effect is a needless notice when peers send this node's entries back.
     }
   }
 
-  private ContinuityFound record() {
+  private ContinuityFound readRecord() {
     if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
       return ContinuityFound.nothing();
     }
     try {
       return ContinuityText.parse(PrivateText.read(file, ContinuityText.BYTES_MAX))
           .map(this::compare)
-          .orElseGet(() -> ContinuityFound.damaged(detail("the file " + file + " is damaged")));
+          .orElseGet(
+              () -> ContinuityFound.damaged(sanitiseDetail("the file " + file + " is damaged")));
     } catch (IOException e) {
       String why = "the file " + file + " cannot be read: " + FileErrors.of(e);
-      return ContinuityFound.damaged(detail(why));
+      return ContinuityFound.damaged(sanitiseDetail(why));
     }
   }
 
   @Override
   public void keep(Continuity record) throws IOException {
     try {
-      boolean settled = false;
-      for (int i = 0; i < TRIES && !settled; i++) {
+      boolean fastEnough = false;
+      for (int i = 0; i < WRITE_ATTEMPTS_MAX && !fastEnough; i++) {
         long now = wallMillis.getAsLong();
         write(record, Optional.of(now));
-        settled = marks.apply(file).changedMillis().map(at -> at - now).orElse(0L) <= SETTLE_MILLIS;
+        fastEnough =
+            identityReader.apply(file).changedMillis().map(at -> at - now).orElse(0L)
+                <= WRITE_MILLIS_MAX;
       }
-      if (!settled) {
+      if (!fastEnough) {
         write(record, Optional.empty());
       }
     } catch (IOException e) {
@@ -152,13 +155,13 @@ public final class ContinuityFile implements ContinuityStore {
     PrivateText.write(
         file,
         temporary -> {
-          FileIdentity mark = marks.apply(temporary);
+          FileIdentity identity = identityReader.apply(temporary);
           return new ContinuityText(
                   record,
-                  mark.inode(),
-                  marks.apply(file.getParent()).inode(),
-                  mark.changedMillis().isPresent() ? writtenMillis : Optional.empty(),
-                  path(),
+                  identity.inode(),
+                  identityReader.apply(file.getParent()).inode(),
+                  identity.changedMillis().isPresent() ? writtenMillis : Optional.empty(),
+                  folderPath(),
                   host,
                   Optional.of(node),
                   machine)
@@ -166,48 +169,49 @@ public final class ContinuityFile implements ContinuityStore {
         });
   }
 
-  private ContinuityFound compare(ContinuityText read) {
-    host = read.host().or(() -> host);
-    node = live ? node : read.node().orElse(node);
-    Place place = place(read);
+  private ContinuityFound compare(ContinuityText stored) {
+    host = stored.host().or(() -> host);
+    node = live ? node : stored.node().orElse(node);
+    Place place = detectPlace(stored);
     String detail =
         switch (place) {
           case SAME -> "";
           case PUT_BACK -> "it or its file continuity was restored from a copy, or changed by hand";
-          case COPIED -> "it is a copy of the one in " + read.path();
-          case OTHER_MACHINE -> "it was written on another machine, in " + read.path();
+          case COPIED -> "it is a copy of the one in " + stored.path();
+          case OTHER_MACHINE -> "it was written on another machine, in " + stored.path();
         };
-    return new ContinuityFound(false, Optional.of(read.record()), place, detail(detail));
+    return new ContinuityFound(false, Optional.of(stored.record()), place, sanitiseDetail(detail));
   }
 
-  private Place place(ContinuityText read) {
-    FileIdentity mark = marks.apply(file);
-    if (machine.differ(read.machine())) {
+  private Place detectPlace(ContinuityText stored) {
+    FileIdentity identity = identityReader.apply(file);
+    if (machine.differsFrom(stored.machine())) {
       return Place.OTHER_MACHINE;
-    } else if (differ(read.file(), mark.inode())
-        || differ(read.folder(), marks.apply(file.getParent()).inode())
-        || late(read.writtenMillis(), mark.changedMillis())) {
-      return read.path().equals(path()) ? Place.PUT_BACK : Place.COPIED;
+    } else if (inodesDiffer(stored.file(), identity.inode())
+        || inodesDiffer(stored.folder(), identityReader.apply(file.getParent()).inode())
+        || wasChangedAfterWrite(stored.writtenMillis(), identity.changedMillis())) {
+      return stored.path().equals(folderPath()) ? Place.PUT_BACK : Place.COPIED;
     }
     return Place.SAME;
   }
 
   /** Whether two inode numbers are both known and differ. */
-  private static boolean differ(Optional<String> said, Optional<String> has) {
-    return said.isPresent() && has.isPresent() && !said.equals(has);
+  private static boolean inodesDiffer(Optional<String> recorded, Optional<String> actual) {
+    return recorded.isPresent() && actual.isPresent() && !recorded.equals(actual);
   }
 
-  private static boolean late(Optional<Long> writtenMillis, Optional<Long> changedMillis) {
+  private static boolean wasChangedAfterWrite(
+      Optional<Long> writtenMillis, Optional<Long> changedMillis) {
     return writtenMillis.isPresent()
         && changedMillis.isPresent()
-        && changedMillis.get() - writtenMillis.get() > LATE_MILLIS;
+        && changedMillis.get() - writtenMillis.get() > CHANGE_TOLERANCE_MILLIS;
   }
 
-  private String path() {
+  private String folderPath() {
     return Texts.withoutControls(file.getParent().toString());
   }
 
-  private static String detail(String text) {
+  private static String sanitiseDetail(String text) {
     String line = Texts.withoutControls(text);
     return line.substring(0, Math.min(line.length(), ContinuityBreak.DETAIL_CHARACTERS_MAX));
   }

@@ -44,25 +44,25 @@ public final class LedgerCopies {
    * Writes the whole ledger to a file, which appears only once it is complete and replaces an older
    * one.
    *
-   * @param overOthers whether to replace a file that is not a snapshot
+   * @param overwrite whether to replace a file that is not a snapshot
    * @throws AgentException also if the ledger is damaged
    */
-  public Snapshot snapshot(Path file, boolean overOthers) throws AgentException {
-    refuse(file, overOthers);
+  public Snapshot snapshot(Path file, boolean overwrite) throws AgentException {
+    checkTarget(file, overwrite);
     return files.read(progress, view -> Optional.of(snapshot(view, file)));
   }
 
-  private void refuse(Path file, boolean overOthers) throws AgentException {
+  private void checkTarget(Path file, boolean overwrite) throws AgentException {
     Path target = file.toAbsolutePath().normalize();
-    boolean odd = Files.exists(target) && !Files.isRegularFile(target);
-    if (odd || target.startsWith(folder.toAbsolutePath().normalize().getParent())) {
+    boolean notRegularFile = Files.exists(target) && !Files.isRegularFile(target);
+    if (notRegularFile || target.startsWith(folder.toAbsolutePath().normalize().getParent())) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          file + (odd ? " is not a file" : " is in the node's own data folder"),
+          file + (notRegularFile ? " is not a file" : " is in the node's own data folder"),
           "choose another location for the file");
     }
     try {
-      if (Files.exists(target) && !overOthers && !SnapshotFile.isOne(target)) {
+      if (Files.exists(target) && !overwrite && !SnapshotFile.isSnapshotOrEmpty(target)) {
         throw new AgentException(
             Exit.CANNOT_CREATE,
             file + " exists and is not a snapshot",
@@ -77,7 +77,7 @@ public final class LedgerCopies {
     }
   }
 
-  private static void requireGood(StoreView view) throws AgentException {
+  private static void requireIntact(StoreView view) throws AgentException {
     if (!view.faults().isEmpty()) {
       throw new AgentException(
           Exit.FAILED,
@@ -87,14 +87,14 @@ public final class LedgerCopies {
   }
 
   private Snapshot snapshot(StoreView view, Path file) throws AgentException {
-    requireGood(view);
+    requireIntact(view);
     try {
       long entries = new SnapshotFile(file, identity, progress).write(view);
       return new Snapshot(file, entries, Files.size(file));
     } catch (UncheckedIOException e) {
-      throw unreadable(e);
+      throw readError(e);
     } catch (IOException e) {
-      throw notWritten(file, e, "choose another location");
+      throw writeError(file, e, "choose another location");
     }
   }
 
@@ -102,24 +102,24 @@ public final class LedgerCopies {
    * Writes entries to one or more files that are carried to other nodes.
    *
    * @param file the first output file; further file names are derived from it
-   * @param overOthers whether to replace a file that is not a bundle
+   * @param overwrite whether to replace a file that is not a bundle
    * @param volumeBytesMax the size limit of each file
    * @param arrivals the arrival numbers of the entries to export; empty for all
    * @throws AgentException if a file cannot be written, or the ledger is damaged
    */
   public BundleFiles.Written export(
-      Path file, boolean overOthers, long volumeBytesMax, Optional<SeqRanges> arrivals)
+      Path file, boolean overwrite, long volumeBytesMax, Optional<SeqRanges> arrivals)
       throws AgentException {
-    refuse(file, overOthers);
+    checkTarget(file, overwrite);
     return files.read(progress, view -> Optional.of(export(view, file, volumeBytesMax, arrivals)));
   }
 
   private BundleFiles.Written export(
       StoreView view, Path file, long volumeBytesMax, Optional<SeqRanges> wanted)
       throws AgentException {
-    requireGood(view);
+    requireIntact(view);
     Restored restored = view.restored();
-    LedgerSource stock =
+    LedgerSource source =
         new LedgerSource() {
           @Override
           public List<LogState> logs() {
@@ -138,10 +138,10 @@ public final class LedgerCopies {
         };
     SeqRanges arrivals = wanted.orElseGet(() -> SeqRanges.upTo(restored.arrivals()));
     String name =
-        HostNodes.nameIn(folder.toAbsolutePath().getParent(), MachineIdentity.ofThisMachine())
+        HostNodes.lastNodeName(folder.toAbsolutePath().getParent(), MachineIdentity.ofThisMachine())
             .map(NodeId::text)
             .orElse("");
-    BundleAuthor maker =
+    BundleAuthor author =
         new BundleAuthor(
             identity.signer(),
             identity.swarm().swarmId(),
@@ -149,27 +149,27 @@ public final class LedgerCopies {
             StoredKeys.of(identity, view)::forExport);
     try {
       BundleFiles.Written written =
-          new BundleFiles(maker, stock, volumeBytesMax, progress)
+          new BundleFiles(author, source, volumeBytesMax, progress)
               .write(arrivals, number -> BundleFiles.volume(file, number));
       BundleFiles.removeFurther(file, written.files().size());
       return written;
     } catch (UncheckedIOException e) {
-      throw unreadable(e);
+      throw readError(e);
     } catch (IOException e) {
-      throw notWritten(file, e, "insert the drive again; then repeat the command");
+      throw writeError(file, e, "insert the drive again; then repeat the command");
     }
   }
 
   /** Returns the error for a failure to read the ledger's files. */
-  private static AgentException unreadable(UncheckedIOException e) {
+  private static AgentException readError(UncheckedIOException e) {
     return new AgentException(Exit.FAILED, e.getCause().getMessage(), "echofield ledger verify", e);
   }
 
-  private static AgentException notWritten(Path file, IOException e, String otherwise) {
+  private static AgentException writeError(Path file, IOException e, String alternativeAdvice) {
     return new AgentException(
         Exit.CANNOT_CREATE,
         "cannot write " + file + ": " + FileErrors.of(e),
-        FileErrors.advice(file, e) + ", or " + otherwise,
+        FileErrors.advice(file, e) + ", or " + alternativeAdvice,
         e);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Reads the files of a ledger, even while an agent is using them. */
 final class LedgerFiles {
   /** Maximum number of read attempts. An attempt fails if the agent merges files during it. */
-  private static final int LOOKS_MAX = 5;
+  private static final int ATTEMPTS_MAX = 5;
 
   private final Path folder;
   private final EntryWire codec;
@@ -24,12 +24,12 @@ final class LedgerFiles {
   }
 
   /** Reads from the files of a ledger. */
-  interface Look<T> {
+  interface ViewReader<T> {
     /**
      * Reads from the view. Returns empty, or throws, if the agent may have changed the files
      * meanwhile.
      */
-    Optional<T> at(StoreView view) throws AgentException;
+    Optional<T> read(StoreView view) throws AgentException;
   }
 
   /**
@@ -37,15 +37,15 @@ final class LedgerFiles {
    *
    * @throws AgentException if the ledger cannot be read
    */
-  <T> T read(Progress progress, Look<T> look) throws AgentException {
-    for (int i = 0; i < LOOKS_MAX; i++) {
+  <T> T read(Progress progress, ViewReader<T> reader) throws AgentException {
+    for (int i = 0; i < ATTEMPTS_MAX; i++) {
       try (StoreView view = StoreView.open(folder, codec, progress)) {
-        Optional<T> seen = unlessStale(look, view);
-        if (seen.isPresent()) {
-          return seen.get();
+        Optional<T> result = readUnlessStale(reader, view);
+        if (result.isPresent()) {
+          return result.get();
         }
       } catch (StoreException e) {
-        throw StoreErrors.refusal(e);
+        throw StoreErrors.toAgentException(e);
       }
     }
     throw new AgentException(
@@ -54,9 +54,10 @@ final class LedgerFiles {
         "try again, or stop the agent first");
   }
 
-  private static <T> Optional<T> unlessStale(Look<T> look, StoreView view) throws AgentException {
+  private static <T> Optional<T> readUnlessStale(ViewReader<T> reader, StoreView view)
+      throws AgentException {
     try {
-      return look.at(view);
+      return reader.read(view);
     } catch (AgentException e) {
       if (view.stale()) {
         return Optional.empty();

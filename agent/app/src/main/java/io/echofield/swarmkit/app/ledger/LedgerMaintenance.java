@@ -37,14 +37,14 @@ import java.util.Optional;
  */
 public final class LedgerMaintenance {
   private final Path folder;
-  private final String holder;
+  private final String lockHolder;
   private final Identity identity;
   private final EntryWire codec;
   private final LedgerFiles files;
 
-  private LedgerMaintenance(Path folder, String holder, Identity identity) {
+  private LedgerMaintenance(Path folder, String lockHolder, Identity identity) {
     this.folder = folder;
-    this.holder = holder;
+    this.lockHolder = lockHolder;
     this.identity = identity;
     this.codec = new EntryWire(identity.hash());
     this.files = new LedgerFiles(folder, codec);
@@ -54,10 +54,10 @@ public final class LedgerMaintenance {
    * Opens the ledger in a data folder.
    *
    * @param swarm the name of the swarm; the IDs of an open swarm depend on it
-   * @param holder the caller's name, shown to other programs that find the folder locked
+   * @param lockHolder the caller's name, shown to other programs that find the folder locked
    * @throws AgentException if there is no ledger, or its keys cannot be read
    */
-  public static LedgerMaintenance of(Path dataDir, String swarm, String holder)
+  public static LedgerMaintenance of(Path dataDir, String swarm, String lockHolder)
       throws AgentException {
     NodeFolders folders = new NodeFolders(dataDir);
     if (!Files.isDirectory(folders.store())) {
@@ -66,8 +66,8 @@ public final class LedgerMaintenance {
           "there is no ledger in " + dataDir,
           "choose the node with -n or --data-dir");
     }
-    LostKeys.refuse(folders, Optional.empty());
-    return new LedgerMaintenance(folders.store(), holder, Identity.load(folders.keys(), swarm));
+    LostKeys.requireKeys(folders, Optional.empty());
+    return new LedgerMaintenance(folders.store(), lockHolder, Identity.load(folders.keys(), swarm));
   }
 
   /**
@@ -99,13 +99,16 @@ public final class LedgerMaintenance {
   /**
    * The result of a repair.
    *
-   * @param done a sentence for each step taken; empty if there was nothing to do
+   * @param steps a sentence for each step taken; empty if there was nothing to do
    * @param entriesBefore the number of readable entries before the repair; -1 if unknown
-   * @param snapshotWhole false if the given snapshot is damaged or from another swarm
-   * @param after the result of verifying the ledger after the repair
+   * @param snapshotIntact false if the given snapshot is damaged or from another swarm
+   * @param finalCheck the result of verifying the ledger after the repair
    */
-  public record Repaired(
-      List<String> done, long entriesBefore, boolean snapshotWhole, StoreCheck.Report after) {}
+  public record RepairResult(
+      List<String> steps,
+      long entriesBefore,
+      boolean snapshotIntact,
+      StoreCheck.Report finalCheck) {}
 
   /**
    * Repairs the ledger from the files in its folder and, if given, from a snapshot. Damaged files
@@ -114,38 +117,38 @@ public final class LedgerMaintenance {
    * @param settings the settings of the node that owns the ledger
    * @throws AgentException if an agent uses the folder, or the disk fails
    */
-  public Repaired repair(Settings settings, Optional<Path> snapshot, Progress progress)
+  public RepairResult repair(Settings settings, Optional<Path> snapshot, Progress progress)
       throws AgentException {
-    long before = entries(progress);
-    List<String> done = new ArrayList<>();
+    long before = countEntries(progress);
+    List<String> steps = new ArrayList<>();
     try {
-      done.addAll(JournalRepair.repair(folder, codec, holder));
+      steps.addAll(JournalRepair.repair(folder, codec, lockHolder));
     } catch (StoreException e) {
-      throw StoreErrors.refusal(e);
+      throw StoreErrors.toAgentException(e);
     }
-    boolean whole = true;
+    boolean intact = true;
     try (Agent node = Agent.offline(settings)) {
-      done.addAll(node.storeNotices());
+      steps.addAll(node.storeNotices());
       if (snapshot.isPresent()) {
-        whole = from(snapshot.get(), node, done, progress);
+        intact = restoreFrom(snapshot.get(), node, steps, progress);
       }
     }
-    return new Repaired(done, before, whole, verify(progress));
+    return new RepairResult(steps, before, intact, verify(progress));
   }
 
   /**
-   * Imports a snapshot and describes the outcome in {@code done}. Returns whether the entire
+   * Imports a snapshot and describes the outcome in {@code steps}. Returns whether the entire
    * snapshot was intact.
    */
-  private boolean from(Path snapshot, Agent node, List<String> done, Progress progress)
+  private boolean restoreFrom(Path snapshot, Agent node, List<String> steps, Progress progress)
       throws AgentException {
     List<String> notes = new ArrayList<>();
-    long[] taken = {0};
-    StoredKeys keys = keys(progress);
+    long[] imported = {0};
+    StoredKeys keys = readKeys(progress);
     try {
       notes.addAll(
           new SnapshotFile(snapshot, identity, progress)
-              .read(keys::find, (entries, proofs) -> taken[0] += node.take(entries, proofs)));
+              .read(keys::find, (entries, proofs) -> imported[0] += node.take(entries, proofs)));
     } catch (IOException e) {
       throw new AgentException(
           Exit.UNAVAILABLE,
@@ -153,12 +156,12 @@ public final class LedgerMaintenance {
           "specify another file",
           e);
     }
-    done.addAll(notes);
-    done.add(Texts.format("%d entries were restored from %s", taken[0], snapshot));
+    steps.addAll(notes);
+    steps.add(Texts.format("%d entries were restored from %s", imported[0], snapshot));
     return notes.isEmpty();
   }
 
-  private StoredKeys keys(Progress progress) throws AgentException {
+  private StoredKeys readKeys(Progress progress) throws AgentException {
     return files.read(progress, view -> Optional.of(StoredKeys.of(identity, view)));
   }
 
@@ -168,10 +171,10 @@ public final class LedgerMaintenance {
    * @throws AgentException if the ledger cannot be read
    */
   public CaptureDecoder decoder(Progress progress) throws AgentException {
-    return CaptureDecoder.of(keys(progress));
+    return CaptureDecoder.of(readKeys(progress));
   }
 
-  private long entries(Progress progress) {
+  private long countEntries(Progress progress) {
     try (StoreView view = StoreView.open(folder, codec, progress)) {
       return view.restored().logs().stream().mapToLong(LogState::count).sum();
     } catch (UncheckedIOException | StoreException e) {
@@ -185,11 +188,11 @@ public final class LedgerMaintenance {
    * @throws AgentException if an agent uses the folder, or the disk is full
    */
   public NodeStore.Compacted compact(Progress progress) throws AgentException {
-    try (MapDbStore store = new MapDbStore(folder, codec, StoreSettings.of(holder))) {
+    try (MapDbStore store = new MapDbStore(folder, codec, StoreSettings.of(lockHolder))) {
       store.open();
       return store.compact(progress);
     } catch (StoreException e) {
-      throw StoreErrors.refusal(e);
+      throw StoreErrors.toAgentException(e);
     }
   }
 }

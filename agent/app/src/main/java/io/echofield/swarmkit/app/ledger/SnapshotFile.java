@@ -52,7 +52,7 @@ final class SnapshotFile {
   }
 
   /** Returns whether a file begins like a snapshot, or is empty and so may be replaced too. */
-  static boolean isOne(Path file) throws IOException {
+  static boolean isSnapshotOrEmpty(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] first = in.readNBytes(BundleReader.MAGIC_BYTES);
       return first.length == 0 || BundleReader.isBundle(first);
@@ -79,9 +79,9 @@ final class SnapshotFile {
     Floor floor = restored.floor().floor();
     long total =
         restored.logs().stream().mapToLong(LogState::count).sum() - floor.forgottenEntries();
-    Author maker = identity.signer().author();
+    Author author = identity.signer().author();
     BundleManifest manifest =
-        new BundleManifest(maker, HybridTime.ofWall(System.currentTimeMillis()), total);
+        new BundleManifest(author, HybridTime.ofWall(System.currentTimeMillis()), total);
     BundleWriter bundle =
         new BundleWriter(
             out,
@@ -114,8 +114,8 @@ final class SnapshotFile {
   }
 
   /** Receives the content of a snapshot, piece by piece. */
-  interface Taker {
-    void take(List<Entry> entries, List<HeadSig> proofs);
+  interface Sink {
+    void accept(List<Entry> entries, List<HeadSig> proofs);
   }
 
   /**
@@ -124,23 +124,23 @@ final class SnapshotFile {
    * @param keys finds the frame key if the file is encrypted
    * @return one sentence for each error; empty if the file is intact
    */
-  List<String> read(Function<BundleHead, Optional<Bytes>> keys, Taker taker) throws IOException {
-    Reading reading = new Reading(taker);
+  List<String> read(Function<BundleHead, Optional<Bytes>> keys, Sink sink) throws IOException {
+    ImportVisitor visitor = new ImportVisitor(sink);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
       BundleReader bundle =
           new BundleReader(in, identity.swarm().swarmId(), new EntryWire(identity.hash()));
-      return reading.end(bundle.read(reading, keys));
+      return visitor.describeErrors(bundle.read(visitor, keys));
     }
   }
 
-  private final class Reading implements BundleReader.Visitor {
-    private final Taker taker;
+  private final class ImportVisitor implements BundleReader.Visitor {
+    private final Sink sink;
     private BundleManifest manifest =
         new BundleManifest(identity.signer().author(), HybridTime.ZERO, 0);
-    private long taken;
+    private long importedEntries;
 
-    Reading(Taker taker) {
-      this.taker = taker;
+    ImportVisitor(Sink sink) {
+      this.sink = sink;
     }
 
     @Override
@@ -150,32 +150,32 @@ final class SnapshotFile {
 
     @Override
     public void proof(HeadSig proof) {
-      taker.take(List.of(), List.of(proof));
+      sink.accept(List.of(), List.of(proof));
     }
 
     @Override
     public void entries(List<Entry> entries) {
-      taker.take(entries, List.of());
-      taken += entries.size();
-      progress.at("importing entries", taken, manifest.entries());
+      sink.accept(entries, List.of());
+      importedEntries += entries.size();
+      progress.at("importing entries", importedEntries, manifest.entries());
     }
 
-    List<String> end(BundleReader.End end) {
+    List<String> describeErrors(BundleReader.End end) {
       List<String> notes = new ArrayList<>();
       if (end instanceof BundleReader.Broken broken) {
         notes.add(
             Texts.format(
                 "%s is damaged at byte %d: %s; %d earlier entries were imported",
-                file, broken.offset(), broken.reason(), taken));
+                file, broken.offset(), broken.reason(), importedEntries));
       } else if (end instanceof BundleReader.Whole whole
           && manifest.maker().equals(identity.signer().author())
-          && !genuine(whole)) {
+          && !hasValidSignature(whole)) {
         notes.add(file + " claims to be from this node, but its signature is wrong");
       }
       return notes;
     }
 
-    private boolean genuine(BundleReader.Whole whole) {
+    private boolean hasValidSignature(BundleReader.Whole whole) {
       Bytes input = identity.hash().bundleSignInput(whole.sha256());
       return new Ed25519Verifier().verify(identity.signer().publicKey(), input, whole.signature());
     }

@@ -58,7 +58,7 @@ final class TaskFileFolder implements TaskFiles {
   public OptionalLong add(Supplier<List<ByteBuffer>> parts) {
     long number = ThreadLocalRandom.current().nextLong();
     try {
-      requireRoom();
+      requireFreeSpace();
       Files.createDirectories(folder);
       write(path(number), parts.get());
       return OptionalLong.of(number);
@@ -80,10 +80,10 @@ final class TaskFileFolder implements TaskFiles {
 
   /** Replaces the saved in-memory state, after syncing the new task files that it refers to. */
   void save(ByteBuffer content, Collection<Long> newFiles) throws IOException {
-    requireRoom();
+    requireFreeSpace();
     for (long file : newFiles) {
       if (has(file)) {
-        force(path(file));
+        fsync(path(file));
       }
     }
     try (AtomicFile draft = AtomicFile.beside(memoryFile)) {
@@ -101,7 +101,7 @@ final class TaskFileFolder implements TaskFiles {
     return folder.resolve(HexFormat.of().toHexDigits(file));
   }
 
-  private void requireRoom() throws IOException {
+  private void requireFreeSpace() throws IOException {
     if (memoryFile.toAbsolutePath().getParent().toFile().getUsableSpace() < FREE_BYTES_MIN) {
       throw new IOException("the disk is nearly full");
     }
@@ -109,10 +109,10 @@ final class TaskFileFolder implements TaskFiles {
 
   private static void write(Path file, List<ByteBuffer> parts) throws IOException {
     ByteBuffer table = ByteBuffer.allocate(parts.size() * TABLE_ROW_BYTES);
-    int at = table.capacity();
+    int offset = table.capacity();
     for (ByteBuffer part : parts) {
-      table.putInt(at).putInt(part.remaining()).putInt(checksum(at, part));
-      at += part.remaining();
+      table.putInt(offset).putInt(part.remaining()).putInt(checksum(offset, part));
+      offset += part.remaining();
     }
     try (FileOutputStream out = new FileOutputStream(file.toFile())) {
       out.write(table.array());
@@ -126,7 +126,7 @@ final class TaskFileFolder implements TaskFiles {
     }
   }
 
-  private static void force(Path file) throws IOException {
+  private static void fsync(Path file) throws IOException {
     try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
       open.getFD().sync();
     }
@@ -137,9 +137,9 @@ final class TaskFileFolder implements TaskFiles {
       ByteBuffer table = read(open, firstPart * TABLE_ROW_BYTES, parts * TABLE_ROW_BYTES);
       List<ByteBuffer> found = new ArrayList<>();
       while (table.hasRemaining()) {
-        int at = table.getInt();
-        ByteBuffer part = read(open, at, table.getInt());
-        if (table.getInt() != checksum(at, part)) {
+        int offset = table.getInt();
+        ByteBuffer part = read(open, offset, table.getInt());
+        if (table.getInt() != checksum(offset, part)) {
           throw new IOException("the file is damaged or from another version");
         }
         found.add(part);
@@ -151,12 +151,15 @@ final class TaskFileFolder implements TaskFiles {
     }
   }
 
-  private static ByteBuffer read(RandomAccessFile file, int at, int bytes) throws IOException {
-    if (at < 0 || bytes < 0 || bytes > READ_BYTES_MAX || (long) at + bytes > file.length()) {
+  private static ByteBuffer read(RandomAccessFile file, int offset, int bytes) throws IOException {
+    if (offset < 0
+        || bytes < 0
+        || bytes > READ_BYTES_MAX
+        || (long) offset + bytes > file.length()) {
       throw new IOException("the file is damaged or from another version");
     }
     byte[] content = new byte[bytes];
-    file.seek(at);
+    file.seek(offset);
     file.readFully(content);
     return ByteBuffer.wrap(content);
   }
@@ -165,9 +168,9 @@ final class TaskFileFolder implements TaskFiles {
    * Computes the CRC-32 of a part and its offset. The offset keeps a zero-filled table from looking
    * like a valid table of empty parts.
    */
-  private static int checksum(int at, ByteBuffer part) {
+  private static int checksum(int offset, ByteBuffer part) {
     CRC32 checksum = new CRC32();
-    checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(at).array());
+    checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(offset).array());
     checksum.update(part.duplicate());
     return (int) checksum.getValue();
   }

@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class TaskIndexFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TaskIndexFile.class);
-  private static final long LOOK_SECONDS = 10;
+  private static final long CHECK_INTERVAL_SECONDS = 10;
 
   /** Timeout for a query on the driver thread. */
-  private static final long ASK_SECONDS_MAX = 5;
+  private static final long QUERY_TIMEOUT_SECONDS = 5;
 
   /**
    * Minimum ledger size for which the file is written. Fewer entries take only 0.1 s to compute.
@@ -39,34 +39,34 @@ public final class TaskIndexFile implements AutoCloseable {
    * While the node runs, the file is rewritten once 1/N of the ledger is new, because it is several
    * megabytes large.
    */
-  private static final long PART_MIN = 20;
+  private static final long REWRITE_DIVISOR = 20;
 
   /**
    * Number of new entries that always triggers a rewrite, because a start after a crash must
    * compute their tasks first.
    */
-  private static final long ENTRIES_MAX = 4_000;
+  private static final long UNSAVED_ENTRIES_MAX = 4_000;
 
   // Set at construction.
   private final NodeDriver driver;
   private final TaskFileFolder files;
-  private final ScheduledExecutorService thread = Daemons.timer("folded-tasks");
+  private final ScheduledExecutorService scheduler = Daemons.timer("folded-tasks");
 
-  private volatile Saved saved = new Saved(0, 0, 0, List.of(), false);
+  private volatile SavedState savedState = new SavedState(0, 0, 0, List.of(), false);
 
   /**
    * The ledger state that the saved file reflects.
    *
-   * @param removed the number of entries that retention floors have removed in this process
-   * @param standing a fingerprint of the roster and verifiable signatures; the next process rejects
-   *     the file if it differs
+   * @param removedEntries the number of entries that retention floors have removed in this process
+   * @param trustFingerprint a fingerprint of the roster and verifiable signatures; the next process
+   *     rejects the file if it differs
    * @param files the task files that the saved file refers to
    * @param hashed whether all task hashes were computed
    */
-  private record Saved(
-      long arrivals, long removed, long standing, List<Long> files, boolean hashed) {
-    static Saved of(Ledger ledger, long arrivals) {
-      return new Saved(
+  private record SavedState(
+      long arrivals, long removedEntries, long trustFingerprint, List<Long> files, boolean hashed) {
+    static SavedState of(Ledger ledger, long arrivals) {
+      return new SavedState(
           arrivals,
           ledger.removedEntries(),
           ledger.standing(),
@@ -75,21 +75,21 @@ public final class TaskIndexFile implements AutoCloseable {
     }
   }
 
-  private record Folded(Saved saved, ByteBuffer memory) {
-    static Folded of(SwarmNode node) {
+  private record Snapshot(SavedState savedState, ByteBuffer memory) {
+    static Snapshot of(SwarmNode node) {
       Ledger ledger = node.ledger();
-      return new Folded(Saved.of(ledger, ledger.arrivals()), ledger.memory().remember());
+      return new Snapshot(SavedState.of(ledger, ledger.arrivals()), ledger.memory().remember());
     }
   }
 
   /** Creates the cache without accessing the file. */
   public TaskIndexFile(NodeDriver driver, Path file) {
     this.driver = driver;
-    this.files = new TaskFileFolder(file, folderBeside(file));
+    this.files = new TaskFileFolder(file, taskFolderOf(file));
   }
 
   /** Returns the folder with the finished tasks that an index file refers to. */
-  public static Path folderBeside(Path file) {
+  public static Path taskFolderOf(Path file) {
     return file.resolveSibling(file.getFileName() + ".d");
   }
 
@@ -97,27 +97,27 @@ public final class TaskIndexFile implements AutoCloseable {
    * Loads the saved task states. Call before the node starts, so that this is the first thing that
    * it does.
    */
-  public void recall() {
-    Future<Long> unused = driver.query(this::recall);
+  public void load() {
+    Future<Long> unused = driver.query(this::load);
   }
 
-  private long recall(SwarmNode node) {
-    saved = Saved.of(node.ledger(), node.ledger().memory().use(files));
-    LOG.debug("folded-tasks=recalled arrivals={}", saved.arrivals());
-    return saved.arrivals();
+  private long load(SwarmNode node) {
+    savedState = SavedState.of(node.ledger(), node.ledger().memory().use(files));
+    LOG.debug("folded-tasks=recalled arrivals={}", savedState.arrivals());
+    return savedState.arrivals();
   }
 
   /** Starts updating the file periodically. */
   public void start() {
     Future<?> unused =
-        thread.scheduleWithFixedDelay(
-            () -> save(false), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        scheduler.scheduleWithFixedDelay(
+            () -> save(false), CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Writes the file a last time before the node stops, if it is out of date. */
   @Override
   public void close() {
-    thread.shutdownNow();
+    scheduler.shutdownNow();
     save(true);
   }
 
@@ -125,14 +125,14 @@ public final class TaskIndexFile implements AutoCloseable {
    * Writes the file if it is out of date. Synchronised: {@link #close} does not wait for the
    * thread.
    */
-  private synchronized void save(boolean last) {
+  private synchronized void save(boolean closing) {
     try {
-      if (ask(node -> isOld(node.ledger(), last))) {
+      if (query(node -> isOutdated(node.ledger(), closing))) {
         // List the files before querying the node, which may add more at any time.
         List<Path> obsolete = new ArrayList<>(files.list());
-        Folded folded = ask(Folded::of);
-        folded.saved().files().forEach(file -> obsolete.remove(files.path(file)));
-        write(folded, obsolete);
+        Snapshot snapshot = query(Snapshot::of);
+        snapshot.savedState().files().forEach(file -> obsolete.remove(files.path(file)));
+        write(snapshot, obsolete);
       }
     } catch (IOException | ExecutionException | TimeoutException e) {
       LOG.debug("folded-tasks=not-kept reason=\"{}\"", e.toString());
@@ -145,12 +145,12 @@ public final class TaskIndexFile implements AutoCloseable {
    * Writes the file and deletes obsolete task files. Deletes them even if the write fails, because
    * they may be filling the disk.
    */
-  private void write(Folded folded, List<Path> obsolete) throws IOException {
-    List<Long> added = new ArrayList<>(folded.saved().files());
-    added.removeAll(saved.files());
+  private void write(Snapshot snapshot, List<Path> obsolete) throws IOException {
+    List<Long> added = new ArrayList<>(snapshot.savedState().files());
+    added.removeAll(savedState.files());
     try {
-      files.save(folded.memory(), added);
-      saved = folded.saved();
+      files.save(snapshot.memory(), added);
+      savedState = snapshot.savedState();
     } finally {
       for (Path file : obsolete) {
         Files.deleteIfExists(file);
@@ -158,22 +158,23 @@ public final class TaskIndexFile implements AutoCloseable {
     }
   }
 
-  private <T> T ask(Function<SwarmNode, T> question)
+  private <T> T query(Function<SwarmNode, T> function)
       throws ExecutionException, TimeoutException, InterruptedException {
-    return driver.query(question).get(ASK_SECONDS_MAX, TimeUnit.SECONDS);
+    return driver.query(function).get(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
-  private boolean isOld(Ledger ledger, boolean last) {
+  private boolean isOutdated(Ledger ledger, boolean closing) {
     if (ledger.arrivals() < ENTRIES_MIN) {
       return false;
     }
-    Saved now = Saved.of(ledger, ledger.arrivals());
-    long fresh = Math.abs(now.arrivals() - saved.arrivals());
-    long enough = Math.max(ENTRIES_MIN, Math.min(now.arrivals() / PART_MIN, ENTRIES_MAX));
-    return fresh >= (last ? 1 : enough)
-        || now.removed() != saved.removed()
-        || now.standing() != saved.standing()
-        || !now.files().equals(saved.files())
-        || (now.hashed() && !saved.hashed());
+    SavedState now = SavedState.of(ledger, ledger.arrivals());
+    long newEntries = Math.abs(now.arrivals() - savedState.arrivals());
+    long threshold =
+        Math.max(ENTRIES_MIN, Math.min(now.arrivals() / REWRITE_DIVISOR, UNSAVED_ENTRIES_MAX));
+    return newEntries >= (closing ? 1 : threshold)
+        || now.removedEntries() != savedState.removedEntries()
+        || now.trustFingerprint() != savedState.trustFingerprint()
+        || !now.files().equals(savedState.files())
+        || (now.hashed() && !savedState.hashed());
   }
 }

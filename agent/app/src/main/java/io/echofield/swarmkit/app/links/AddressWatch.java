@@ -21,21 +21,21 @@ import java.util.regex.Pattern;
  * holds the time of the change and the lost address.
  */
 public final class AddressWatch implements Feature {
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
 
   /**
    * How long an address change is reported. A machine that is still unreachable after this time has
    * some other problem.
    */
-  private static final long SHOWN_MILLIS = Duration.ofDays(7).toMillis();
+  private static final long REPORT_MILLIS = Duration.ofDays(7).toMillis();
 
-  private static final Pattern CHANGE = Pattern.compile("([0-9]{1,15}) (\\S+)");
+  private static final Pattern CHANGE_LINE = Pattern.compile("([0-9]{1,15}) (\\S+)");
 
   private final FeatureContext node;
   private final Supplier<List<String>> addresses;
   private final Path file;
 
-  private record Change(long wallMillis, String lost) {}
+  private record Change(long wallMillis, String lostAddress) {}
 
   /**
    * Creates the feature. {@code addresses} supplies the machine's current addresses, the preferred
@@ -52,56 +52,57 @@ public final class AddressWatch implements Feature {
     node.every(
         "addresses",
         Duration.ZERO,
-        PAUSE,
-        () -> look(file, addresses.get(), System.currentTimeMillis()));
+        CHECK_INTERVAL,
+        () -> detectChange(file, addresses.get(), System.currentTimeMillis()));
   }
 
   /**
    * Records the current addresses and returns the recently lost address, if any. An address that
    * disappears without a replacement is treated as an outage, not as a change.
    */
-  static synchronized Optional<String> look(Path file, List<String> now, long wallMillis)
-      throws IOException {
+  static synchronized Optional<String> detectChange(
+      Path file, List<String> current, long wallMillis) throws IOException {
     List<String> lines = KernelFiles.whole(file).lines().toList();
     List<String> known = lines.isEmpty() ? List.of() : List.of(lines.get(0).split(" ", -1));
     Optional<Change> earlier =
         lines.stream()
             .skip(1)
-            .map(CHANGE::matcher)
+            .map(CHANGE_LINE::matcher)
             .filter(Matcher::matches)
             .map(line -> new Change(Long.parseLong(line.group(1)), line.group(2)))
-            .filter(last -> wallMillis - last.wallMillis() < SHOWN_MILLIS)
+            .filter(last -> wallMillis - last.wallMillis() < REPORT_MILLIS)
             .findFirst();
-    if (known.containsAll(now)) {
-      return earlier.map(Change::lost);
+    if (known.containsAll(current)) {
+      return earlier.map(Change::lostAddress);
     }
     Optional<Change> change =
-        earlier.filter(last -> now.contains(last.lost())).isPresent()
+        earlier.filter(last -> current.contains(last.lostAddress())).isPresent()
             ? Optional.empty()
             : known.stream()
-                .filter(one -> !now.contains(one))
+                .filter(one -> !current.contains(one))
                 .findFirst()
                 .map(one -> new Change(wallMillis, one))
                 .or(() -> earlier);
     String text =
-        String.join(" ", now)
+        String.join(" ", current)
             + "\n"
-            + change.map(last -> last.wallMillis() + " " + last.lost() + "\n").orElse("");
+            + change.map(last -> last.wallMillis() + " " + last.lostAddress() + "\n").orElse("");
     AtomicFile.write(
         file.resolveSibling("addresses.new"), file, text.getBytes(StandardCharsets.UTF_8));
-    return change.map(Change::lost);
+    return change.map(Change::lostAddress);
   }
 
   @Override
   public Optional<Record> addition(Record answer) {
-    List<String> now = answer instanceof LinkList ? addresses.get() : List.of();
+    List<String> current = answer instanceof LinkList ? addresses.get() : List.of();
     try {
-      return now.isEmpty()
+      return current.isEmpty()
           ? Optional.empty()
-          : look(file, now, System.currentTimeMillis())
+          : detectChange(file, current, System.currentTimeMillis())
               .map(
-                  lost ->
-                      new AddressFields(Optional.of(new AddressFields.Change(lost, now.get(0)))));
+                  lostAddress ->
+                      new AddressFields(
+                          Optional.of(new AddressFields.Change(lostAddress, current.get(0)))));
     } catch (IOException e) {
       return Optional.empty(); // The periodic check reports the error.
     }

@@ -15,19 +15,19 @@ final class BaseKey {
   /**
    * Returns the pin of the base's key, if this node knows it. Must be called on the driver thread.
    *
-   * @param own the pin of this node's own server for the address's transport
+   * @param ownPin the pin of this node's own server for the address's transport
    * @param links this node's links that use the address's transport
    */
   static Optional<String> find(
-      SwarmNode node, Optional<String> own, List<LinkSetting> links, KnownAddresses known) {
+      SwarmNode node, Optional<String> ownPin, List<LinkSetting> links, KnownAddresses known) {
     Optional<Member> base = node.roster().base();
-    if (own.isPresent() && base.map(Member::author).equals(Optional.of(node.self()))) {
-      return own;
+    if (ownPin.isPresent() && base.map(Member::author).equals(Optional.of(node.self()))) {
+      return ownPin;
     }
     // A join names its link after the inviting machine.
     Predicate<LinkSetting> joined =
         link -> base.filter(one -> one.name().text().equals(link.name().text())).isPresent();
-    List<String> ofStandbys =
+    List<String> standbyPins =
         node.roster().members().stream()
             .filter(member -> !member.hasAuthority())
             .flatMap(member -> known.pinsOf(member.author()).stream())
@@ -35,16 +35,18 @@ final class BaseKey {
     boolean wasBase = node.roster().member(node.self()).filter(Member::hasAuthority).isPresent();
     return pins(links.stream().filter(joined))
         .findFirst()
-        .or(() -> wasBase ? own : Optional.empty())
+        .or(() -> wasBase ? ownPin : Optional.empty())
         .or(() -> base.flatMap(one -> known.pinsOf(one.author()).stream().findFirst()))
-        .or(() -> only(pins(links.stream()).filter(pin -> !ofStandbys.contains(pin))));
+        .or(
+            () ->
+                singleDistinctPin(pins(links.stream()).filter(pin -> !standbyPins.contains(pin))));
   }
 
   private static Stream<String> pins(Stream<LinkSetting> links) {
     return links.flatMap(link -> SpareLinks.pinOf(link).stream());
   }
 
-  private static Optional<String> only(Stream<String> pins) {
+  private static Optional<String> singleDistinctPin(Stream<String> pins) {
     List<String> all = pins.distinct().toList();
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
   }

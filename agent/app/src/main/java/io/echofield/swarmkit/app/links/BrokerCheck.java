@@ -31,21 +31,21 @@ import java.util.regex.Pattern;
 public final class BrokerCheck {
   private static final LinkName LINK = new LinkName("test");
 
-  private static final Pattern WITH_SCHEME = Pattern.compile("[a-z]+:/");
+  private static final Pattern SCHEME_PREFIX = Pattern.compile("[a-z]+:/");
 
   private BrokerCheck() {}
 
   /**
    * Tests a broker, which takes seconds.
    *
-   * @param typed the name of a configured link, {@code HOST[:PORT]}, or an address as given to
+   * @param input the name of a configured link, {@code HOST[:PORT]}, or an address as given to
    *     {@code --link}
-   * @return the answer of {@code broker.test}; see {@link #judged}
+   * @return the answer of {@code broker.test}; see {@link #withExitCode}
    * @throws AgentException if this is not the address of a broker
    */
-  public static Map<String, Object> run(String typed, Settings settings)
+  public static Map<String, Object> run(String input, Settings settings)
       throws AgentException, InterruptedException {
-    MqttLinkSetting setting = setting(typed, settings);
+    MqttLinkSetting setting = setting(input, settings);
     if (setting.swarm()) {
       throw new AgentException(
           Exit.USAGE,
@@ -53,7 +53,8 @@ public final class BrokerCheck {
           "echofield link show reports this node's connection to it");
     }
     NodeId guest = new NodeId("test-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()));
-    List<Finding> findings = BrokerProbe.run(LinkModule.external(setting, settings), guest);
+    List<Finding> findings =
+        BrokerProbe.run(LinkModule.externalClientSettings(setting, settings), guest);
 
     boolean usable = findings.stream().noneMatch(finding -> finding.verdict() == Verdict.BAD);
 
@@ -68,7 +69,7 @@ public final class BrokerCheck {
     }
     return Documents.of("broker.test")
         .with("broker", setting.address())
-        .with("link", settings.links().contains(setting) ? "" : address(typed))
+        .with("link", settings.links().contains(setting) ? "" : address(input))
         .with("usable", usable)
         .with("findings", rows);
   }
@@ -77,21 +78,21 @@ public final class BrokerCheck {
    * Returns the same answer with exit code 0 if nodes can use the broker, 69 if nothing answered or
    * the login failed, otherwise 1.
    */
-  public static ApiAnswer judged(ApiAnswer answer) {
+  public static ApiAnswer withExitCode(ApiAnswer answer) {
     if (answer.isError()) {
       return answer;
     }
     boolean usable = Boolean.TRUE.equals(answer.document().get("usable"));
-    boolean inside = answer.rows("findings").size() > 1;
+    boolean loggedIn = answer.rows("findings").size() > 1;
     if (usable) {
       return new ApiAnswer(Exit.OK, answer.document());
     }
-    return new ApiAnswer(inside ? Exit.FAILED : Exit.UNAVAILABLE, answer.document());
+    return new ApiAnswer(loggedIn ? Exit.FAILED : Exit.UNAVAILABLE, answer.document());
   }
 
   /** Returns the address as a URL that {@code --link} accepts. */
-  private static String address(String typed) {
-    return WITH_SCHEME.matcher(typed).lookingAt() ? typed : "mqtt://" + typed;
+  private static String address(String input) {
+    return SCHEME_PREFIX.matcher(input).lookingAt() ? input : "mqtt://" + input;
   }
 
   private static LinkDraft draft(String address) throws AgentException {
@@ -103,11 +104,11 @@ public final class BrokerCheck {
                 Exit.USAGE, why.startsWith("must ") ? "the broker " + why : why, ""));
   }
 
-  private static MqttLinkSetting setting(String typed, Settings settings) throws AgentException {
+  private static MqttLinkSetting setting(String input, Settings settings) throws AgentException {
     Optional<LinkSetting> configured =
-        settings.links().stream().filter(link -> link.name().text().equals(typed)).findFirst();
+        settings.links().stream().filter(link -> link.name().text().equals(input)).findFirst();
     LinkSetting link =
-        configured.isPresent() ? configured.get() : draft(address(typed)).make().apply(LINK);
+        configured.isPresent() ? configured.get() : draft(address(input)).factory().apply(LINK);
     if (link instanceof MqttLinkSetting mqtt) {
       return mqtt;
     }

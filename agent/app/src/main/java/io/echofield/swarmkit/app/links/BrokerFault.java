@@ -10,7 +10,7 @@ final class BrokerFault {
   private BrokerFault() {}
 
   /** Returns the problem while another program listens on the broker's port. */
-  static Reason taken(int port, PortUser user) {
+  static Reason portInUse(int port, PortUser user) {
     if (user.pid() == 0) {
       return ProblemCode.BROKER_PORT_HIDDEN.reason().with("port", port);
     }

@@ -55,8 +55,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerHost implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BrokerHost.class);
-  private static final long LOOK_SECONDS = 1;
-  private static final int LOOKS_AN_ADDRESS = 60;
+  private static final long POLL_SECONDS = 1;
+  private static final int POLLS_PER_ADDRESS_CHECK = 60;
 
   // Set at construction.
   private final BrokerRunner runner;
@@ -64,15 +64,15 @@ public final class BrokerHost implements AutoCloseable {
   private final Supplier<Bytes> accountKey;
   private final Invitations invitations;
   private final ToolAccounts tools;
-  private final List<ToolAccount> ownTools;
+  private final List<ToolAccount> localClientAccounts;
   private final Optional<BrokerCertificate> certificate;
-  private final Optional<Integer> network;
+  private final Optional<Integer> tlsPort;
   private final List<Integer> ports;
   private final TakeoverWindow takeover;
-  private final ScheduledExecutorService watch;
+  private final ScheduledExecutorService watcher;
 
   // Confined to the watcher thread.
-  private int looks;
+  private int pollCount;
 
   private BrokerHost(
       Settings settings,
@@ -88,14 +88,14 @@ public final class BrokerHost implements AutoCloseable {
     this.driver = driver;
     this.accountKey = accountKey;
     this.invitations = admissions.invitations();
-    this.tools = admissions.tools();
-    this.ownTools = clients.stream().map(LocalClient::account).toList();
+    this.tools = admissions.toolAccounts();
+    this.localClientAccounts = clients.stream().map(LocalClient::account).toList();
     this.certificate =
         wanted.tls().isPresent() ? Optional.of(certificate(folders)) : Optional.empty();
     this.takeover = TakeoverWindow.read(folders.keys());
-    this.network = wanted.tls().map(HostPort::port);
+    this.tlsPort = wanted.tls().map(HostPort::port);
     this.ports =
-        Stream.concat(network.stream(), Stream.of(wanted.plain().port()))
+        Stream.concat(tlsPort.stream(), Stream.of(wanted.plain().port()))
             .filter(port -> port > 0)
             .toList();
     this.runner =
@@ -116,7 +116,7 @@ public final class BrokerHost implements AutoCloseable {
                 wanted.insecure(),
                 access()),
             factory);
-    this.watch = Daemons.timer("broker-watch");
+    this.watcher = Daemons.timer("broker-watch");
   }
 
   /**
@@ -142,19 +142,24 @@ public final class BrokerHost implements AutoCloseable {
     BrokerHost host =
         new BrokerHost(settings, driver, accountKey, admissions, brokers.get(), slot, clients);
     CompletableFuture<Void> unusedLink =
-        host.runner.listening().thenAccept(at -> host.connect(at, links, clients));
+        host.runner.listening().thenAccept(endpoints -> host.connect(endpoints, links, clients));
     ScheduledFuture<?> unused =
-        host.watch.scheduleWithFixedDelay(host::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        host.watcher.scheduleWithFixedDelay(
+            host::poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     return host;
   }
 
-  private void connect(BrokerEndpoints at, LinkModule links, List<LocalClient> clients) {
-    if (watch.isShutdown()) {
+  private void connect(BrokerEndpoints endpoints, LinkModule links, List<LocalClient> clients) {
+    if (watcher.isShutdown()) {
       return; // The node was restarted while the broker was starting.
     }
     try {
-      driver.addLink(links.local(at.host(), at.port()));
-      clients.forEach(client -> client.connect().accept(LinkModule.near(at.host()), at.port()));
+      driver.addLink(links.localLink(endpoints.host(), endpoints.port()));
+      clients.forEach(
+          client ->
+              client
+                  .connect()
+                  .accept(LinkModule.connectableHost(endpoints.host()), endpoints.port()));
     } catch (RuntimeException e) {
       LOG.error("broker link=broken reason=\"{}\"", e.toString(), e);
     }
@@ -164,17 +169,17 @@ public final class BrokerHost implements AutoCloseable {
   public static BrokerCertificate certificate(NodeFolders folders) throws AgentException {
     try {
       BrokerCertificate certificate = BrokerCertificate.loadOrCreate(folders.keys());
-      certificate.renew(names());
+      certificate.renew(certificateNames());
       return certificate;
     } catch (KeyException e) {
-      throw RefusalMapper.of(e);
+      throw RefusalMapper.toAgentException(e);
     }
   }
 
   /**
    * Returns the names and addresses by which other machines and containers may reach this machine.
    */
-  static SortedSet<String> names() {
+  static SortedSet<String> certificateNames() {
     SortedSet<String> names = new TreeSet<>(OwnAddresses.withBridges());
     String host = Surroundings.ofThisProcess().hostName();
     names.add(host);
@@ -193,7 +198,7 @@ public final class BrokerHost implements AutoCloseable {
    */
   public List<String> links() {
     return certificate
-        .map(key -> OwnAddresses.links("mqtts", network.orElseThrow(), key.pin()))
+        .map(key -> OwnAddresses.links("mqtts", tlsPort.orElseThrow(), key.pin()))
         .orElse(List.of());
   }
 
@@ -213,20 +218,20 @@ public final class BrokerHost implements AutoCloseable {
   }
 
   /** Returns whether other machines can log in now or soon. */
-  public boolean welcomesOthers() {
-    return network.isPresent() && !runner.failed();
+  public boolean acceptsRemoteClients() {
+    return tlsPort.isPresent() && !runner.hasFailed();
   }
 
   /**
    * Returns the port and pin that other machines use; empty until the broker listens for remote
    * connections.
    */
-  public Optional<NearbyBrokers.OwnBroker> reachable() {
+  public Optional<NearbyBrokers.OwnBroker> remoteEndpoint() {
     if (!runner.listening().isDone()) {
       return Optional.empty();
     }
     if (certificate.isPresent()) {
-      return network.map(port -> new NearbyBrokers.OwnBroker(port, certificate.get().pin()));
+      return tlsPort.map(port -> new NearbyBrokers.OwnBroker(port, certificate.get().pin()));
     }
     BrokerEndpoints plain = runner.listening().join();
     return HostPort.isLoopback(plain.host())
@@ -235,11 +240,11 @@ public final class BrokerHost implements AutoCloseable {
   }
 
   /** Returns a human-readable status of the broker. */
-  public String text() {
-    if (network.isPresent() && !runner.failed()) {
-      return "port " + network.get() + " for members, " + runner.text();
+  public String statusText() {
+    if (tlsPort.isPresent() && !runner.hasFailed()) {
+      return "port " + tlsPort.get() + " for members, " + runner.statusText();
     }
-    return runner.text();
+    return runner.statusText();
   }
 
   /**
@@ -254,7 +259,7 @@ public final class BrokerHost implements AutoCloseable {
     for (int port : ports) {
       Optional<PortUser> user = PortUser.of(port).filter(one -> !isStarting(one));
       if (user.isPresent()) {
-        return Optional.of(BrokerFault.taken(port, user.get()));
+        return Optional.of(BrokerFault.portInUse(port, user.get()));
       }
     }
     return failure.map(BrokerFault::of);
@@ -269,15 +274,15 @@ public final class BrokerHost implements AutoCloseable {
   }
 
   /** Applies any change of the broker's accounts immediately. */
-  public synchronized void accessMayHaveChanged() {
-    runner.admit(access());
+  public synchronized void refreshAccess() {
+    runner.updateAccess(access());
   }
 
-  private void look() {
+  private void poll() {
     try {
-      accessMayHaveChanged();
-      if (++looks % LOOKS_AN_ADDRESS == 0 && certificate.isPresent()) {
-        certificate.get().renew(names());
+      refreshAccess();
+      if (++pollCount % POLLS_PER_ADDRESS_CHECK == 0 && certificate.isPresent()) {
+        certificate.get().renew(certificateNames());
       }
     } catch (CompletionException e) {
       // The store is down or the node has stopped: no new client can log in until it is back.
@@ -289,21 +294,21 @@ public final class BrokerHost implements AutoCloseable {
   private BrokerAccess access() {
     long now = System.currentTimeMillis();
     List<BrokerAccess.Invited> invited = new ArrayList<>();
-    RosterNow roster = driver.query(RosterNow::of).join();
+    RosterSnapshot roster = driver.query(RosterSnapshot::of).join();
     // A node that was removed from the swarm can no longer admit invited machines.
-    String closed = roster.withoutSelf() ? Invitation.End.WITHDRAWN.text() : "";
-    for (Invitation each : invitations.atTheDoor(now)) {
+    String closed = roster.selfRemoved() ? Invitation.EndReason.WITHDRAWN.text() : "";
+    for (Invitation each : invitations.allowedToLogIn(now)) {
       invited.add(new BrokerAccess.Invited(Optional.empty(), each.accountKey(), closed));
     }
-    for (Invitation each : invitations.turnedAway(now)) {
-      String over = each.end(now).map(Invitation.End::text).orElse("");
+    for (Invitation each : invitations.refusedAtLogin(now)) {
+      String over = each.endReason(now).map(Invitation.EndReason::text).orElse("");
       invited.add(new BrokerAccess.Invited(Optional.empty(), each.accountKey(), over));
     }
     if (takeover.isOpen(driver, now)) {
       invited.add(new BrokerAccess.Invited(Optional.empty(), Bytes.EMPTY));
     }
     List<ToolAccount> accounts = new ArrayList<>(tools.all());
-    accounts.addAll(ownTools);
+    accounts.addAll(localClientAccounts);
     return new BrokerAccess(
         accountKey.get(), roster.members(), roster.open(), invited, accounts, roster.removed());
   }
@@ -311,14 +316,14 @@ public final class BrokerHost implements AutoCloseable {
   /**
    * A snapshot of the roster data that determines which nodes may log in to the broker.
    *
-   * @param withoutSelf whether this node was removed
+   * @param selfRemoved whether this node was removed
    */
-  private record RosterNow(
+  private record RosterSnapshot(
       SortedMap<NodeId, Bytes> members,
       boolean open,
       List<BrokerAccess.Removed> removed,
-      boolean withoutSelf) {
-    static RosterNow of(SwarmNode node) {
+      boolean selfRemoved) {
+    static RosterSnapshot of(SwarmNode node) {
       RosterState roster = node.roster();
       List<BrokerAccess.Removed> removed =
           roster.revoked().keySet().stream()
@@ -328,7 +333,7 @@ public final class BrokerHost implements AutoCloseable {
               .toList();
       SortedMap<NodeId, Bytes> members = new TreeMap<>();
       roster.members().forEach(member -> members.put(member.name(), member.publicKey()));
-      return new RosterNow(
+      return new RosterSnapshot(
           members, roster.open(), removed, roster.revoked().containsKey(node.self()));
     }
   }
@@ -336,6 +341,6 @@ public final class BrokerHost implements AutoCloseable {
   /** Stops watching. The broker runs until its {@link BrokerSlot} stops it. */
   @Override
   public void close() {
-    watch.shutdownNow();
+    watcher.shutdownNow();
   }
 }

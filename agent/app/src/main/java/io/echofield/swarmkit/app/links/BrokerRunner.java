@@ -27,10 +27,10 @@ final class BrokerRunner implements AutoCloseable {
 
   private final LocalBroker broker;
   private final CompletableFuture<BrokerEndpoints> listening = new CompletableFuture<>();
-  private final CompletableFuture<BrokerEndpoints> first = new CompletableFuture<>();
+  private final CompletableFuture<BrokerEndpoints> firstStart = new CompletableFuture<>();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread = Daemons.thread("broker", this::run);
-  private volatile String text = BrokerPhase.STARTING.word();
+  private volatile String statusText = BrokerPhase.STARTING.word();
 
   /** Why the broker does not run; empty while it starts or runs. */
   private volatile Optional<Exception> failure = Optional.empty();
@@ -56,12 +56,12 @@ final class BrokerRunner implements AutoCloseable {
    * Applies the accounts of the given settings to the running broker. Returns false if a new broker
    * is needed.
    */
-  synchronized boolean continueWith(BrokerSettings wanted) {
+  synchronized boolean tryReuse(BrokerSettings wanted) {
     if (failure.isPresent() || restarting || !settingsWith(wanted.access()).equals(wanted)) {
       return false;
     }
     try {
-      admit(wanted.access());
+      updateAccess(wanted.access());
       return true;
     } catch (UnsupportedOperationException e) {
       return false; // This kind of broker reads its accounts only at startup.
@@ -69,7 +69,7 @@ final class BrokerRunner implements AutoCloseable {
   }
 
   /** Replaces the accounts, if they differ. */
-  synchronized void admit(BrokerAccess access) {
+  synchronized void updateAccess(BrokerAccess access) {
     if (!access.equals(settings.access())) {
       broker.admit(access);
       settings = settingsWith(access);
@@ -95,12 +95,12 @@ final class BrokerRunner implements AutoCloseable {
 
   /** Returns the endpoints, or a {@link BrokerException} if the first attempt failed. */
   CompletableFuture<BrokerEndpoints> firstStart() {
-    return first;
+    return firstStart;
   }
 
   /** Returns whether the first start failed and the broker has not listened since. */
-  boolean failed() {
-    return address.isEmpty() && first.isCompletedExceptionally();
+  boolean hasFailed() {
+    return address.isEmpty() && firstStart.isCompletedExceptionally();
   }
 
   /** Returns why the last start failed; empty while the broker starts or runs. */
@@ -114,15 +114,15 @@ final class BrokerRunner implements AutoCloseable {
   }
 
   /** Returns a human-readable status, such as {@code 127.0.0.1:1883 running}. */
-  String text() {
-    return text;
+  String statusText() {
+    return statusText;
   }
 
   @Override
   public void close() {
     closing.countDown();
     broker.stop();
-    text = BrokerPhase.STOPPED.word();
+    statusText = BrokerPhase.STOPPED.word();
     failure = Optional.empty();
   }
 
@@ -131,28 +131,28 @@ final class BrokerRunner implements AutoCloseable {
     long retrySeconds = 1;
     while (!up && closing.getCount() > 0) {
       try {
-        BrokerEndpoints endpoints = broker.start(state -> changed(state));
+        BrokerEndpoints endpoints = broker.start(state -> onStateChanged(state));
         address = endpoints.host() + ":" + endpoints.port();
-        text = BrokerPhase.RUNNING.at(address);
+        statusText = BrokerPhase.RUNNING.at(address);
         failure = Optional.empty();
         LOG.info("broker={} state=running pid={}", address, endpoints.pid());
         listening.complete(endpoints);
-        first.complete(endpoints);
+        firstStart.complete(endpoints);
         up = true;
       } catch (RuntimeException e) {
         LOG.error("broker state=broken reason=\"{}\"", e.toString(), e);
-        text = BrokerPhase.BROKEN.because(e.getMessage());
+        statusText = BrokerPhase.BROKEN.because(e.getMessage());
         failure = Optional.of(e);
-        first.completeExceptionally(e);
+        firstStart.completeExceptionally(e);
         Daemons.await(closing, TimeUnit.SECONDS.toMillis(RETRY_SECONDS_MAX));
       } catch (BrokerException e) {
-        boolean toBeTold = first.isDone() || e.reason() == BrokerException.Reason.FAILED;
-        if (toBeTold && closing.getCount() > 0) {
+        boolean shouldLog = firstStart.isDone() || e.reason() == BrokerException.Reason.FAILED;
+        if (shouldLog && closing.getCount() > 0) {
           LOG.warn("broker state=failed reason=\"{}\" retry_s={}", e.getMessage(), retrySeconds);
         }
-        text = BrokerPhase.FAILED.because(e.getMessage());
+        statusText = BrokerPhase.FAILED.because(e.getMessage());
         failure = Optional.of(e);
-        first.completeExceptionally(e);
+        firstStart.completeExceptionally(e);
         if (e.reason() == BrokerException.Reason.NOT_INSTALLED) {
           return;
         }
@@ -163,14 +163,14 @@ final class BrokerRunner implements AutoCloseable {
   }
 
   /** Records a state change. Also called when a broker exits after being stopped during startup. */
-  private void changed(BrokerState state) {
+  private void onStateChanged(BrokerState state) {
     BrokerPhase phase =
         switch (state) {
           case RUNNING -> BrokerPhase.RUNNING;
           case RESTARTING -> BrokerPhase.RESTARTING;
           case STOPPED -> BrokerPhase.STOPPED;
         };
-    text = phase.at(address);
+    statusText = phase.at(address);
     restarting = state == BrokerState.RESTARTING;
     LOG.info("broker={} state={}", address, phase.word());
   }

@@ -17,25 +17,26 @@ final class ConfiguredLinks {
   /** Downtime of a link after which its broker may have moved to another address. */
   static final long DOWN_MILLIS_MAX = 10_000;
 
-  private record Place(LinkName name, HostPort address, Optional<Bytes> pin) {}
+  private record Endpoint(LinkName name, HostPort address, Optional<Bytes> pin) {}
 
-  private final List<Place> places;
+  private final List<Endpoint> endpoints;
 
   ConfiguredLinks(Collection<LinkSetting> links) {
-    this.places =
+    this.endpoints =
         links.stream()
-            .flatMap(link -> link instanceof MqttLinkSetting mqtt ? places(mqtt) : Stream.empty())
+            .flatMap(
+                link -> link instanceof MqttLinkSetting mqtt ? endpointsOf(mqtt) : Stream.empty())
             .toList();
   }
 
-  private static Stream<Place> places(MqttLinkSetting mqtt) {
+  private static Stream<Endpoint> endpointsOf(MqttLinkSetting mqtt) {
     return mqtt.brokers().stream()
-        .map(address -> new Place(mqtt.name(), address, LinkModule.pin(mqtt.security())));
+        .map(address -> new Endpoint(mqtt.name(), address, LinkModule.pin(mqtt.security())));
   }
 
   /** Returns whether a configured link expects a broker with this key. */
-  boolean know(Bytes pin) {
-    return places.stream().anyMatch(place -> place.pin().equals(Optional.of(pin)));
+  boolean hasPin(Bytes pin) {
+    return endpoints.stream().anyMatch(endpoint -> endpoint.pin().equals(Optional.of(pin)));
   }
 
   /**
@@ -46,29 +47,29 @@ final class ConfiguredLinks {
    * @param pin empty if the broker has no key
    * @param states the status of every link
    */
-  boolean leadTo(
+  boolean connectsTo(
       List<HostPort> addresses,
       String host,
       Bytes pin,
       Map<LinkName, LinkStatus> states,
       long now) {
-    return places.stream()
+    return endpoints.stream()
         .anyMatch(
-            place ->
-                addresses.contains(place.address())
-                    || isNamed(place.address(), host, addresses)
+            endpoint ->
+                addresses.contains(endpoint.address())
+                    || matchesHostName(endpoint.address(), host, addresses)
                     || (!pin.isEmpty()
-                        && place.pin().equals(Optional.of(pin))
-                        && serves(states.get(place.name()), now)));
+                        && endpoint.pin().equals(Optional.of(pin))
+                        && wasRecentlyUp(states.get(endpoint.name()), now)));
   }
 
   /** Compares names such as {@code mast-1.local} or {@code mast-1} without asking a name server. */
-  private static boolean isNamed(HostPort place, String host, List<HostPort> addresses) {
-    boolean same = place.host().equals(host) || place.host().equals(host + ".local");
-    return same && addresses.stream().anyMatch(address -> address.port() == place.port());
+  private static boolean matchesHostName(HostPort endpoint, String host, List<HostPort> addresses) {
+    boolean same = endpoint.host().equals(host) || endpoint.host().equals(host + ".local");
+    return same && addresses.stream().anyMatch(address -> address.port() == endpoint.port());
   }
 
-  private static boolean serves(LinkStatus status, long now) {
+  private static boolean wasRecentlyUp(LinkStatus status, long now) {
     return status != null
         && (status.state() == LinkStatus.State.UP
             || now - status.sinceWallMillis() < DOWN_MILLIS_MAX);

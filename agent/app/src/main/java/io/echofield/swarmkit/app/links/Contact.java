@@ -28,30 +28,31 @@ public final class Contact {
   /**
    * Time without contact after which a node is cut off. Longer than a restart of the base takes.
    */
-  public static final long LOST_MILLIS = 20_000;
+  public static final long CUT_OFF_AFTER_MILLIS = 20_000;
 
   /**
    * Time with contact after which a node is no longer cut off. Keeps a flapping base from making
    * all nodes open and close links each time.
    */
-  public static final long REGAINED_MILLIS = 120_000;
+  public static final long RECOVERED_AFTER_MILLIS = 120_000;
 
-  private final Predicate<LinkName> own;
+  private final Predicate<LinkName> isRegularLink;
 
-  private boolean begun;
-  private boolean present;
+  private boolean initialised;
+  private boolean hasContact;
   private long sinceMillis;
   private boolean cutOff;
 
   /**
-   * Creates a tracker. {@code own} selects the regular links; radio links never provide contact.
+   * Creates a tracker. {@code isRegularLink} selects the regular links; radio links never provide
+   * contact.
    */
-  public Contact(Predicate<LinkName> own) {
-    this.own = own;
+  public Contact(Predicate<LinkName> isRegularLink) {
+    this.isRegularLink = isRegularLink;
   }
 
   /** Returns a predicate for the permanent MQTT and HTTP links of a node with these settings. */
-  public static Predicate<LinkName> configured(Settings settings) {
+  public static Predicate<LinkName> regularLinks(Settings settings) {
     List<LinkName> names =
         settings.links().stream()
             .filter(link -> link instanceof MqttLinkSetting || link instanceof HttpLinkSetting)
@@ -66,22 +67,25 @@ public final class Contact {
   /** Updates the contact state from the node. Call this every few seconds. */
   public void update(SwarmNode node, long nowMillis) {
     boolean member = node.roster().member(node.self()).isPresent();
-    boolean now =
+    boolean inContact =
         !member
             || node.roster().members().size() < 2
-            || wanted(node).anyMatch(one -> reaches(node, one));
-    if (!begun || now != present) {
-      begun = true;
-      present = now;
+            || contactTargets(node).anyMatch(one -> reaches(node, one));
+    if (!initialised || inContact != hasContact) {
+      initialised = true;
+      hasContact = inContact;
       sinceMillis = nowMillis;
     }
     long lasted = nowMillis - sinceMillis;
     cutOff =
-        member && (present ? cutOff && lasted < REGAINED_MILLIS : cutOff || lasted >= LOST_MILLIS);
+        member
+            && (hasContact
+                ? cutOff && lasted < RECOVERED_AFTER_MILLIS
+                : cutOff || lasted >= CUT_OFF_AFTER_MILLIS);
   }
 
   /** Returns the members of which this node must reach at least one to have contact. */
-  public static Stream<Author> wanted(SwarmNode node) {
+  public static Stream<Author> contactTargets(SwarmNode node) {
     boolean operates = node.ledger().operator(node.self());
     return node.roster().members().stream()
         .filter(member -> operates || member.may(Capability.OPERATOR))
@@ -90,8 +94,10 @@ public final class Contact {
   }
 
   /** Returns the number of links that are up, excluding the regular links. */
-  public long otherLinks(SwarmNode node) {
-    return node.links().stream().filter(link -> link.up() && !own.test(link.name())).count();
+  public long countFallbackLinks(SwarmNode node) {
+    return node.links().stream()
+        .filter(link -> link.up() && !isRegularLink.test(link.name()))
+        .count();
   }
 
   public boolean isCutOff() {
@@ -99,36 +105,40 @@ public final class Contact {
   }
 
   /**
-   * Returns whether the node has had uninterrupted contact for at least {@link #REGAINED_MILLIS}.
+   * Returns whether the node has had uninterrupted contact for at least {@link
+   * #RECOVERED_AFTER_MILLIS}.
    */
   public boolean isSteady(long nowMillis) {
-    return present && nowMillis - sinceMillis >= REGAINED_MILLIS;
+    return hasContact && nowMillis - sinceMillis >= RECOVERED_AFTER_MILLIS;
   }
 
   /** Whether the node's regular links reach any member. */
   public boolean isLinked(SwarmNode node) {
     return node.links().stream()
-        .filter(link -> link.up() && own.test(link.name()))
+        .filter(link -> link.up() && isRegularLink.test(link.name()))
         .flatMap(link -> link.peers().stream())
-        .anyMatch(peer -> hears(node, peer));
+        .anyMatch(peer -> reachesDirectly(node, peer));
   }
 
   /** Whether a member's messages arrive on one of the node's regular links. */
-  public boolean hears(SwarmNode node, Author member) {
-    return node.hopTo(member, link -> own.test(link) && !node.isRadio(link)).isPresent()
-        && present(node, member).isPresent();
+  public boolean reachesDirectly(SwarmNode node, Author member) {
+    return node.hopTo(member, link -> isRegularLink.test(link) && !node.isRadio(link)).isPresent()
+        && viewIfReachable(node, member).isPresent();
   }
 
   /**
    * Returns whether a member is reachable over a regular link, directly or through another member.
    */
   public boolean reaches(SwarmNode node, Author member) {
-    return hears(node, member)
-        || present(node, member).flatMap(PeerView::via).filter(via -> hears(node, via)).isPresent();
+    return reachesDirectly(node, member)
+        || viewIfReachable(node, member)
+            .flatMap(PeerView::via)
+            .filter(via -> reachesDirectly(node, via))
+            .isPresent();
   }
 
   /** Returns the view of a member that is reachable in any way. */
-  public static Optional<PeerView> present(SwarmNode node, Author member) {
+  public static Optional<PeerView> viewIfReachable(SwarmNode node, Author member) {
     return node.board()
         .view(member, node.now().wallMillis())
         .filter(view -> view.state().isThere());

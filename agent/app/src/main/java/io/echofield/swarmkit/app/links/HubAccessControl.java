@@ -26,25 +26,25 @@ import java.util.function.Supplier;
  */
 public final class HubAccessControl implements HubAuthenticator {
   /** Maximum number of unknown keys admitted during a takeover. Further ones are refused. */
-  private static final int UNPROVEN_MAX = 4_096;
+  private static final int UNVERIFIED_CLIENTS_MAX = 4_096;
 
   private final Verifier verifier = new Ed25519Verifier();
   private final Bytes swarmId;
   private final Supplier<Bytes> swarmKey;
   private final Supplier<List<Bytes>> guestKeys;
-  private final BiPredicate<Bytes, Bytes> enrols;
-  private volatile Fellows fellows;
+  private final BiPredicate<Bytes, Bytes> enrolmentCheck;
+  private volatile MemberSets memberSets;
   private volatile boolean takingOver;
 
   /** The clients that were admitted only because a takeover is in progress. */
-  private final Set<Author> unproven = ConcurrentHashMap.newKeySet();
+  private final Set<Author> unverifiedClients = ConcurrentHashMap.newKeySet();
 
   /** Members and former members of the swarm, from the roster. */
-  public record Fellows(Set<Author> members, Set<Author> removed) {
-    public static Fellows of(SwarmNode node) {
+  public record MemberSets(Set<Author> members, Set<Author> removed) {
+    public static MemberSets of(SwarmNode node) {
       Set<Author> members = new HashSet<>();
       node.roster().members().stream().map(Member::author).forEach(members::add);
-      return new Fellows(members, new HashSet<>(node.roster().revoked().keySet()));
+      return new MemberSets(members, new HashSet<>(node.roster().revoked().keySet()));
     }
   }
 
@@ -53,50 +53,50 @@ public final class HubAccessControl implements HubAuthenticator {
    *
    * @param swarmKey supplies the newest swarm key, or the account key in an open swarm
    * @param guestKeys the account keys of the open invitations
-   * @param enrols tests whether an entry is from the authority and enrols a public key; admits
-   *     members that the hub's roster does not list yet
+   * @param enrolmentCheck tests whether an entry is from the authority and enrols a public key;
+   *     admits members that the hub's roster does not list yet
    */
   public HubAccessControl(
       Bytes swarmId,
       Supplier<Bytes> swarmKey,
       Supplier<List<Bytes>> guestKeys,
-      Fellows fellows,
-      BiPredicate<Bytes, Bytes> enrols) {
-    this.enrols = enrols;
+      MemberSets memberSets,
+      BiPredicate<Bytes, Bytes> enrolmentCheck) {
+    this.enrolmentCheck = enrolmentCheck;
     this.swarmId = swarmId;
     this.swarmKey = swarmKey;
     this.guestKeys = guestKeys;
-    this.fellows = fellows;
+    this.memberSets = memberSets;
   }
 
-  public void rosterIs(Fellows now) {
-    fellows = now;
+  public void setMemberSets(MemberSets value) {
+    memberSets = value;
   }
 
   /**
    * Sets whether a takeover is in progress, during which any key is admitted unless it is known to
    * be removed (K-22).
    */
-  void takesOver(boolean now) {
-    takingOver = now;
+  void setTakingOver(boolean value) {
+    takingOver = value;
   }
 
   @Override
   public Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof) {
-    Bytes covered = HubLogin.covered(swarmId, statement);
+    Bytes covered = HubLogin.signedBytes(swarmId, statement);
     boolean known =
-        isMac(swarmKey.get(), covered, proof)
-            || fellows.members().contains(verifier.author(publicKey))
-            || enrols.test(proof.membership(), publicKey);
+        hasValidMac(swarmKey.get(), covered, proof)
+            || memberSets.members().contains(verifier.author(publicKey))
+            || enrolmentCheck.test(proof.membership(), publicKey);
     Author author = verifier.author(publicKey);
-    if ((known || (takingOver && unproven.size() < UNPROVEN_MAX))
+    if ((known || (takingOver && unverifiedClients.size() < UNVERIFIED_CLIENTS_MAX))
         && !isRemoved(author)
         && verifier.verify(publicKey, covered, proof.signature())) {
-      boolean unused = known ? unproven.remove(author) : unproven.add(author);
+      boolean unused = known ? unverifiedClients.remove(author) : unverifiedClients.add(author);
       return Optional.of(Rank.MEMBER);
     }
-    Bytes asGuest = HubLogin.covered(Bytes.EMPTY, statement);
-    boolean invited = guestKeys.get().stream().anyMatch(key -> isMac(key, asGuest, proof));
+    Bytes asGuest = HubLogin.signedBytes(Bytes.EMPTY, statement);
+    boolean invited = guestKeys.get().stream().anyMatch(key -> hasValidMac(key, asGuest, proof));
     return invited && verifier.verify(publicKey, asGuest, proof.signature())
         ? Optional.of(Rank.GUEST)
         : Optional.empty();
@@ -108,16 +108,16 @@ public final class HubAccessControl implements HubAuthenticator {
     return switch (rank) {
       case GUEST -> !guestKeys.get().isEmpty();
       case MEMBER ->
-          fellows.members().contains(author)
-              || (!isRemoved(author) && (takingOver || !unproven.contains(author)));
+          memberSets.members().contains(author)
+              || (!isRemoved(author) && (takingOver || !unverifiedClients.contains(author)));
     };
   }
 
   private boolean isRemoved(Author author) {
-    return fellows.removed().contains(author) && !fellows.members().contains(author);
+    return memberSets.removed().contains(author) && !memberSets.members().contains(author);
   }
 
-  private static boolean isMac(Bytes secret, Bytes covered, Proof proof) {
+  private static boolean hasValidMac(Bytes secret, Bytes covered, Proof proof) {
     return MessageDigest.isEqual(HubLogin.mac(secret, covered).toArray(), proof.mac().toArray());
   }
 }

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.links.HubAccessControl.Fellows;
+import io.echofield.swarmkit.app.links.HubAccessControl.MemberSets;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
@@ -38,18 +38,18 @@ import org.slf4j.LoggerFactory;
 public final class HubHost implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(HubHost.class);
-  private static final int LOOKS_AN_ADDRESS = 60;
+  private static final int POLLS_PER_ADDRESS_CHECK = 60;
 
   // Set at construction.
   private final NodeDriver driver;
-  private final HubAccessControl guard;
+  private final HubAccessControl accessControl;
   private final Optional<BrokerCertificate> certificate;
   private final TakeoverWindow takeover;
   private final HttpHub hub;
-  private final ScheduledExecutorService watch = Daemons.timer("hub-watch");
+  private final ScheduledExecutorService watcher = Daemons.timer("hub-watch");
 
   // Confined to the watcher thread.
-  private int looks;
+  private int pollCount;
 
   /**
    * Prepares the hub.
@@ -58,7 +58,7 @@ public final class HubHost implements AutoCloseable {
    */
   public HubHost(Settings settings, Identity identity, Invitations invitations, NodeDriver driver)
       throws AgentException {
-    if (settings.hub().tls() && identity.closed().isEmpty()) {
+    if (settings.hub().tls() && identity.closedSwarm().isEmpty()) {
       throw new AgentException(
           Exit.CONFIG,
           "in an open swarm the hub can only listen on loopback, since anyone could connect",
@@ -69,17 +69,17 @@ public final class HubHost implements AutoCloseable {
     this.certificate =
         settings.hub().tls() ? Optional.of(BrokerHost.certificate(folders)) : Optional.empty();
     this.takeover = TakeoverWindow.read(folders.keys());
-    this.guard =
+    this.accessControl =
         new HubAccessControl(
             identity.swarm().swarmId().bytes(),
             identity.keys()::currentSwarmKey,
             () ->
-                invitations.atTheDoor(System.currentTimeMillis()).stream()
+                invitations.allowedToLogIn(System.currentTimeMillis()).stream()
                     .map(Invitation::accountKey)
                     .toList(),
-            driver.query(Fellows::of).join(),
+            driver.query(MemberSets::of).join(),
             (entry, key) -> false);
-    guard.takesOver(takeover.isOpen(driver, System.currentTimeMillis()));
+    accessControl.setTakingOver(takeover.isOpen(driver, System.currentTimeMillis()));
     HostPort address = settings.hub().address().orElseThrow();
     this.hub =
         new HttpHub(
@@ -91,13 +91,13 @@ public final class HubHost implements AutoCloseable {
                 certificate.<Supplier<SSLContext>>map(
                     key -> () -> Tls.serverWithAllKeys(key.keyStore(), key.password()))),
             identity.signer().author(),
-            guard);
+            accessControl);
   }
 
   /** Starts to listen in the background. */
   public void start() {
     driver.addLink(hub);
-    ScheduledFuture<?> unused = watch.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+    ScheduledFuture<?> unused = watcher.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);
   }
 
   /**
@@ -110,12 +110,12 @@ public final class HubHost implements AutoCloseable {
         .orElse(List.of());
   }
 
-  private void look() {
+  private void poll() {
     try {
-      guard.rosterIs(driver.query(Fellows::of).join());
-      guard.takesOver(takeover.isOpen(driver, System.currentTimeMillis()));
-      if (++looks % LOOKS_AN_ADDRESS == 0 && certificate.isPresent()) {
-        if (certificate.get().renew(BrokerHost.names())) {
+      accessControl.setMemberSets(driver.query(MemberSets::of).join());
+      accessControl.setTakingOver(takeover.isOpen(driver, System.currentTimeMillis()));
+      if (++pollCount % POLLS_PER_ADDRESS_CHECK == 0 && certificate.isPresent()) {
+        if (certificate.get().renew(BrokerHost.certificateNames())) {
           hub.renewTls();
         }
       }
@@ -131,6 +131,6 @@ public final class HubHost implements AutoCloseable {
 
   @Override
   public void close() {
-    watch.shutdownNow();
+    watcher.shutdownNow();
   }
 }

@@ -32,7 +32,7 @@ public final class KnownAddresses {
    * A file in the keys folder, with the lines {@code list NUMBER}, {@code keep URL} and {@code
    * member ID PIN...}.
    */
-  public static final String NAME = "shared-links";
+  public static final String FILE_NAME = "shared-links";
 
   private static final Logger LOG = LoggerFactory.getLogger(KnownAddresses.class);
 
@@ -40,22 +40,22 @@ public final class KnownAddresses {
 
   // durable; guarded by this
   private long listNumber;
-  private final Set<String> kept = new TreeSet<>();
+  private final Set<String> keptUrls = new TreeSet<>();
   private final Map<String, List<String>> pinsByMember = new TreeMap<>();
 
   // Guarded by this.
-  private String written;
-  private boolean writeFails;
+  private String savedText;
+  private boolean lastWriteFailed;
 
   KnownAddresses(Path keys) {
-    file = keys.resolve(NAME);
-    written = KernelFiles.whole(file);
-    for (String line : written.lines().toList()) {
+    file = keys.resolve(FILE_NAME);
+    savedText = KernelFiles.whole(file);
+    for (String line : savedText.lines().toList()) {
       List<String> words = List.of(line.split(" ", -1));
       if (line.matches("list [0-9]{1,9}")) {
         listNumber = Long.parseLong(words.get(1));
       } else if (line.startsWith("keep ") && SharedAddresses.isLegal(words.get(1))) {
-        kept.add(words.get(1));
+        keptUrls.add(words.get(1));
       } else if (line.startsWith("member ")) {
         pinsByMember.put(words.get(1), words.subList(2, words.size()));
       }
@@ -66,13 +66,13 @@ public final class KnownAddresses {
    * Applies the address lists in the ledger, given newest first. A new empty list drops all kept
    * addresses, even if a later list has replaced it.
    */
-  synchronized void follow(List<StoredRecord<SharedAddresses>> lists) {
+  synchronized void applyLists(List<StoredRecord<SharedAddresses>> lists) {
     if (lists.isEmpty()) {
       return;
     }
     if (lists.stream()
         .anyMatch(list -> list.number() > listNumber && list.value().urls().isEmpty())) {
-      kept.clear();
+      keptUrls.clear();
     }
     listNumber = lists.get(0).number();
   }
@@ -84,22 +84,22 @@ public final class KnownAddresses {
    * @param working the connected addresses that reach an operator
    */
   synchronized void update(List<String> listed, List<String> connected, List<String> working) {
-    kept.addAll(connected);
+    keptUrls.addAll(connected);
     if (!Collections.disjoint(listed, working)) {
-      kept.retainAll(listed);
+      keptUrls.retainAll(listed);
     }
   }
 
   synchronized void drop(Predicate<String> url) {
-    kept.removeIf(url);
+    keptUrls.removeIf(url);
   }
 
-  synchronized List<String> kept() {
-    return List.copyOf(kept);
+  synchronized List<String> keptUrls() {
+    return List.copyOf(keptUrls);
   }
 
   /** Notes the keys that a member serves. */
-  synchronized void learn(Author member, List<String> pins) {
+  synchronized void recordPins(Author member, List<String> pins) {
     if (!pins.isEmpty()) {
       pinsByMember.put(member.toString(), pins);
     }
@@ -122,22 +122,22 @@ public final class KnownAddresses {
 
   /** Writes the file if anything has changed. After a failure, the next call tries again. */
   synchronized void save() {
-    StringBuilder lines = new StringBuilder(kept.isEmpty() ? "" : "list " + listNumber + "\n");
-    kept.forEach(url -> lines.append("keep " + url + "\n"));
+    StringBuilder lines = new StringBuilder(keptUrls.isEmpty() ? "" : "list " + listNumber + "\n");
+    keptUrls.forEach(url -> lines.append("keep " + url + "\n"));
     pinsByMember.forEach(
         (member, pins) -> lines.append("member " + member + " " + String.join(" ", pins) + "\n"));
     String text = lines.toString();
     try {
-      if (!text.equals(written)) {
+      if (!text.equals(savedText)) {
         PrivateText.write(file, text);
       }
-      written = text;
-      writeFails = false;
+      savedText = text;
+      lastWriteFailed = false;
     } catch (IOException e) {
-      if (!writeFails) {
+      if (!lastWriteFailed) {
         LOG.warn("file={} state=unwritten reason=\"{}\"", file, FileErrors.of(e));
       }
-      writeFails = true;
+      lastWriteFailed = true;
     }
   }
 }

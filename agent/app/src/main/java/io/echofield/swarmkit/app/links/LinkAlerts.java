@@ -26,7 +26,7 @@ public final class LinkAlerts {
   private static final Logger LOG = LoggerFactory.getLogger(LinkAlerts.class);
 
   /** Maximum wait for the brokers to acknowledge a queued alert, which is resent if none does. */
-  private static final long QUEUED_ANSWER_SECONDS_MAX = 60;
+  private static final long ACK_SECONDS_MAX = 60;
 
   private final String topicRoot;
   private final List<MqttLink> links = new CopyOnWriteArrayList<>();
@@ -39,17 +39,17 @@ public final class LinkAlerts {
     links.add(link);
   }
 
-  void remove(LinkName gone) {
-    links.removeIf(link -> link.name().equals(gone));
+  void remove(LinkName name) {
+    links.removeIf(link -> link.name().equals(name));
   }
 
-  private void publishUntil(String topic, String json, long end) throws RemedyException {
+  private void publishUntil(String topic, String json, long endNanos) throws RemedyException {
     Bytes payload = Bytes.copyOf(json.getBytes(StandardCharsets.UTF_8));
     Map<LinkName, Future<Optional<String>>> answers = new TreeMap<>();
     links.forEach(link -> answers.put(link.name(), link.publish(topic, payload)));
     List<String> faults = new ArrayList<>();
     for (Map.Entry<LinkName, Future<Optional<String>>> answer : answers.entrySet()) {
-      fault(answer.getValue(), end)
+      awaitError(answer.getValue(), endNanos)
           .ifPresent(
               fault -> {
                 LOG.warn("notice topic={} link={} reason=\"{}\"", topic, answer.getKey(), fault);
@@ -73,24 +73,23 @@ public final class LinkAlerts {
     if (illegal.isPresent()) {
       throw new DeliveryException("topic " + topic + " " + illegal.get(), true, null);
     }
-    long end =
-        Math.min(
-            deadlineNanos, System.nanoTime() + TimeUnit.SECONDS.toNanos(QUEUED_ANSWER_SECONDS_MAX));
+    long endNanos =
+        Math.min(deadlineNanos, System.nanoTime() + TimeUnit.SECONDS.toNanos(ACK_SECONDS_MAX));
     try {
-      publishUntil(topic, json, end);
+      publishUntil(topic, json, endNanos);
     } catch (RemedyException e) {
-      throw System.nanoTime() - end >= 0
+      throw System.nanoTime() - endNanos >= 0
           ? DeliveryException.unknown(e.getMessage(), e)
           : new DeliveryException(e.getMessage(), links.isEmpty(), e);
     }
   }
 
   /** Publishes a task event to other programs at all brokers. */
-  public void tellTask(Bytes json) {
+  public void publishTaskEvent(Bytes json) {
     links.forEach(link -> link.tellTask(json));
   }
 
-  private static Optional<String> fault(Future<Optional<String>> answer, long endNanos)
+  private static Optional<String> awaitError(Future<Optional<String>> answer, long endNanos)
       throws RemedyException {
     try {
       return answer.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);

@@ -69,28 +69,28 @@ public final class LinkModule extends AbstractModule {
 
   private final Settings settings;
   private final Identity identity;
-  private final HubLogin passport;
-  private final LinkAlerts notices;
+  private final HubLogin hubLogin;
+  private final LinkAlerts alerts;
 
   public LinkModule(Settings settings, Identity identity) {
     this(settings, identity, HubLogin.member(identity));
   }
 
-  private LinkModule(Settings settings, Identity identity, HubLogin passport) {
+  private LinkModule(Settings settings, Identity identity, HubLogin hubLogin) {
     this.settings = settings;
     this.identity = identity;
-    this.passport = passport;
-    this.notices = new LinkAlerts(settings.topicRoot());
+    this.hubLogin = hubLogin;
+    this.alerts = new LinkAlerts(settings.topicRoot());
   }
 
   /** Creates links for a machine that only has an invitation of the swarm. */
-  public static LinkModule guest(Settings settings, Identity identity, HubLogin login) {
+  public static LinkModule forGuest(Settings settings, Identity identity, HubLogin login) {
     return new LinkModule(settings, identity, login);
   }
 
   /** Returns the publisher of alerts, which uses every MQTT link made here. */
-  public LinkAlerts notices() {
-    return notices;
+  public LinkAlerts alerts() {
+    return alerts;
   }
 
   @Override
@@ -102,12 +102,15 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Creates the link to the node's own broker, once that listens. */
-  Link local(String host, int port) {
-    return heard(link(member(base(OwnLinks.LOCAL, near(host), port), Optional.empty())));
+  Link localLink(String host, int port) {
+    return registerForAlerts(
+        link(
+            withMemberAccount(
+                baseSettings(OwnLinks.LOCAL, connectableHost(host), port), Optional.empty())));
   }
 
   /** Returns the loopback address for a wildcard address, and any other host unchanged. */
-  public static String near(String host) {
+  public static String connectableHost(String host) {
     return switch (host) {
       case "0.0.0.0" -> "127.0.0.1";
       case "::" -> "::1";
@@ -123,7 +126,7 @@ public final class LinkModule extends AbstractModule {
    * @param node the name that the machine will have
    * @param proxies the proxies to use for reaching the broker
    */
-  public static Link invited(
+  public static Link invitedLink(
       MqttLinkSetting setting,
       NodeId node,
       String password,
@@ -131,7 +134,7 @@ public final class LinkModule extends AbstractModule {
       String cell,
       Proxies proxies) {
     String tag = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-    MqttLinkSettings base = base(setting, topicRoot, cell, tag, proxies);
+    MqttLinkSettings base = baseSettings(setting, topicRoot, cell, tag, proxies);
     return link(
         setting.swarm()
             ? base.withAccount(new Account(node.text(), password::toCharArray, true))
@@ -139,9 +142,11 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Returns the settings of a client that is not a node. */
-  public static MqttLinkSettings external(MqttLinkSetting setting, Settings settings) {
+  public static MqttLinkSettings externalClientSettings(
+      MqttLinkSetting setting, Settings settings) {
     Proxies proxies = proxies(settings.proxy());
-    return withUser(base(setting, settings.topicRoot(), settings.cell(), "", proxies), setting);
+    return withUser(
+        baseSettings(setting, settings.topicRoot(), settings.cell(), "", proxies), setting);
   }
 
   /** Returns the proxy selector for this node's outgoing connections. */
@@ -166,55 +171,59 @@ public final class LinkModule extends AbstractModule {
 
   /** Creates a link that is not started yet. */
   public Link link(LinkSetting setting) {
-    return setting.fold(this::mqtt, this::drop, this::http, this::meshtastic);
+    return setting.fold(this::mqtt, this::dropLink, this::http, this::meshtastic);
   }
 
   /**
    * Creates a link to a discovered broker, which is on the same network and needs no proxy; call
    * {@link #forget} when it ends.
    */
-  Link found(LinkSetting setting) {
-    return found(setting, Bytes.EMPTY);
+  Link discoveredLink(LinkSetting setting) {
+    return discoveredLink(setting, Bytes.EMPTY);
   }
 
   /**
-   * Like {@link #found(LinkSetting)}, but presents this node's roster entry when logging in to a
-   * hub.
+   * Like {@link #discoveredLink(LinkSetting)}, but presents this node's roster entry when logging
+   * in to a hub.
    */
-  public Link found(LinkSetting setting, Bytes membership) {
+  public Link discoveredLink(LinkSetting setting, Bytes membership) {
     RecordingLink link =
         setting.fold(
-            broker -> through(Proxies.NONE, broker),
-            this::drop,
-            hub -> http(hub, Proxies.NONE, passport.showing(membership)));
+            broker -> mqttVia(Proxies.NONE, broker),
+            this::dropLink,
+            hub -> http(hub, Proxies.NONE, hubLogin.withRosterEntry(membership)));
     link.recorder.markFound();
     return link;
   }
 
   /** Creates a link to an address that an operator shared; call {@link #forget} when it ends. */
-  Link shared(LinkSetting setting) {
-    RecordingLink link = setting.fold(this::mqtt, this::drop, this::http);
+  Link sharedLink(LinkSetting setting) {
+    RecordingLink link = setting.fold(this::mqtt, this::dropLink, this::http);
     link.recorder.markFound();
     return link;
   }
 
   /** Stops publishing alerts over a link. */
-  public void forget(LinkName gone) {
-    notices.remove(gone);
+  public void forget(LinkName name) {
+    alerts.remove(name);
   }
 
   private RecordingLink mqtt(MqttLinkSetting setting) {
-    return through(proxies(settings.proxy()), setting);
+    return mqttVia(proxies(settings.proxy()), setting);
   }
 
-  private RecordingLink through(Proxies proxies, MqttLinkSetting setting) {
-    MqttLinkSettings base = base(setting, settings.topicRoot(), settings.cell(), tag(), proxies);
-    return heard(
-        link(setting.swarm() ? member(base, pin(setting.security())) : withUser(base, setting)));
+  private RecordingLink mqttVia(Proxies proxies, MqttLinkSetting setting) {
+    MqttLinkSettings base =
+        baseSettings(setting, settings.topicRoot(), settings.cell(), tag(), proxies);
+    return registerForAlerts(
+        link(
+            setting.swarm()
+                ? withMemberAccount(base, pin(setting.security()))
+                : withUser(base, setting)));
   }
 
-  private MqttLink heard(MqttLink link) {
-    notices.add(link);
+  private MqttLink registerForAlerts(MqttLink link) {
+    alerts.add(link);
     return link;
   }
 
@@ -226,12 +235,12 @@ public final class LinkModule extends AbstractModule {
     return link;
   }
 
-  private MqttLinkSettings base(LinkName name, String host, int port) {
+  private MqttLinkSettings baseSettings(LinkName name, String host, int port) {
     return MqttLinkSettings.of(name, host, port, settings.topicRoot())
         .with(new Naming("", settings.topicRoot(), settings.cell(), tag(), Optional.empty()));
   }
 
-  private static MqttLinkSettings base(
+  private static MqttLinkSettings baseSettings(
       MqttLinkSetting setting, String topicRoot, String cell, String tag, Proxies proxies) {
     HostPort first = setting.brokers().get(0);
     MqttLinkSettings plain =
@@ -268,13 +277,13 @@ public final class LinkModule extends AbstractModule {
             ? Optional.of(trusted.caFile().map(Tls::authorities).orElseGet(Tls::system))
             : pin(security).map(Tls::pinned);
     Security.Client client = security.client();
-    Optional<Tls> asked = tls.map(any -> client.alpn().map(any::speaking).orElse(any));
-    return asked.map(
-        any ->
+    Optional<Tls> withAlpn = tls.map(config -> client.alpn().map(config::speaking).orElse(config));
+    return withAlpn.map(
+        config ->
             client
                 .certificate()
-                .map(file -> any.presenting(file, client.key().orElse(file)))
-                .orElse(any));
+                .map(file -> config.presenting(file, client.key().orElse(file)))
+                .orElse(config));
   }
 
   static Optional<Bytes> pin(Security security) {
@@ -296,7 +305,7 @@ public final class LinkModule extends AbstractModule {
    * @param pin the key that the broker must have before it receives a password: a member's password
    *     in a closed swarm is signed for this key. Empty for a plain connection
    */
-  private MqttLinkSettings member(MqttLinkSettings base, Optional<Bytes> pin) {
+  private MqttLinkSettings withMemberAccount(MqttLinkSettings base, Optional<Bytes> pin) {
     NodeId node = settings.nodeId();
     SwarmCredentials swarm = identity.swarm();
     Supplier<char[]> password;
@@ -309,12 +318,13 @@ public final class LinkModule extends AbstractModule {
     return base.withAccount(new Account(node.text(), password, true));
   }
 
-  private RecordingLink drop(DropLinkSetting setting) {
-    return new DropLink(folder(settings, setting), identity.signer().author(), FrameWire::senderOf);
+  private RecordingLink dropLink(DropLinkSetting setting) {
+    return new DropLink(
+        dropSettings(settings, setting), identity.signer().author(), FrameWire::senderOf);
   }
 
   private RecordingLink http(HttpLinkSetting setting) {
-    return http(setting, proxies(settings.proxy()).evenLocal(), passport);
+    return http(setting, proxies(settings.proxy()).evenLocal(), hubLogin);
   }
 
   private RecordingLink http(HttpLinkSetting setting, Proxies proxies, HubCredentials login) {
@@ -355,20 +365,20 @@ public final class LinkModule extends AbstractModule {
     return Hashes.hmac(identity.keys().get().current(), purpose);
   }
 
-  private static DropLinkSettings folder(Settings settings, DropLinkSetting setting) {
+  private static DropLinkSettings dropSettings(Settings settings, DropLinkSetting setting) {
     return new DropLinkSettings(
         setting.name(), setting.folder(), settings.topicRoot(), settings.syncIntervalMillis());
   }
 
   /** Removes the data that a machine left on a stopped link under a temporary name. */
-  public void tidy(LinkSetting link, NodeId past) {
+  public void removeGuestData(LinkSetting link, NodeId temporaryName) {
     // Only shared folders need cleaning: brokers retain no guest data, and hubs soon forget stopped
     // clients.
     if (link instanceof DropLinkSetting drop) {
       try {
-        DropLink.remove(folder(settings, drop), past);
+        DropLink.remove(dropSettings(settings, drop), temporaryName);
       } catch (IOException e) {
-        LOG.info("link={} left={} reason=\"{}\"", drop.name(), past, FileErrors.of(e));
+        LOG.info("link={} left={} reason=\"{}\"", drop.name(), temporaryName, FileErrors.of(e));
       }
     }
   }
@@ -382,7 +392,7 @@ public final class LinkModule extends AbstractModule {
       if (link instanceof DropLinkSetting drop) {
         try {
           DropLink.removeOwn(
-              folder(settings, drop), settings.nodeId(), oldKey, FrameWire::senderOf);
+              dropSettings(settings, drop), settings.nodeId(), oldKey, FrameWire::senderOf);
         } catch (IOException e) {
           LOG.warn(
               "link={} left={} reason=\"{}\"", drop.name(), settings.nodeId(), FileErrors.of(e));
@@ -402,6 +412,8 @@ public final class LinkModule extends AbstractModule {
 
   /** Returns the setting of a link that this node has found, or that was shared with it. */
   public LinkSetting setting(String address, LinkName name) throws AgentException {
-    return StoredSettings.draft(address, Origin.DEFAULT, settings.dataDir()).make().apply(name);
+    return StoredSettings.parseLink(address, Origin.DEFAULT, settings.dataDir())
+        .factory()
+        .apply(name);
   }
 }

@@ -56,42 +56,42 @@ import org.slf4j.LoggerFactory;
  */
 public final class NearbyBrokers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NearbyBrokers.class);
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_MILLIS = 1_000;
 
   /** Number of polls between renewals of the announcement. Interfaces and keys change rarely. */
-  private static final int LOOKS_A_REFRESH = 10;
+  private static final int POLLS_PER_REFRESH = 10;
 
   /** Number of polls between mDNS queries while the node has no peer. */
-  private static final int LOOKS_A_QUERY = 60;
+  private static final int POLLS_PER_QUERY = 60;
 
   /** Maximum number of a broker's addresses that one probe tries. */
-  private static final int PLACES_MAX = 4;
+  private static final int PROBED_ADDRESSES_MAX = 4;
 
   /**
    * Maximum number of unused brokers that are listed, and logged per run, since anyone can announce
    * any number.
    */
-  private static final int UNUSED_MAX = 16;
+  private static final int UNUSED_BROKERS_MAX = 16;
 
   // Set at construction.
   private final Settings settings;
   private final Identity identity;
   private final NodeDriver driver;
   private final LinkModule links;
-  private final Supplier<Optional<OwnBroker>> own;
-  private final ConfiguredLinks configured;
-  private final ScheduledExecutorService watch = Daemons.timer("nearby");
-  private final ScheduledExecutorService examiner = Daemons.timer("nearby-probe");
+  private final Supplier<Optional<OwnBroker>> ownBroker;
+  private final ConfiguredLinks configuredLinks;
+  private final ScheduledExecutorService watcher = Daemons.timer("nearby");
+  private final ScheduledExecutorService prober = Daemons.timer("nearby-probe");
 
   // Confined to the watcher thread.
   private final Mdns mdns;
-  private final BrokerSelection found;
-  private final Map<LinkName, CompletableFuture<Void>> leaving = new TreeMap<>();
-  private final Set<UnusedBroker> logged = new HashSet<>();
-  private int looks;
+  private final BrokerSelection selection;
+  private final Map<LinkName, CompletableFuture<Void>> closingLinks = new TreeMap<>();
+  private final Set<UnusedBroker> loggedBrokers = new HashSet<>();
+  private int pollCount;
 
   // Readable from any thread.
-  private volatile List<DiscoveredBroker> sightings = List.of();
+  private volatile List<DiscoveredBroker> discoveredBrokers = List.of();
   private volatile List<UnusedBroker> unusedBrokers = List.of();
 
   /**
@@ -102,44 +102,44 @@ public final class NearbyBrokers implements AutoCloseable {
   public record OwnBroker(int port, Bytes pin) {}
 
   /**
-   * Creates the discovery service. {@code own} returns the node's broker; empty while no other
-   * machine can reach it.
+   * Creates the discovery service. {@code ownBroker} returns the node's broker; empty while no
+   * other machine can reach it.
    */
   public NearbyBrokers(
       Settings settings,
       Identity identity,
       NodeDriver driver,
       LinkModule links,
-      Supplier<Optional<OwnBroker>> own) {
+      Supplier<Optional<OwnBroker>> ownBroker) {
     this.settings = settings;
     this.identity = identity;
     this.driver = driver;
     this.links = links;
-    this.own = own;
-    this.configured = new ConfiguredLinks(settings.links());
-    this.mdns = new Mdns(settings.nodeId(), this::isOurs);
-    this.found = new BrokerSelection(LinkNames.all(settings));
+    this.ownBroker = ownBroker;
+    this.configuredLinks = new ConfiguredLinks(settings.links());
+    this.mdns = new Mdns(settings.nodeId(), this::belongsToSwarm);
+    this.selection = new BrokerSelection(LinkNames.all(settings));
   }
 
   /** Starts in the background. */
   public void start() {
     // Delay the first poll, because small machines are busy while the node starts.
     ScheduledFuture<?> unused =
-        watch.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        watcher.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the announced addresses of a broker whose key begins with {@code pin}. Thread-safe. */
-  public List<HostPort> placesOf(Bytes pin) {
-    return placesOf(pin, sightings);
+  public List<HostPort> addressesOf(Bytes pin) {
+    return addressesOf(pin, discoveredBrokers);
   }
 
   /**
    * Returns the addresses of a broker whose key begins with {@code pin}, among these announcements.
    */
-  public static List<HostPort> placesOf(Bytes pin, List<DiscoveredBroker> sightings) {
-    return sightings.stream()
+  public static List<HostPort> addressesOf(Bytes pin, List<DiscoveredBroker> discoveredBrokers) {
+    return discoveredBrokers.stream()
         .filter(one -> one.claim().filter(claim -> claim.pin().startsWith(pin)).isPresent())
-        .flatMap(one -> places(one).stream())
+        .flatMap(one -> addresses(one).stream())
         .toList();
   }
 
@@ -148,22 +148,23 @@ public final class NearbyBrokers implements AutoCloseable {
     return new DiscoveryFields(unusedBrokers);
   }
 
-  private void look() {
+  private void poll() {
     try {
-      if (looks++ % LOOKS_A_REFRESH == 0 || own.get().isPresent() != mdns.isAnnouncing()) {
-        mdns.look(own.get().map(this::announcement));
+      if (pollCount++ % POLLS_PER_REFRESH == 0
+          || ownBroker.get().isPresent() != mdns.isAnnouncing()) {
+        mdns.look(ownBroker.get().map(this::announcement));
       }
-      if (looks % LOOKS_A_QUERY == 0 && isAlone()) {
+      if (pollCount % POLLS_PER_QUERY == 0 && hasNoPeers()) {
         mdns.askAgain();
       }
-      sightings = mdns.sightings();
-      follow();
+      discoveredBrokers = mdns.sightings();
+      updateLinks();
     } catch (RuntimeException e) {
       LOG.warn("mdns reason=\"{}\"", e.toString(), e);
     }
   }
 
-  private boolean isAlone() {
+  private boolean hasNoPeers() {
     return driver
         .query(
             node ->
@@ -190,21 +191,21 @@ public final class NearbyBrokers implements AutoCloseable {
     return identity.keys().get();
   }
 
-  private void follow() {
+  private void updateLinks() {
     Map<LinkName, LinkStatus> states = new TreeMap<>();
     driver.links().forEach(link -> states.put(link.name(), link.status()));
     Map<String, Candidate> seen = new TreeMap<>();
     Set<String> covered = new HashSet<>();
-    for (DiscoveredBroker sighting : sightings) {
+    for (DiscoveredBroker sighting : discoveredBrokers) {
       Optional<Candidate> candidate = candidate(sighting);
       if (candidate.isPresent()) {
-        seen.merge(candidate.get().id(), candidate.get(), NearbyBrokers::both);
-        if (isCovered(sighting, states)) {
+        seen.merge(candidate.get().id(), candidate.get(), NearbyBrokers::merge);
+        if (hasConfiguredLink(sighting, states)) {
           covered.add(candidate.get().id());
         }
       }
     }
-    leaving.values().removeIf(CompletableFuture::isDone);
+    closingLinks.values().removeIf(CompletableFuture::isDone);
     Set<LinkName> up = new HashSet<>();
     states.forEach(
         (name, status) -> {
@@ -212,72 +213,73 @@ public final class NearbyBrokers implements AutoCloseable {
             up.add(name);
           }
         });
-    BrokerSelection.Step step = found.look(seen.values(), covered, up, LinkThread.monoMillis());
-    step.end().forEach(this::end);
-    step.begin().forEach(this::begin);
-    step.examine().ifPresent(candidate -> examiner.execute(() -> examine(candidate)));
-    noteUnused(states);
+    BrokerSelection.Step step = selection.poll(seen.values(), covered, up, LinkThread.monoMillis());
+    step.linksToClose().forEach(this::closeLink);
+    step.linksToOpen().forEach(this::openLink);
+    step.brokerToProbe().ifPresent(candidate -> prober.execute(() -> probe(candidate)));
+    updateUnusedBrokers(states);
   }
 
-  private void noteUnused(Map<LinkName, LinkStatus> states) {
+  private void updateUnusedBrokers(Map<LinkName, LinkStatus> states) {
     unusedBrokers =
-        sightings.stream()
-            .filter(sighting -> !isCovered(sighting, states))
+        discoveredBrokers.stream()
+            .filter(sighting -> !hasConfiguredLink(sighting, states))
             .flatMap(sighting -> asUnused(sighting).stream())
             .distinct()
             .sorted(Comparator.comparing(UnusedBroker::cause))
-            .limit(UNUSED_MAX)
+            .limit(UNUSED_BROKERS_MAX)
             .toList();
     for (UnusedBroker broker : unusedBrokers) {
       if (broker.cause().equals(DiscoveryFields.OTHER_PORT)
-          && logged.size() < UNUSED_MAX
-          && logged.add(broker)) {
+          && loggedBrokers.size() < UNUSED_BROKERS_MAX
+          && loggedBrokers.add(broker)) {
         LOG.info("mdns=not-used broker={} next=\"echofield doctor\"", broker.link());
       }
     }
   }
 
   private Optional<UnusedBroker> asUnused(DiscoveredBroker sighting) {
-    HostPort place = places(sighting).get(0);
+    HostPort endpoint = addresses(sighting).get(0);
     BiFunction<String, String, UnusedBroker> row =
-        (cause, link) -> new UnusedBroker(sighting.host(), place.text(), cause, link);
+        (cause, link) -> new UnusedBroker(sighting.host(), endpoint.text(), cause, link);
     Optional<Candidate> candidate = candidate(sighting);
     if (candidate.isPresent()) {
       return candidate
-          .filter(found::isUnproven)
+          .filter(selection::isUnverified)
           .map(
               one ->
                   row.apply(
-                      one.stranger() ? DiscoveryFields.NO_BEACON : DiscoveryFields.NO_ANSWER,
-                      one.link(place)));
+                      one.thirdParty() ? DiscoveryFields.NO_BEACON : DiscoveryFields.NO_ANSWER,
+                      one.link(endpoint)));
     }
     if (sighting.claim().isEmpty()) {
       String scheme = sighting.tls() ? "mqtts://" : "mqtt://";
-      return Optional.of(row.apply(DiscoveryFields.OTHER_PORT, scheme + place.text()));
+      return Optional.of(row.apply(DiscoveryFields.OTHER_PORT, scheme + endpoint.text()));
     }
     return sighting
         .claim()
-        .filter(claim -> !isOurs(claim, sighting.port()))
+        .filter(claim -> !belongsToSwarm(claim, sighting.port()))
         .map(claim -> row.apply(DiscoveryFields.OTHER_SWARM, ""));
   }
 
   /** Merges two announcements of one broker on different networks. */
-  private static Candidate both(Candidate one, Candidate other) {
-    List<HostPort> places = new ArrayList<>(one.places());
-    other.places().stream().filter(place -> !places.contains(place)).forEach(places::add);
-    return new Candidate(one.id(), one.owner(), one.stranger(), one.pin(), one.form(), places);
+  private static Candidate merge(Candidate one, Candidate other) {
+    List<HostPort> places = new ArrayList<>(one.addresses());
+    other.addresses().stream().filter(endpoint -> !places.contains(endpoint)).forEach(places::add);
+    return new Candidate(
+        one.id(), one.owner(), one.thirdParty(), one.pin(), one.urlFormat(), places);
   }
 
-  private static List<HostPort> places(DiscoveredBroker sighting) {
+  private static List<HostPort> addresses(DiscoveredBroker sighting) {
     return sighting.addresses().stream()
         .map(address -> new HostPort(address, sighting.port()))
         .toList();
   }
 
   /** Returns whether a node of this swarm vouches for the broker. */
-  private boolean isOurs(TxtRecord claim, int port) {
+  private boolean belongsToSwarm(TxtRecord claim, int port) {
     FrameKeys now = keys();
-    boolean known = !claim.pin().isEmpty() && configured.know(claim.pin());
+    boolean known = !claim.pin().isEmpty() && configuredLinks.hasPin(claim.pin());
     return known
         || ((identity.swarm().open() || !claim.pin().isEmpty())
             && (claim.isBy(now.current(), port)
@@ -289,7 +291,7 @@ public final class NearbyBrokers implements AutoCloseable {
    * swarm.
    */
   private Optional<Candidate> candidate(DiscoveredBroker sighting) {
-    List<HostPort> places = places(sighting);
+    List<HostPort> places = addresses(sighting);
     if (sighting.claim().isEmpty()) {
       // Anybody can announce any port of another machine, so only the default port is tried.
       return sighting.port() == MqttLinkSetting.PORT_DEFAULT && !sighting.tls()
@@ -304,8 +306,8 @@ public final class NearbyBrokers implements AutoCloseable {
           : Optional.empty();
     }
     TxtRecord claim = sighting.claim().get();
-    boolean isSelf = own.get().filter(self -> self.pin().equals(claim.pin())).isPresent();
-    if (!isOurs(claim, sighting.port()) || (isSelf && !claim.pin().isEmpty())) {
+    boolean isSelf = ownBroker.get().filter(self -> self.pin().equals(claim.pin())).isPresent();
+    if (!belongsToSwarm(claim, sighting.port()) || (isSelf && !claim.pin().isEmpty())) {
       return Optional.empty();
     }
     if (claim.pin().isEmpty()) {
@@ -324,30 +326,33 @@ public final class NearbyBrokers implements AutoCloseable {
             claim.pin().hex(), claim.node(), false, claim.pin(), "mqtts://%s?pin=" + pin, places));
   }
 
-  private boolean isCovered(DiscoveredBroker sighting, Map<LinkName, LinkStatus> states) {
+  private boolean hasConfiguredLink(DiscoveredBroker sighting, Map<LinkName, LinkStatus> states) {
     Bytes pin = sighting.claim().map(TxtRecord::pin).orElse(Bytes.EMPTY);
-    return configured.leadTo(
-        places(sighting), sighting.host(), pin, states, System.currentTimeMillis());
+    return configuredLinks.connectsTo(
+        addresses(sighting), sighting.host(), pin, states, System.currentTimeMillis());
   }
 
-  private void examine(Candidate candidate) {
+  private void probe(Candidate candidate) {
     // Anybody can announce the swarm's brokers at wrong addresses, so the order is random.
-    List<HostPort> places = new ArrayList<>(candidate.places());
+    List<HostPort> places = new ArrayList<>(candidate.addresses());
     Collections.shuffle(places);
     Optional<HostPort> good =
-        places.stream().limit(PLACES_MAX).filter(place -> isGood(candidate, place)).findFirst();
+        places.stream()
+            .limit(PROBED_ADDRESSES_MAX)
+            .filter(endpoint -> passesProbe(candidate, endpoint))
+            .findFirst();
     LOG.debug("broker={} places={} good={}", candidate.owner(), places, good);
-    watch.execute(() -> found.examined(candidate, good, LinkThread.monoMillis()));
+    watcher.execute(() -> selection.onProbeResult(candidate, good, LinkThread.monoMillis()));
   }
 
-  private boolean isGood(Candidate candidate, HostPort place) {
-    if (candidate.stranger()) {
+  private boolean passesProbe(Candidate candidate, HostPort endpoint) {
+    if (candidate.thirdParty()) {
       String beacons = settings.topicRoot() + "/beacon/+";
-      return BeaconProbe.hears(place.host(), place.port(), beacons, this::isBeacon);
+      return BeaconProbe.hears(endpoint.host(), endpoint.port(), beacons, this::isBeacon);
     }
     return candidate.pin().isEmpty()
-        ? BeaconProbe.answers(place.host(), place.port())
-        : BeaconProbe.hasKey(place.host(), place.port(), candidate.pin());
+        ? BeaconProbe.answers(endpoint.host(), endpoint.port())
+        : BeaconProbe.hasKey(endpoint.host(), endpoint.port(), candidate.pin());
   }
 
   private boolean isBeacon(Bytes payload) {
@@ -363,14 +368,14 @@ public final class NearbyBrokers implements AutoCloseable {
         && frame.value().message() instanceof Message.Beacon;
   }
 
-  private void begin(BrokerSelection.Wanted wanted) {
+  private void openLink(BrokerSelection.NewLink wanted) {
     try {
       LinkSetting setting = links.setting(wanted.link(), wanted.name());
-      Link link = links.found(setting);
+      Link link = links.discoveredLink(setting);
       LOG.info("link={} found={}", wanted.name(), setting.address());
       // The previous link of this name may still be closing.
       CompletableFuture<Void> unused =
-          leaving
+          closingLinks
               .getOrDefault(wanted.name(), CompletableFuture.completedFuture(null))
               .thenRun(() -> driver.addLink(link));
     } catch (AgentException e) {
@@ -378,17 +383,17 @@ public final class NearbyBrokers implements AutoCloseable {
     }
   }
 
-  private void end(LinkName name) {
+  private void closeLink(LinkName name) {
     LOG.info("link={} found=no-more", name);
     links.forget(name);
-    leaving.put(name, driver.removeLink(name));
+    closingLinks.put(name, driver.removeLink(name));
   }
 
   /** Stops discovery. The links stay open, because the node owns them. */
   @Override
   public void close() {
-    examiner.shutdownNow();
-    watch.execute(mdns::close);
-    watch.shutdown();
+    prober.shutdownNow();
+    watcher.execute(mdns::close);
+    watcher.shutdown();
   }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Finds the addresses at which other machines may reach this one. */
 public final class OwnAddresses {
-  private static final Pattern LITERAL =
+  private static final Pattern IP_LITERAL =
       Pattern.compile(
           "((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
@@ -42,7 +42,7 @@ public final class OwnAddresses {
     if (HostPort.isLoopback(address)) {
       return true;
     }
-    if (!LITERAL.matcher(address).matches()) {
+    if (!IP_LITERAL.matcher(address).matches()) {
       return false;
     }
     try {

@@ -50,7 +50,7 @@ record SharedAddresses(List<String> urls, boolean replace) {
       Pattern.compile("(mqtts|https)://[A-Za-z0-9.:_/\\[\\]-]{1,120}\\?pin=[A-Za-z0-9_-]{43}");
 
   static boolean isLegal(String url) {
-    return URL.matcher(url).matches() && !new StoredLink(url).place().equals(url);
+    return URL.matcher(url).matches() && !new StoredLink(url).address().equals(url);
   }
 
   /** Returns the address lists in the ledger, the current one first. */
@@ -70,9 +70,9 @@ record SharedAddresses(List<String> urls, boolean replace) {
   }
 
   /** Returns the command that shares these addresses in place of the present ones. */
-  Command share(Optional<StoredRecord<SharedAddresses>> present) {
+  Command share(Optional<StoredRecord<SharedAddresses>> current) {
     SortedMap<String, String> parameters = new TreeMap<>();
-    parameters.put(RecordType.NUMBER, Long.toString(RecordVersion.nextNumber(present)));
+    parameters.put(RecordType.NUMBER, Long.toString(RecordVersion.nextNumber(current)));
     for (int i = 0; i < urls.size(); i++) {
       parameters.put(PARAMETERS.get(i), urls.get(i));
     }

@@ -40,10 +40,10 @@ import java.util.Optional;
  */
 public final class SharedLinksFeature implements Feature {
   private static final String CALL = "link.share";
-  private static final long LOOK_MILLIS = 2_000;
+  private static final long POLL_MILLIS = 2_000;
 
   /** Interval between checks of the links to removed members. */
-  private static final long SUSPEND_MILLIS = 10_000;
+  private static final long SUSPEND_CHECK_MILLIS = 10_000;
 
   /**
    * Maximum number of recent lists whose answers are read. An offline member has only answered
@@ -55,14 +55,14 @@ public final class SharedLinksFeature implements Feature {
   private final Settings settings;
   private final NodeDriver driver;
   private final NodeClient client;
-  private final Optional<SpareLinks> spares;
-  private final KnownAddresses known;
-  private final OnDemandTimer timer = new OnDemandTimer("shared-links", this::look);
+  private final Optional<SpareLinks> spareLinks;
+  private final KnownAddresses knownAddresses;
+  private final OnDemandTimer timer = new OnDemandTimer("shared-links", this::poll);
 
   // Confined to the timer's thread.
   private long arrivals = -1;
-  private Optional<StoredRecord<SharedAddresses>> shared = Optional.empty();
-  private Optional<MemberAnswer> answered = Optional.empty();
+  private Optional<StoredRecord<SharedAddresses>> currentList = Optional.empty();
+  private Optional<MemberAnswer> lastAnswer = Optional.empty();
 
   // Guarded by this.
   private List<String> ownPins = List.of();
@@ -77,14 +77,15 @@ public final class SharedLinksFeature implements Feature {
     this.settings = settings;
     this.driver = driver;
     this.client = new NodeClient(driver);
-    this.known = new KnownAddresses(new NodeFolders(settings.dataDir()).keys());
-    this.spares = links.map(made -> new SpareLinks(settings, driver, made, dataUse, known));
+    this.knownAddresses = new KnownAddresses(new NodeFolders(settings.dataDir()).keys());
+    this.spareLinks =
+        links.map(module -> new SpareLinks(settings, driver, module, dataUse, knownAddresses));
   }
 
   @Override
   public void start() {
-    if (spares.isPresent()) {
-      driver.addHook(timer.onEntries(LOOK_MILLIS, () -> true));
+    if (spareLinks.isPresent()) {
+      driver.addHook(timer.onEntries(POLL_MILLIS, () -> true));
     }
   }
 
@@ -97,46 +98,48 @@ public final class SharedLinksFeature implements Feature {
     return list.map(one -> one.value().urls()).orElse(List.of());
   }
 
-  private Optional<StoredRecord<SharedAddresses>> read() {
+  private Optional<StoredRecord<SharedAddresses>> readCurrentList() {
     return SharedAddresses.lists(client).stream().findFirst();
   }
 
-  private void look() throws AgentException {
+  private void poll() throws AgentException {
     long now = client.query(node -> node.ledger().arrivals());
     if (now != arrivals) {
-      follow(SharedAddresses.lists(client));
+      applyLists(SharedAddresses.lists(client));
       arrivals = now;
     }
     boolean refuses = settings.remediation().sharing().keeps("links");
-    boolean stopped = refuses || (shared.isPresent() && urls(shared).isEmpty());
-    SpareLinks links = spares.orElseThrow();
-    List<String> listed = urls(shared).stream().filter(url -> !leadsHere(url)).toList();
-    known.drop(url -> stopped || leadsHere(url));
+    boolean stopped = refuses || (currentList.isPresent() && urls(currentList).isEmpty());
+    SpareLinks links = spareLinks.orElseThrow();
+    List<String> listed = urls(currentList).stream().filter(url -> !pointsToSelf(url)).toList();
+    knownAddresses.drop(url -> stopped || pointsToSelf(url));
     List<String> urls = stopped ? List.of() : links.choose(listed);
-    known.save();
-    shared.ifPresent(list -> answer(list, refuses, !listed.containsAll(urls)));
-    links.look(
-        urls, shared.filter(list -> list.value().replace()).isPresent() ? listed : List.of());
+    knownAddresses.save();
+    currentList.ifPresent(list -> answer(list, refuses, !listed.containsAll(urls)));
+    links.updateLinks(
+        urls, currentList.filter(list -> list.value().replace()).isPresent() ? listed : List.of());
     if (!settings.links().isEmpty() && links.suspendUnneeded(ownPins())) {
-      timer.plan(SUSPEND_MILLIS);
+      timer.plan(SUSPEND_CHECK_MILLIS);
     }
     if (!urls.isEmpty()) {
-      timer.plan(LOOK_MILLIS);
+      timer.plan(POLL_MILLIS);
     }
   }
 
-  private void follow(List<StoredRecord<SharedAddresses>> lists) {
+  private void applyLists(List<StoredRecord<SharedAddresses>> lists) {
     Optional<StoredRecord<SharedAddresses>> newest = lists.stream().findFirst();
-    int unread = Math.min(lists.size(), newest.equals(shared) ? 1 : ANSWERED_LISTS_MAX);
+    int unread = Math.min(lists.size(), newest.equals(currentList) ? 1 : ANSWERED_LISTS_MAX);
     for (int index = unread - 1; index >= 0; index--) {
       TaskKey list = lists.get(index).key();
       client
           .query(node -> MemberAnswer.latestByMember(list, node))
-          .forEach((member, answer) -> known.learn(member, AddressAnswer.of(answer).pins()));
+          .forEach(
+              (member, answer) ->
+                  knownAddresses.recordPins(member, AddressAnswer.of(answer).pins()));
     }
-    known.follow(lists);
-    shared = newest;
-    answered = Optional.empty();
+    knownAddresses.applyLists(lists);
+    currentList = newest;
+    lastAnswer = Optional.empty();
   }
 
   private void answer(StoredRecord<SharedAddresses> list, boolean refuses, boolean keepsEarlier) {
@@ -144,14 +147,14 @@ public final class SharedLinksFeature implements Feature {
         new MemberAnswer(
             refuses ? State.REFUSED : State.APPLIED,
             new AddressAnswer(ownPins(), keepsEarlier).detail());
-    if (!answered.equals(Optional.of(answer))) {
+    if (!lastAnswer.equals(Optional.of(answer))) {
       // If the answer cannot be written, the node still connects to the addresses.
       answer.publish(list.key(), client);
-      answered = Optional.of(answer);
+      lastAnswer = Optional.of(answer);
     }
   }
 
-  private boolean leadsHere(String url) {
+  private boolean pointsToSelf(String url) {
     return new StoredLink(url).pin().filter(ownPins()::contains).isPresent();
   }
 
@@ -159,7 +162,7 @@ public final class SharedLinksFeature implements Feature {
   private synchronized List<String> ownPins() {
     if (ownPins.isEmpty() && (serves("mqtts") || serves("https"))) {
       ownPins =
-          RefusalMapper.inCall(
+          RefusalMapper.runForCall(
                   () ->
                       BrokerCertificate.loadOrCreate(new NodeFolders(settings.dataDir()).keys())
                           .allPins())
@@ -181,29 +184,29 @@ public final class SharedLinksFeature implements Feature {
         Call.of(
             share.mutating("set the addresses that members dial while they are cut off"),
             given -> share(given.list("urls"), given.flag("replace"))),
-        Call.of(CallSignature.of("link.shared"), given -> state(read())));
+        Call.of(CallSignature.of("link.shared"), given -> state(readCurrentList())));
   }
 
-  private Map<String, Object> share(List<String> typed, boolean replace) {
+  private Map<String, Object> share(List<String> input, boolean replace) {
     if (!client.query(node -> !node.roster().open() && node.ledger().operator(node.self()))) {
       throw new CallRefusal(
           Exit.DENIED,
           "only an operator of a closed swarm can share addresses",
           "list the operators: echofield swarm members");
-    } else if (typed.size() > SharedAddresses.URLS_MAX) {
+    } else if (input.size() > SharedAddresses.URLS_MAX) {
       throw new CallRefusal(
           Exit.USAGE, "at most " + SharedAddresses.URLS_MAX + " addresses can be shared", "");
     }
-    List<String> urls = typed.stream().map(this::pinned).distinct().toList();
-    Optional<StoredRecord<SharedAddresses>> present = read();
+    List<String> urls = input.stream().map(this::withPin).distinct().toList();
+    Optional<StoredRecord<SharedAddresses>> present = readCurrentList();
     SharedAddresses wanted = new SharedAddresses(urls, replace);
     if (!present
         .map(now -> now.value().equals(wanted))
-        .orElse(urls.isEmpty() && known.kept().isEmpty())) {
+        .orElse(urls.isEmpty() && knownAddresses.keptUrls().isEmpty())) {
       client.write(wanted.share(present));
     }
-    Optional<StoredRecord<SharedAddresses>> now = read();
-    MemberAnswer.await(() -> spares.isPresent() && awaitsAnswer(now));
+    Optional<StoredRecord<SharedAddresses>> now = readCurrentList();
+    MemberAnswer.await(() -> spareLinks.isPresent() && awaitsAnswer(now));
     return state(now)
         .with("dropped", urls(present).stream().filter(url -> !urls.contains(url)).toList());
   }
@@ -212,15 +215,19 @@ public final class SharedLinksFeature implements Feature {
    * Adds the base's pin to an address that has none, and validates the result. Users normally enter
    * only the address.
    */
-  private String pinned(String typed) {
-    StoredLink bare = new StoredLink(typed);
-    Optional<String> own = serves(bare.kind()) ? ownPins().stream().findFirst() : Optional.empty();
+  private String withPin(String input) {
+    StoredLink bare = new StoredLink(input);
+    Optional<String> own =
+        serves(bare.scheme()) ? ownPins().stream().findFirst() : Optional.empty();
     List<LinkSetting> links =
         settings.links().stream()
-            .filter(one -> one.address().startsWith(bare.kind() + ":"))
+            .filter(one -> one.address().startsWith(bare.scheme() + ":"))
             .toList();
     StoredLink link =
-        client.query(node -> BaseKey.find(node, own, links, known)).map(bare::withKey).orElse(bare);
+        client
+            .query(node -> BaseKey.find(node, own, links, knownAddresses))
+            .map(bare::withKey)
+            .orElse(bare);
     if (!SharedAddresses.isLegal(link.text())) {
       // The error does not quote the address, because it may contain a password.
       throw new CallRefusal(
@@ -237,7 +244,7 @@ public final class SharedLinksFeature implements Feature {
     return client.query(
         node ->
             members(node, given, State.WAITING).stream()
-                .anyMatch(one -> Contact.present(node, one).isPresent()));
+                .anyMatch(one -> Contact.viewIfReachable(node, one).isPresent()));
   }
 
   /** Returns the other members with this answer; those without any are waiting. */
@@ -258,7 +265,7 @@ public final class SharedLinksFeature implements Feature {
         .toList();
   }
 
-  private static List<Author> keepingEarlier(
+  private static List<Author> membersKeepingOldAddresses(
       SwarmNode node, Optional<StoredRecord<SharedAddresses>> given) {
     Map<Author, MemberAnswer> answers =
         given.map(one -> MemberAnswer.latestByMember(one.key(), node)).orElse(Map.of());
@@ -277,9 +284,11 @@ public final class SharedLinksFeature implements Feature {
                     urls(given).stream()
                         .filter(
                             url ->
-                                known.removedOwner(new StoredLink(url), node.roster()).isPresent())
+                                knownAddresses
+                                    .removedOwner(new StoredLink(url), node.roster())
+                                    .isPresent())
                         .toList())
-                .with("keeping_earlier", rows(node, keepingEarlier(node, given)))
+                .with("keeping_earlier", rows(node, membersKeepingOldAddresses(node, given)))
                 .with("replace", given.filter(one -> one.value().replace()).isPresent())
                 .with("applied", rows(node, members(node, given, State.APPLIED)))
                 .with("refused", rows(node, members(node, given, State.REFUSED)))

@@ -44,29 +44,29 @@ final class SpareLinks {
   private final LinkModule links;
   private final DataUseSource dataUse;
   private final Contact contact;
-  private final KnownAddresses known;
+  private final KnownAddresses knownAddresses;
 
   /** The node's configured links, by address. */
-  private final Map<String, LinkSetting> own = new TreeMap<>();
+  private final Map<String, LinkSetting> configuredByAddress = new TreeMap<>();
 
-  private final Map<String, LinkName> dialled = new TreeMap<>();
+  private final Map<String, LinkName> linkNameByUrl = new TreeMap<>();
 
   /** The addresses of the configured links that are suspended. */
-  private final Set<String> suspended = new TreeSet<>();
+  private final Set<String> suspendedAddresses = new TreeSet<>();
 
   SpareLinks(
       Settings settings,
       NodeDriver driver,
       LinkModule links,
       DataUseSource dataUse,
-      KnownAddresses known) {
-    this.known = known;
+      KnownAddresses knownAddresses) {
+    this.knownAddresses = knownAddresses;
     this.settings = settings;
     this.driver = driver;
     this.links = links;
     this.dataUse = dataUse;
-    this.contact = new Contact(Contact.configured(settings));
-    settings.links().forEach(link -> own.put(link.address(), link));
+    this.contact = new Contact(Contact.regularLinks(settings));
+    settings.links().forEach(link -> configuredByAddress.put(link.address(), link));
   }
 
   /**
@@ -79,28 +79,32 @@ final class SpareLinks {
 
   private List<String> choose(SwarmNode node, List<String> listed) {
     Function<String, Optional<Member>> removed =
-        url -> known.removedOwner(new StoredLink(url), node.roster());
+        url -> knownAddresses.removedOwner(new StoredLink(url), node.roster());
     List<String> valid = listed.stream().filter(url -> removed.apply(url).isEmpty()).toList();
     List<String> connected =
-        dialled.keySet().stream().filter(url -> isUp(node, dialled.get(url))).toList();
-    known.update(
+        linkNameByUrl.keySet().stream().filter(url -> isUp(node, linkNameByUrl.get(url))).toList();
+    knownAddresses.update(
         valid,
         connected,
-        connected.stream().filter(url -> hasContact(node, dialled.get(url)::equals)).toList());
+        connected.stream()
+            .filter(url -> hasContact(node, linkNameByUrl.get(url)::equals))
+            .toList());
     // Keep a removed base's address: its key passes to its successor, whose answer may not have
     // arrived yet.
-    known.drop(
-        url -> isOwn(url) || removed.apply(url).filter(owner -> !owner.hasAuthority()).isPresent());
-    return Stream.concat(valid.stream(), known.kept().stream()).distinct().toList();
+    knownAddresses.drop(
+        url ->
+            isConfigured(url)
+                || removed.apply(url).filter(owner -> !owner.hasAuthority()).isPresent());
+    return Stream.concat(valid.stream(), knownAddresses.keptUrls().stream()).distinct().toList();
   }
 
   private static boolean isUp(SwarmNode node, LinkName name) {
     return node.links().stream().anyMatch(link -> link.up() && link.name().equals(name));
   }
 
-  private static boolean hasContact(SwarmNode node, Predicate<LinkName> over) {
-    Contact through = new Contact(over);
-    return Contact.wanted(node).anyMatch(member -> through.reaches(node, member));
+  private static boolean hasContact(SwarmNode node, Predicate<LinkName> linkFilter) {
+    Contact linkContact = new Contact(linkFilter);
+    return Contact.contactTargets(node).anyMatch(member -> linkContact.reaches(node, member));
   }
 
   /**
@@ -115,19 +119,19 @@ final class SpareLinks {
         driver
             .query(
                 node ->
-                    own.values().stream()
+                    configuredByAddress.values().stream()
                         .filter(link -> leadsToRemoved(node, link, ownPins))
                         .toList())
             .join();
-    for (LinkSetting link : own.values()) {
+    for (LinkSetting link : configuredByAddress.values()) {
       boolean unneeded =
           orphans.contains(link) && driver.query(node -> isUnneeded(node, link)).join();
-      if (!unneeded && suspended.remove(link.address())) {
+      if (!unneeded && suspendedAddresses.remove(link.address())) {
         driver.addLink(links.link(link), true);
-      } else if (unneeded && !suspended.contains(link.address()) && isStored(link)) {
+      } else if (unneeded && !suspendedAddresses.contains(link.address()) && isStored(link)) {
         LOG.info("link={} state=suspended reason=\"its member was removed\"", link.name());
-        suspended.add(link.address());
-        end(link.name());
+        suspendedAddresses.add(link.address());
+        closeLink(link.name());
       }
     }
     return !orphans.isEmpty();
@@ -142,28 +146,28 @@ final class SpareLinks {
                     removed.contains(link.name().text())
                         || ownPins.contains(pin)
                         || node.roster().revoked().keySet().stream()
-                            .anyMatch(member -> known.pinsOf(member).contains(pin)))
+                            .anyMatch(member -> knownAddresses.pinsOf(member).contains(pin)))
             .isPresent();
   }
 
   private boolean isUnneeded(SwarmNode node, LinkSetting link) {
     boolean isBase = node.roster().base().map(Member::author).equals(Optional.of(node.self()));
-    boolean savesMoney = metered().isPresent() && link.tariff().isEmpty();
-    Predicate<LinkName> lasting = Contact.configured(settings).or(OwnLinks::isShared);
+    boolean savesMoney = firstMeteredLink().isPresent() && link.tariff().isEmpty();
+    Predicate<LinkName> isPermanent = Contact.regularLinks(settings).or(OwnLinks::isShared);
     return !isUp(node, link.name())
-        && (isBase || (!savesMoney && hasContact(node, lasting.and(name -> isUp(node, name)))));
+        && (isBase || (!savesMoney && hasContact(node, isPermanent.and(name -> isUp(node, name)))));
   }
 
   private boolean isStored(LinkSetting link) throws AgentException {
     return StoredSettings.read(new NodeFolders(settings.dataDir())).links().stream()
-        .anyMatch(text -> new StoredLink(text).place().equals(link.address()));
+        .anyMatch(text -> new StoredLink(text).address().equals(link.address()));
   }
 
   /**
    * Opens and closes the links to shared addresses. Call this every few seconds while such
    * addresses exist.
    */
-  void look(List<String> urls, List<String> replacing) throws AgentException {
+  void updateLinks(List<String> urls, List<String> replacing) throws AgentException {
     long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     boolean cutOff =
         driver
@@ -173,22 +177,22 @@ final class SpareLinks {
                   return contact.isCutOff();
                 })
             .join();
-    List<String> wanted = urls.stream().filter(url -> cutOff && !isOwn(url)).toList();
-    for (String url : List.copyOf(dialled.keySet())) {
+    List<String> wanted = urls.stream().filter(url -> cutOff && !isConfigured(url)).toList();
+    for (String url : List.copyOf(linkNameByUrl.keySet())) {
       if (!wanted.contains(url)) {
-        end(dialled.remove(url));
+        closeLink(linkNameByUrl.remove(url));
       }
     }
     for (String url : wanted) {
-      if (!dialled.containsKey(url)) {
+      if (!linkNameByUrl.containsKey(url)) {
         dial(url);
       } else if (replacing.contains(url)
-          && driver.query(node -> hearsOperator(node, dialled.get(url))).join()) {
-        replaceBy(url);
+          && driver.query(node -> reachesOperator(node, linkNameByUrl.get(url))).join()) {
+        replaceStoredLink(url);
       }
-      metered()
+      firstMeteredLink()
           .flatMap(link -> dataUse.usageOf(link.name()))
-          .ifPresent(use -> driver.slow(dialled.get(url), use.slower()));
+          .ifPresent(use -> driver.slow(linkNameByUrl.get(url), use.slower()));
     }
   }
 
@@ -196,8 +200,8 @@ final class SpareLinks {
    * Returns whether a configured link already covers this URL. A different key at the same address
    * means a different machine, such as a new base.
    */
-  private boolean isOwn(String url) {
-    LinkSetting same = own.get(new StoredLink(url).place());
+  private boolean isConfigured(String url) {
+    LinkSetting same = configuredByAddress.get(new StoredLink(url).address());
     return same != null && pinOf(same).map(pin -> url.endsWith("=" + pin)).orElse(true);
   }
 
@@ -210,7 +214,7 @@ final class SpareLinks {
         .map(Bytes::base64Url);
   }
 
-  private Optional<LinkSetting> metered() {
+  private Optional<LinkSetting> firstMeteredLink() {
     return settings.links().stream()
         .filter(link -> link.tariff().isPresent())
         .min(Comparator.comparing(LinkSetting::name));
@@ -220,16 +224,19 @@ final class SpareLinks {
     LinkName name =
         IntStream.iterate(1, number -> number + 1)
             .mapToObj(OwnLinks::shared)
-            .filter(free -> !dialled.containsValue(free) && !LinkNames.all(settings).contains(free))
+            .filter(
+                free ->
+                    !linkNameByUrl.containsValue(free) && !LinkNames.all(settings).contains(free))
             .findFirst()
             .orElseThrow();
-    LinkSetting setting = links.setting(metered().isPresent() ? url + "&metered=true" : url, name);
+    LinkSetting setting =
+        links.setting(firstMeteredLink().isPresent() ? url + "&metered=true" : url, name);
     LOG.info("link={} shared={}", name, setting.address());
-    driver.addLink(links.shared(setting), true);
-    dialled.put(url, name);
+    driver.addLink(links.sharedLink(setting), true);
+    linkNameByUrl.put(url, name);
   }
 
-  private static boolean hearsOperator(SwarmNode node, LinkName link) {
+  private static boolean reachesOperator(SwarmNode node, LinkName link) {
     return node.roster().members().stream()
         .anyMatch(
             member ->
@@ -241,24 +248,24 @@ final class SpareLinks {
    * Replaces a stored link with a working shared address, if that link has the same key or leads to
    * a removed member.
    */
-  private void replaceBy(String url) throws AgentException {
+  private void replaceStoredLink(String url) throws AgentException {
     NodeFolders folders = new NodeFolders(settings.dataDir());
     StoredSettings stored = StoredSettings.read(folders);
     List<String> removed = driver.query(SpareLinks::removedNames).join();
     StoredLink next = new StoredLink(url);
     for (String text : stored.links()) {
       StoredLink earlier = new StoredLink(text);
-      LinkSetting link = own.get(earlier.place());
+      LinkSetting link = configuredByAddress.get(earlier.address());
       if (link != null && (next.replaces(earlier) || removed.contains(link.name().text()))) {
         LinkName name = link.name();
-        String replacement = next.named(name).withTariffOf(earlier).text();
+        String replacement = next.withName(name).withTariffOf(earlier).text();
         LinkSetting setting = links.setting(replacement, name);
-        stored.replacing(text, replacement).write(folders);
+        stored.withLinkReplaced(text, replacement).write(folders);
         LOG.info("link={} moved={}", name, setting.address());
-        own.remove(earlier.place());
-        own.put(setting.address(), setting);
-        if (!suspended.remove(earlier.place())) {
-          end(name);
+        configuredByAddress.remove(earlier.address());
+        configuredByAddress.put(setting.address(), setting);
+        if (!suspendedAddresses.remove(earlier.address())) {
+          closeLink(name);
         }
         driver.addLink(links.link(setting), true);
         return;
@@ -275,7 +282,7 @@ final class SpareLinks {
         .toList();
   }
 
-  private void end(LinkName link) {
+  private void closeLink(LinkName link) {
     links.forget(link);
     driver.removeLink(link).join();
   }

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /** Publishes task events to other programs. Polls every half second, on its own thread. */
 public final class TaskEventPublisher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TaskEventPublisher.class);
-  private static final long LOOK_MILLIS = 500;
-  private static final long ANSWER_SECONDS_MAX = 2;
+  private static final long POLL_MILLIS = 500;
+  private static final long QUERY_SECONDS_MAX = 2;
 
   // Set at construction.
   private final NodeDriver driver;
@@ -44,20 +44,21 @@ public final class TaskEventPublisher implements AutoCloseable {
    * @param out receives a JSON document for each change
    */
   public static TaskEventPublisher start(NodeDriver driver, Consumer<Bytes> out) {
-    TaskEventPublisher teller = new TaskEventPublisher(driver, out);
+    TaskEventPublisher publisher = new TaskEventPublisher(driver, out);
     ScheduledFuture<?> unused =
-        teller.thread.scheduleWithFixedDelay(teller::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    return teller;
+        publisher.thread.scheduleWithFixedDelay(
+            publisher::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    return publisher;
   }
 
-  private synchronized void look() {
+  private synchronized void poll() {
     try {
       if (changes.isEmpty()) {
-        changes = Optional.of(ask(TaskChanges::new));
+        changes = Optional.of(query(TaskChanges::new));
       }
       TaskChanges all = changes.get();
       do {
-        for (Map<String, Object> each : ask(all::next)) {
+        for (Map<String, Object> each : query(all::next)) {
           String json = JSON.std.asString(each);
           out.accept(Bytes.copyOf(json.getBytes(StandardCharsets.UTF_8)));
         }
@@ -68,15 +69,14 @@ public final class TaskEventPublisher implements AutoCloseable {
     }
   }
 
-  private <T> T ask(Function<SwarmNode, T> question) {
-    return NodeAnswers.await(
-        driver.query(question).orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS));
+  private <T> T query(Function<SwarmNode, T> question) {
+    return NodeAnswers.await(driver.query(question).orTimeout(QUERY_SECONDS_MAX, TimeUnit.SECONDS));
   }
 
   /** Stops polling and publishes the remaining events while the links are still open. */
   @Override
   public void close() {
     thread.shutdown();
-    look();
+    poll();
   }
 }

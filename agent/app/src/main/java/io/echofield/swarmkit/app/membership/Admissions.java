@@ -10,19 +10,19 @@ import java.nio.file.Path;
 /** This node's invitations for machines, and accounts of other programs in its broker. */
 public final class Admissions {
   private final Invitations invitations;
-  private final ToolAccounts tools;
+  private final ToolAccounts toolAccounts;
 
-  public Admissions(Invitations invitations, ToolAccounts tools) {
+  public Admissions(Invitations invitations, ToolAccounts toolAccounts) {
     this.invitations = invitations;
-    this.tools = tools;
+    this.toolAccounts = toolAccounts;
   }
 
   public Invitations invitations() {
     return invitations;
   }
 
-  public ToolAccounts tools() {
-    return tools;
+  public ToolAccounts toolAccounts() {
+    return toolAccounts;
   }
 
   /**

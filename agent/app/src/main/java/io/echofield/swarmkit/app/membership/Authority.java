@@ -47,17 +47,17 @@ public final class Authority {
   private static final List<Capability> MEMBER = List.of(Capability.R0, Capability.R1);
 
   // Set at construction.
-  private final Path keys;
+  private final Path keysFolder;
   private final Identity identity;
   private final NodeDriver driver;
 
-  private volatile boolean refused;
+  private volatile boolean removalReported;
 
   // Guarded by this object's monitor.
   private Optional<RosterWriter> writer = Optional.empty();
 
-  public Authority(Path keys, Identity identity, NodeDriver driver) {
-    this.keys = keys;
+  public Authority(Path keysFolder, Identity identity, NodeDriver driver) {
+    this.keysFolder = keysFolder;
     this.identity = identity;
     this.driver = driver;
   }
@@ -66,13 +66,14 @@ public final class Authority {
    * Returns whether this node was removed from its swarm, according to the roster or to a member's
    * broker that refused it. A refused node no longer receives roster updates.
    */
-  public boolean hasLeft() {
+  public boolean wasRemoved() {
     if (driver.links().stream()
         .flatMap(link -> link.denial().stream())
         .anyMatch(BrokerAccess.REMOVED::equals)) {
-      toldRemoved();
+      markRemoved();
     }
-    return refused || driver.query(node -> node.roster().revoked().containsKey(node.self())).join();
+    return removalReported
+        || driver.query(node -> node.roster().revoked().containsKey(node.self())).join();
   }
 
   /**
@@ -81,7 +82,7 @@ public final class Authority {
    * @throws AgentException if this node was removed
    */
   public void requireMember() throws AgentException {
-    if (hasLeft()) {
+    if (wasRemoved()) {
       throw new AgentException(
           Exit.DENIED,
           "this node was removed from the swarm, so it cannot change it",
@@ -97,25 +98,25 @@ public final class Authority {
   public Ed25519Signer signer() throws AgentException, KeyException {
     requireMember();
     return identity
-        .authority(keys)
+        .authority(keysFolder)
         .orElseThrow(
             () ->
                 new AgentException(
                     Exit.DENIED,
                     "this node cannot change the swarm's members",
                     "run the command on "
-                        + holders()
+                        + keyHolderNames()
                         + "; if that node is lost: echofield swarm recover FILE"));
   }
 
-  private String holders() {
+  private String keyHolderNames() {
     String names = driver.query(NodeNames::authorities).join();
     return names.isEmpty() ? "the node that has the authority key" : names;
   }
 
   /** Returns whether this node has the authority's key. */
-  public boolean isHere() throws KeyException {
-    return identity.authority(keys).isPresent();
+  public boolean hasKey() throws KeyException {
+    return identity.authority(keysFolder).isPresent();
   }
 
   /**
@@ -127,7 +128,7 @@ public final class Authority {
   }
 
   /** Returns the member of this name. */
-  public Optional<Member> named(NodeId name) {
+  public Optional<Member> findByName(NodeId name) {
     return find(each -> each.name().equals(name));
   }
 
@@ -162,13 +163,13 @@ public final class Authority {
   }
 
   /** Records that a member has reported that this node was removed. */
-  public void toldRemoved() {
-    refused = true;
+  public void markRemoved() {
+    removalReported = true;
   }
 
   /** Returns the key of another machine that already has this name. */
-  public Optional<String> takenBy(NodeId name, Author author) {
-    return named(name)
+  public Optional<String> findConflictingKey(NodeId name, Author author) {
+    return findByName(name)
         .filter(each -> !each.author().equals(author))
         .map(each -> each.author().toString());
   }
@@ -184,35 +185,40 @@ public final class Authority {
    * @throws KeyException if the ledger refuses writes
    */
   public void admit(NodeId name, Bytes publicKey) throws AgentException, KeyException {
-    enter(name, publicKey, MEMBER);
+    putMember(name, publicKey, MEMBER);
   }
 
   /**
    * Durably makes a member an operator without the authority key. An existing operator is
    * unchanged.
    */
-  public void appoint(Member member) throws AgentException, KeyException {
-    enter(member.name(), member.publicKey(), SECOND_OPERATOR);
+  public void appointOperator(Member member) throws AgentException, KeyException {
+    putMember(member.name(), member.publicKey(), SECOND_OPERATOR);
   }
 
   /** Makes a member an operator that has the authority's key, durably. */
   public void promote(NodeId name, Bytes publicKey) throws AgentException, KeyException {
-    enter(name, publicKey, OPERATOR);
+    putMember(name, publicKey, OPERATOR);
   }
 
-  private synchronized void enter(NodeId name, Bytes publicKey, List<Capability> least)
+  private synchronized void putMember(
+      NodeId name, Bytes publicKey, List<Capability> minimumCapabilities)
       throws AgentException, KeyException {
-    Optional<Member> there = find(each -> each.publicKey().equals(publicKey));
+    Optional<Member> existing = find(each -> each.publicKey().equals(publicKey));
     List<Capability> capabilities =
-        there
+        existing
             .map(Member::capabilities)
-            .filter(has -> has.containsAll(least) && !least.equals(OPERATOR))
-            .orElse(least);
+            .filter(
+                current ->
+                    current.containsAll(minimumCapabilities)
+                        && !minimumCapabilities.equals(OPERATOR))
+            .orElse(minimumCapabilities);
     // The latest roster item determines which holder of the authority key is the swarm's base node.
     boolean takesOver =
-        least.equals(OPERATOR) && !driver.query(node -> node.roster().base()).join().equals(there);
+        minimumCapabilities.equals(OPERATOR)
+            && !driver.query(node -> node.roster().base()).join().equals(existing);
     if (!takesOver
-        && there
+        && existing
             .filter(same -> same.name().equals(name))
             .map(Member::capabilities)
             .equals(Optional.of(capabilities))) {
@@ -221,7 +227,7 @@ public final class Authority {
     RosterItem.Member item = new RosterItem.Member(name, publicKey, capabilities, List.of(), 0);
     // A node that lacks the newest key cannot pass it on.
     long unused =
-        change(
+        changeRoster(
             node ->
                 new RosterChange(
                     List.of(item),
@@ -237,7 +243,7 @@ public final class Authority {
    * @return the version of the roster
    */
   public long remove(Author author, boolean lost) throws AgentException, KeyException {
-    return change(
+    return changeRoster(
         node ->
             RosterChange.remove(
                 lost
@@ -246,8 +252,8 @@ public final class Authority {
   }
 
   /** Changes the swarm's key and returns the new version of the roster. */
-  public long rotate() throws AgentException, KeyException {
-    return change(node -> RosterChange.rotate());
+  public long rotateKey() throws AgentException, KeyException {
+    return changeRoster(node -> RosterChange.rotate());
   }
 
   /**
@@ -256,7 +262,7 @@ public final class Authority {
    * @param check a precondition that runs on the driver thread before the roster changes; may throw
    */
   public long encrypt(Consumer<SwarmNode> check) throws AgentException, KeyException {
-    return change(
+    return changeRoster(
         node -> {
           check.accept(node);
           return RosterChange.encryption();
@@ -269,11 +275,11 @@ public final class Authority {
    * @throws AgentException if this node has no authority
    */
   public long pause(boolean paused) throws AgentException, KeyException {
-    return change(
+    return changeRoster(
         node -> RosterChange.pause(new RosterItem.Pause(node.roster().pauseVersion() + 1, paused)));
   }
 
-  private synchronized long change(Function<SwarmNode, RosterChange> change)
+  private synchronized long changeRoster(Function<SwarmNode, RosterChange> change)
       throws AgentException, KeyException {
     if (writer.isEmpty()) {
       RosterComposer composer =

@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 public final class HubLogin implements HubCredentials {
   private static final String PURPOSE = "echofield http link v1";
 
-  private final Ed25519Signer self;
+  private final Ed25519Signer signer;
   private final Bytes swarmId;
   private final Supplier<Bytes> secret;
-  private final Bytes membership;
+  private final Bytes rosterEntry;
 
-  private HubLogin(Ed25519Signer self, Bytes swarmId, Supplier<Bytes> secret, Bytes membership) {
-    this.membership = membership;
-    this.self = self;
+  private HubLogin(Ed25519Signer signer, Bytes swarmId, Supplier<Bytes> secret, Bytes rosterEntry) {
+    this.rosterEntry = rosterEntry;
+    this.signer = signer;
     this.swarmId = swarmId;
     this.secret = secret;
   }
@@ -32,35 +32,35 @@ public final class HubLogin implements HubCredentials {
   }
 
   /** Returns the credentials of a machine that does not know yet which swarm it will join. */
-  public static HubLogin guest(Ed25519Signer self, Bytes accountKey) {
-    return new HubLogin(self, Bytes.EMPTY, () -> accountKey, Bytes.EMPTY);
+  public static HubLogin guest(Ed25519Signer signer, Bytes accountKey) {
+    return new HubLogin(signer, Bytes.EMPTY, () -> accountKey, Bytes.EMPTY);
   }
 
   /** Returns credentials that also present this roster entry as proof of membership. */
-  public HubLogin showing(Bytes entry) {
-    return new HubLogin(self, swarmId, secret, entry);
+  public HubLogin withRosterEntry(Bytes entry) {
+    return new HubLogin(signer, swarmId, secret, entry);
   }
 
   @Override
   public Bytes publicKey() {
-    return self.publicKey();
+    return signer.publicKey();
   }
 
   @Override
   public Proof prove(Bytes statement) {
-    Bytes covered = covered(swarmId, statement);
-    return new Proof(mac(secret.get(), covered), self.sign(covered), membership);
+    Bytes signedBytes = signedBytes(swarmId, statement);
+    return new Proof(mac(secret.get(), signedBytes), signer.sign(signedBytes), rosterEntry);
   }
 
   /**
    * Returns the bytes that the MAC and the signature cover. {@code swarmId} is empty for a guest.
    */
-  public static Bytes covered(Bytes swarmId, Bytes statement) {
+  public static Bytes signedBytes(Bytes swarmId, Bytes statement) {
     byte[] purpose = (PURPOSE + "\0").getBytes(StandardCharsets.US_ASCII);
     return Bytes.copyOf(purpose).concat(swarmId).concat(statement);
   }
 
-  public static Bytes mac(Bytes secret, Bytes covered) {
-    return Hashes.hmac(secret, covered.toArray());
+  public static Bytes mac(Bytes secret, Bytes signedBytes) {
+    return Hashes.hmac(secret, signedBytes.toArray());
   }
 }

@@ -26,14 +26,14 @@ import java.util.Optional;
 /**
  * This node's key and the swarm that it belongs to, as stored in the keys folder.
  *
- * @param closed the closed swarm as it was when this node joined; empty in an open swarm
+ * @param closedSwarm the closed swarm as it was when this node joined; empty in an open swarm
  * @param keys the swarm's keys, which change while the node runs
  * @param roster the first entries of the roster; none in an open swarm
  */
 public record Identity(
     Ed25519Signer signer,
     SwarmCredentials swarm,
-    Optional<ClosedSwarm> closed,
+    Optional<ClosedSwarm> closedSwarm,
     SwarmHash hash,
     SwarmKeys keys,
     List<Entry> roster) {
@@ -41,9 +41,11 @@ public record Identity(
   public static Identity load(Path keys, String topicRoot) throws AgentException {
     try {
       Ed25519Signer signer = NodeKeyFile.loadOrCreate(keys, new SecureRandom());
-      Optional<ClosedSwarm> closed = SwarmKeyFile.read(keys);
+      Optional<ClosedSwarm> closedSwarm = SwarmKeyFile.read(keys);
       SwarmCredentials swarm =
-          closed.map(ClosedSwarm::credentials).orElseGet(() -> SwarmCredentials.open(topicRoot));
+          closedSwarm
+              .map(ClosedSwarm::credentials)
+              .orElseGet(() -> SwarmCredentials.open(topicRoot));
       if (!swarm.name().equals(topicRoot)) {
         throw new AgentException(
             Exit.CONFIG,
@@ -58,22 +60,25 @@ public record Identity(
       }
       SwarmHash hash = new SwarmHash(swarm.swarmId());
       EntryCodec codec = new EntryWire(hash);
-      int version = closed.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION);
+      int version = closedSwarm.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION);
       SwarmKeys current = new SwarmKeys(swarm, version, signer);
-      if (closed.filter(ClosedSwarm::encrypted).isPresent()) {
-        current.encrypt();
+      if (closedSwarm.filter(ClosedSwarm::encrypted).isPresent()) {
+        current.enableEncryption();
       }
       current.onEncryption(() -> SwarmKeyFile.markEncrypted(keys, swarm.swarmId()));
-      return new Identity(signer, swarm, closed, hash, current, RosterFile.load(keys, codec));
+      return new Identity(signer, swarm, closedSwarm, hash, current, RosterFile.load(keys, codec));
     } catch (KeyException e) {
-      throw RefusalMapper.of(e);
+      throw RefusalMapper.toAgentException(e);
     }
   }
 
   /** Returns all swarm keys that this node can obtain from this roster. */
   public KeyChain keyChain(RosterState state) {
     return KeyChain.of(
-        swarm, closed.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION), signer, state);
+        swarm,
+        closedSwarm.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION),
+        signer,
+        state);
   }
 
   /** Returns the authority's key in a keys folder, if it belongs to this swarm. */

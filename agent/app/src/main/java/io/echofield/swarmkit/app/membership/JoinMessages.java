@@ -21,19 +21,19 @@ import java.util.Optional;
  * the public key. So nobody can register another machine's key.
  */
 public final class JoinMessages {
-  private static final Bytes DOMAIN =
+  private static final Bytes SIGNATURE_DOMAIN =
       Bytes.copyOf("echofield join v1\0".getBytes(StandardCharsets.US_ASCII));
 
   private JoinMessages() {}
 
-  public static EnrolMessage.JoinRequest request(
+  public static EnrolMessage.JoinRequest createRequest(
       Invitation invitation,
       NodeId name,
       Optional<SwarmId> swarm,
       long session,
       Signer self,
       SecureRandom random) {
-    Bytes signature = self.sign(signed(invitation, self.publicKey()));
+    Bytes signature = self.sign(signedBytes(invitation, self.publicKey()));
     Bytes wish =
         EnrolWire.encode(
             new EnrolMessage.Wish(
@@ -48,7 +48,8 @@ public final class JoinMessages {
    * Decrypts and verifies a request; empty if the sender does not know the invitation's secret or
    * the key's owner did not sign it.
    */
-  static Optional<EnrolMessage.Wish> wish(Invitation invitation, EnrolMessage.JoinRequest request) {
+  static Optional<EnrolMessage.Wish> openRequest(
+      Invitation invitation, EnrolMessage.JoinRequest request) {
     return invitation
         .open(Purpose.REQUEST, request.nonce(), invitation.id(), request.sealed())
         .map(EnrolWire::decodeWish)
@@ -57,21 +58,23 @@ public final class JoinMessages {
             wish ->
                 new Ed25519Verifier()
                     .verify(
-                        wish.publicKey(), signed(invitation, wish.publicKey()), wish.signature()));
+                        wish.publicKey(),
+                        signedBytes(invitation, wish.publicKey()),
+                        wish.signature()));
   }
 
   /**
    * Builds an answer that is valid for one request only, since a link may still hold old answers.
    */
-  public static Bytes answer(
+  public static Bytes createAnswer(
       Invitation invitation,
       EnrolMessage.JoinRequest request,
       Bytes joinerKey,
       EnrolMessage.Grant grant,
       SecureRandom random) {
     Bytes nonce = Invitation.nonce(random);
-    Bytes bound = joinerKey.concat(request.nonce());
-    Bytes sealed = invitation.seal(Purpose.ANSWER, nonce, bound, EnrolWire.encode(grant));
+    Bytes associatedData = joinerKey.concat(request.nonce());
+    Bytes sealed = invitation.seal(Purpose.ANSWER, nonce, associatedData, EnrolWire.encode(grant));
     return EnrolWire.encode(
         new EnrolMessage.JoinAnswer(
             invitation.id(), new Ed25519Verifier().author(joinerKey), nonce, sealed));
@@ -81,7 +84,7 @@ public final class JoinMessages {
    * Returns the inviting node's answer; empty if it is for another machine or request, or not
    * authentic.
    */
-  public static Optional<EnrolMessage.Grant> grant(
+  public static Optional<EnrolMessage.Grant> openAnswer(
       Invitation invitation,
       EnrolMessage.JoinRequest request,
       Signer self,
@@ -100,7 +103,7 @@ public final class JoinMessages {
             (Decoded<EnrolMessage.Grant> read) -> read.fold(Optional::of, why -> Optional.empty()));
   }
 
-  private static Bytes signed(Invitation invitation, Bytes publicKey) {
-    return DOMAIN.concat(invitation.id()).concat(publicKey);
+  private static Bytes signedBytes(Invitation invitation, Bytes publicKey) {
+    return SIGNATURE_DOMAIN.concat(invitation.id()).concat(publicKey);
   }
 }

@@ -34,36 +34,36 @@ import org.slf4j.LoggerFactory;
 public final class JoinResponder implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(JoinResponder.class);
-  private static final int WAITING_MAX = 64;
+  private static final int QUEUED_REQUESTS_MAX = 64;
 
   private final Invitations invitations;
   private final Authority authority;
   private final Supplier<ClosedSwarm> swarm;
   private final NodeId self;
   private final Supplier<List<String>> links;
-  private final BiConsumer<LinkName, Bytes> post;
-  private final Runnable joined;
+  private final BiConsumer<LinkName, Bytes> sender;
+  private final Runnable onJoined;
   private final SecureRandom random = new SecureRandom();
-  private final ThreadPoolExecutor thread =
+  private final ThreadPoolExecutor executor =
       new ThreadPoolExecutor(
           1,
           1,
           10,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(WAITING_MAX),
+          new ArrayBlockingQueue<>(QUEUED_REQUESTS_MAX),
           Daemons.named("join-responder"),
           new ThreadPoolExecutor.DiscardPolicy());
 
   /** Arrival time of each rename request, by nonce. Confined to the executor's thread. */
-  private final Map<Bytes, Long> firstAskedNanos = BoundedMap.fifo(WAITING_MAX);
+  private final Map<Bytes, Long> firstRequestNanosByNonce = BoundedMap.fifo(QUEUED_REQUESTS_MAX);
 
   /**
    * Creates a responder that is ready for requests.
    *
    * @param swarm supplies the swarm with its current key
    * @param links supplies the URIs with which new members connect to this node's broker
-   * @param post sends an answer
-   * @param joined called before a new member is told that it has joined
+   * @param sender sends an answer
+   * @param onJoined called before a new member is told that it has joined
    */
   public JoinResponder(
       Invitations invitations,
@@ -71,29 +71,29 @@ public final class JoinResponder implements AutoCloseable {
       Supplier<ClosedSwarm> swarm,
       NodeId self,
       Supplier<List<String>> links,
-      BiConsumer<LinkName, Bytes> post,
-      Runnable joined) {
+      BiConsumer<LinkName, Bytes> sender,
+      Runnable onJoined) {
     this.invitations = invitations;
     this.authority = authority;
     this.swarm = swarm;
     this.self = self;
     this.links = links;
-    this.post = post;
-    this.joined = joined;
-    thread.allowCoreThreadTimeOut(true);
+    this.sender = sender;
+    this.onJoined = onJoined;
+    executor.allowCoreThreadTimeOut(true);
   }
 
   /** Answers a request in the background if it refers to an invitation from this node. */
-  public void requested(LinkName link, EnrolMessage.JoinRequest request) {
-    if (invitations.named(request.invitation()).isPresent()) {
-      thread.execute(() -> answer(link, request));
+  public void onRequest(LinkName link, EnrolMessage.JoinRequest request) {
+    if (invitations.findById(request.invitation()).isPresent()) {
+      executor.execute(() -> answer(link, request));
     }
   }
 
   private void answer(LinkName link, EnrolMessage.JoinRequest request) {
-    Optional<Invitation> invitation = invitations.named(request.invitation());
+    Optional<Invitation> invitation = invitations.findById(request.invitation());
     Optional<EnrolMessage.Wish> wish =
-        invitation.flatMap(known -> JoinMessages.wish(known, request));
+        invitation.flatMap(known -> JoinMessages.openRequest(known, request));
     if (wish.isEmpty()) {
       return;
     }
@@ -111,7 +111,8 @@ public final class JoinResponder implements AutoCloseable {
               self + " could not add it: " + e.getMessage(), "check the log of " + self);
     }
     Bytes joiner = wish.get().publicKey();
-    post.accept(link, JoinMessages.answer(invitation.get(), request, joiner, grant, random));
+    sender.accept(
+        link, JoinMessages.createAnswer(invitation.get(), request, joiner, grant, random));
   }
 
   /**
@@ -126,51 +127,58 @@ public final class JoinResponder implements AutoCloseable {
     if (!renames) {
       return KeyUse.APPLICANT_ONLY;
     }
-    long first = firstAskedNanos.computeIfAbsent(nonce, any -> System.nanoTime());
+    long first = firstRequestNanosByNonce.computeIfAbsent(nonce, any -> System.nanoTime());
     return authority.keyUse(
         author, wish.session(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - first));
   }
 
   /** Returns the name of the member with this key, unless it is the given one. */
   private Optional<NodeId> otherName(Author author, String name) {
-    return authority.member(author).map(Member::name).filter(its -> !its.text().equals(name));
+    return authority
+        .member(author)
+        .map(Member::name)
+        .filter(memberName -> !memberName.text().equals(name));
   }
 
   private EnrolMessage.Grant decide(Invitation invitation, EnrolMessage.Wish wish, KeyUse use)
       throws AgentException, KeyException {
     Author author = new Ed25519Verifier().author(wish.publicKey());
-    Optional<Invitation.End> end = invitation.end(System.currentTimeMillis());
-    if (invitation.joined().contains(author)) {
+    Optional<Invitation.EndReason> end = invitation.endReason(System.currentTimeMillis());
+    if (invitation.joinedNodes().contains(author)) {
       // The machine has already used this invitation: it is repeating its request, or has since
       // been removed.
       end =
           authority.member(author).isPresent()
               ? Optional.empty()
-              : Optional.of(Invitation.End.WITHDRAWN);
+              : Optional.of(Invitation.EndReason.WITHDRAWN);
     }
     if (end.isPresent()) {
-      return EnrolMessage.Grant.refused(end.get().text(), inviteAgain(invitation.node()));
+      return EnrolMessage.Grant.refused(end.get().text(), newInvitationAdvice(invitation.node()));
     }
-    ClosedSwarm here = swarm.get();
-    if (wish.swarm().filter(other -> !other.equals(here.credentials().swarmId())).isPresent()) {
+    ClosedSwarm currentSwarm = swarm.get();
+    if (wish.swarm()
+        .filter(other -> !other.equals(currentSwarm.credentials().swarmId()))
+        .isPresent()) {
       return EnrolMessage.Grant.refused(
           "this machine is a member of another closed swarm",
-          "to leave that one for \"%s\": echofield join --leave CODE".formatted(here.title()));
+          "to leave that one for \"%s\": echofield join --leave CODE"
+              .formatted(currentSwarm.title()));
     }
-    if (here.encrypted() && !wish.readsEncrypted()) {
+    if (currentSwarm.encrypted() && !wish.readsEncrypted()) {
       LOG.warn(
           "join node={} reason=\"its version cannot read encrypted messages\"",
           NodeId.nearest(wish.name()));
       return EnrolMessage.Grant.refused(
           "\"%s\" encrypts its messages, and this version of EchoField cannot read them"
-              .formatted(here.title()),
+              .formatted(currentSwarm.title()),
           "upgrade this machine, then join with the same code");
     }
     if (!wish.knowsFloors() && authority.floorHead().isPresent()) {
       LOG.warn(
           "join node={} reason=\"its version cannot forget tasks\"", NodeId.nearest(wish.name()));
       return EnrolMessage.Grant.refused(
-          "\"%s\" forgets old tasks, and this version of EchoField cannot".formatted(here.title()),
+          "\"%s\" forgets old tasks, and this version of EchoField cannot"
+              .formatted(currentSwarm.title()),
           "upgrade this machine, then join with the same code");
     }
     String wanted = invitation.node().map(NodeId::text).orElse(wish.name());
@@ -185,10 +193,10 @@ public final class JoinResponder implements AutoCloseable {
       return EnrolMessage.Grant.refused("this machine has no valid name", "choose one with -n");
     }
     NodeId name = known.orElseGet(() -> new NodeId(wish.name()));
-    Optional<String> taken = authority.takenBy(name, author);
-    if (taken.isPresent()) {
+    Optional<String> conflictingKey = authority.findConflictingKey(name, author);
+    if (conflictingKey.isPresent()) {
       return EnrolMessage.Grant.refused(
-          "the name %s belongs to another machine (%s)".formatted(name, taken.get()),
+          "the name %s belongs to another machine (%s)".formatted(name, conflictingKey.get()),
           "on %s: echofield swarm invite ANOTHER-NAME; if that machine is gone: echofield swarm replace %s %s"
               .formatted(self, name, name));
     }
@@ -201,40 +209,40 @@ public final class JoinResponder implements AutoCloseable {
     authority.admit(name, wish.publicKey());
     displaced.ifPresent(old -> LOG.warn("join node={} replaces={}", name, old));
     try {
-      invitations.joined(invitation, author);
+      invitations.recordJoin(invitation, author);
     } catch (KeyException e) {
       // The machine is a member already, so it must get its answer.
       LOG.warn("join node={} invitations=not-stored reason=\"{}\"", name, e.getMessage());
     }
-    joined.run();
+    onJoined.run();
     LOG.info("join node={} key={}", name, author);
-    return grant(name, here);
+    return grant(name, currentSwarm);
   }
 
-  private String inviteAgain(Optional<NodeId> node) {
+  private String newInvitationAdvice(Optional<NodeId> node) {
     return "ask for a new one; on %s: echofield swarm invite%s"
         .formatted(self, node.map(n -> " " + n).orElse(""));
   }
 
-  private EnrolMessage.Grant grant(NodeId name, ClosedSwarm now) {
+  private EnrolMessage.Grant grant(NodeId name, ClosedSwarm currentSwarm) {
     return new EnrolMessage.Grant(
         "",
         "",
         name.text(),
-        now.title(),
-        now.credentials().name(),
-        now.credentials().swarmId().bytes(),
-        now.credentials().accountKey(),
-        now.keyVersion(),
-        now.credentials().authorityPublicKey().orElseThrow(),
+        currentSwarm.title(),
+        currentSwarm.credentials().name(),
+        currentSwarm.credentials().swarmId().bytes(),
+        currentSwarm.credentials().accountKey(),
+        currentSwarm.keyVersion(),
+        currentSwarm.credentials().authorityPublicKey().orElseThrow(),
         self.text(),
         links.get(),
         authority.floorHead().map(Entry::canonical).stream().toList(),
-        now.encrypted());
+        currentSwarm.encrypted());
   }
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    executor.shutdownNow();
   }
 }

@@ -21,7 +21,7 @@ enum KeyUse {
   static final long WATCH_MILLIS = 40_000;
 
   /** Uptime after which a node would have detected and reported its duplicate. */
-  private static final long NOTICED_SECONDS = 600;
+  private static final long DUPLICATE_DETECTION_SECONDS = 600;
 
   /**
    * Determines who uses the key from this node's view of the member.
@@ -31,16 +31,16 @@ enum KeyUse {
    * @param watchedMillis the time since the first request
    */
   static KeyUse of(PeerView member, Optional<Long> session, long watchedMillis) {
-    boolean there = member.state().isThere();
+    boolean reachable = member.state().isThere();
     boolean otherSession = session.isPresent() && !session.equals(member.peer().map(Peer::session));
-    if (there && (otherSession || member.readings().contains(IncarnationDetector.DUPLICATE))) {
+    if (reachable && (otherSession || member.readings().contains(IncarnationDetector.DUPLICATE))) {
       return ELSEWHERE;
     }
     boolean certain =
-        there
+        reachable
             ? member
                 .report()
-                .filter(report -> report.uptimeSeconds() >= NOTICED_SECONDS)
+                .filter(report -> report.uptimeSeconds() >= DUPLICATE_DETECTION_SECONDS)
                 .isPresent()
             : member.state() != PeerState.SUSPECT && session.equals(Optional.of(0L));
     return certain || watchedMillis >= WATCH_MILLIS ? APPLICANT_ONLY : UNCLEAR;

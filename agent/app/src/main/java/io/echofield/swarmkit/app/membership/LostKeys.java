@@ -22,11 +22,11 @@ public final class LostKeys {
    *
    * @param name the name under which the node will start; empty for a read-only command
    */
-  public static void refuse(NodeFolders folder, Optional<NodeId> name) throws AgentException {
+  public static void requireKeys(NodeFolders folder, Optional<NodeId> name) throws AgentException {
     Path keys = folder.keys();
-    Path own = keys.resolve(NodeKeyFile.NAME);
+    Path nodeKey = keys.resolve(NodeKeyFile.NAME);
     boolean member = Files.exists(keys.resolve(RosterFile.NAME));
-    Path key = member && Files.exists(own) ? keys.resolve(SwarmKeyFile.NAME) : own;
+    Path key = member && Files.exists(nodeKey) ? keys.resolve(SwarmKeyFile.NAME) : nodeKey;
     Path root = folder.root().toAbsolutePath().normalize();
     // The archived ledger of an earlier swarm never had the node's key.
     if (Files.notExists(key)
@@ -44,7 +44,7 @@ public final class LostKeys {
    * the keys folder to get its own identity.
    */
   private static boolean isSameNode(Path root, Optional<NodeId> name) {
-    return ContinuityText.in(root)
+    return ContinuityText.readFrom(root)
         .filter(last -> last.path().equals(root.toString()))
         .filter(last -> name.isEmpty() || last.node().equals(name))
         .filter(last -> last.record().lastBreak().filter(ContinuityBreak::isCopy).isEmpty())

@@ -11,12 +11,12 @@ import java.time.Instant;
 
 /** A marker file in the keys folder that shows that the swarm's recovery file was written. */
 public final class RecoveryMarker {
-  public static final String NAME = "recovery.written";
+  public static final String FILE_NAME = "recovery.written";
 
   private RecoveryMarker() {}
 
   public static void set(Path keys) throws AgentException {
-    Path file = keys.resolve(NAME);
+    Path file = keys.resolve(FILE_NAME);
     try {
       PrivateText.write(file, Instant.now() + "\n");
     } catch (IOException e) {
@@ -27,6 +27,6 @@ public final class RecoveryMarker {
   /** Returns whether only this node can change the roster and no recovery file exists. */
   public static boolean isMissing(Path keys) {
     return Files.exists(keys.resolve(NewSwarm.AUTHORITY_FILE))
-        && Files.notExists(keys.resolve(NAME));
+        && Files.notExists(keys.resolve(FILE_NAME));
   }
 }

@@ -17,14 +17,15 @@ import java.nio.file.Path;
  * @param beginMillis the wall-clock start time; 0 if this node did not take over as a new machine
  */
 public record TakeoverWindow(long beginMillis) {
-  public static final String NAME = "takeover";
+  public static final String FILE_NAME = "takeover";
 
-  private static final long OPEN_MILLIS = 3_600_000;
+  private static final long DURATION_MILLIS = 3_600_000;
 
   /** Reads the window's start time from the keys folder. */
   public static TakeoverWindow read(Path keys) {
     try {
-      return new TakeoverWindow(Long.parseLong(PrivateText.read(keys.resolve(NAME), 32).strip()));
+      return new TakeoverWindow(
+          Long.parseLong(PrivateText.read(keys.resolve(FILE_NAME), 32).strip()));
     } catch (IOException | NumberFormatException e) {
       return new TakeoverWindow(0);
     }
@@ -33,9 +34,10 @@ public record TakeoverWindow(long beginMillis) {
   /** Stores the current time as the window's start. Takes effect at the node's next start. */
   public static void begin(Path keys) throws KeyException {
     try {
-      PrivateText.write(keys.resolve(NAME), System.currentTimeMillis() + "\n");
+      PrivateText.write(keys.resolve(FILE_NAME), System.currentTimeMillis() + "\n");
     } catch (IOException e) {
-      throw new KeyException("cannot write " + keys.resolve(NAME) + ": " + FileErrors.of(e), e);
+      throw new KeyException(
+          "cannot write " + keys.resolve(FILE_NAME) + ": " + FileErrors.of(e), e);
     }
   }
 
@@ -45,11 +47,11 @@ public record TakeoverWindow(long beginMillis) {
    */
   public boolean isOpen(NodeDriver driver, long nowMillis) {
     return beginMillis > 0
-        && Math.abs(nowMillis - beginMillis) < OPEN_MILLIS
-        && !driver.query(TakeoverWindow::hasHeardMember).join();
+        && Math.abs(nowMillis - beginMillis) < DURATION_MILLIS
+        && !driver.query(TakeoverWindow::hasSeenEarlierMember).join();
   }
 
-  private static boolean hasHeardMember(SwarmNode node) {
+  private static boolean hasSeenEarlierMember(SwarmNode node) {
     RosterState roster = node.roster();
     return node.board().peers().stream()
         .mapToLong(peer -> roster.memberSinceMillis(peer.author()))

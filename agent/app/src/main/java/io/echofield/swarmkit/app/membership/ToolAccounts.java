@@ -22,31 +22,31 @@ import java.util.List;
  * and {@code w:} for writing, separated by tabs, which no filter can contain.
  */
 public final class ToolAccounts {
-  static final String NAME = "broker.accounts";
+  static final String FILE_NAME = "broker.accounts";
   static final int ACCOUNTS_MAX = 256;
 
-  private static final String FIRST = "echofield-broker-accounts: 1";
+  private static final String HEADER = "echofield-broker-accounts: 1";
   private static final int FILE_BYTES_MAX = 4 * 1024 * 1024;
-  private static final String READ = "r:";
-  private static final String WRITE = "w:";
+  private static final String READ_PREFIX = "r:";
+  private static final String WRITE_PREFIX = "w:";
   private static final String SEPARATOR = "\t";
-  private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";
+  private static final String PASSWORD_ALPHABET = "abcdefghijkmnpqrstuvwxyz23456789";
   private static final int PASSWORD_CHARACTERS = 26;
 
   private final Path file;
   private final String root;
   private final SecureRandom random = new SecureRandom();
-  private List<ToolAccount> all;
+  private List<ToolAccount> accounts;
 
   /** Reads the accounts; none if there is no file. */
   public ToolAccounts(Path keys, String topicRoot) throws IOException {
-    this.file = keys.resolve(NAME);
+    this.file = keys.resolve(FILE_NAME);
     this.root = topicRoot;
-    this.all = Files.notExists(file) ? List.of() : read(file);
+    this.accounts = Files.notExists(file) ? List.of() : read(file);
   }
 
   public synchronized List<ToolAccount> all() {
-    return all;
+    return accounts;
   }
 
   /**
@@ -61,9 +61,9 @@ public final class ToolAccounts {
     ToolRules.require(root, name, read, write);
     StringBuilder password = new StringBuilder();
     while (password.length() < PASSWORD_CHARACTERS) {
-      password.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+      password.append(PASSWORD_ALPHABET.charAt(random.nextInt(PASSWORD_ALPHABET.length())));
     }
-    List<ToolAccount> next = new ArrayList<>(all);
+    List<ToolAccount> next = new ArrayList<>(accounts);
     if (next.stream().anyMatch(each -> each.name().equals(name))) {
       throw new IllegalArgumentException(
           "the account %s exists, and a program may be using it; to replace it: echofield broker account remove %s"
@@ -74,7 +74,7 @@ public final class ToolAccounts {
           "a broker can have at most " + ACCOUNTS_MAX + " accounts for other programs; remove one");
     }
     next.add(new ToolAccount(name, hash(password.toString()), read, write));
-    keep(next);
+    save(next);
     return password.toString();
   }
 
@@ -84,30 +84,30 @@ public final class ToolAccounts {
    * @return false if there is no such account
    */
   public synchronized boolean remove(String name) throws IOException {
-    List<ToolAccount> next = new ArrayList<>(all);
+    List<ToolAccount> next = new ArrayList<>(accounts);
     if (!next.removeIf(each -> each.name().equals(name))) {
       return false;
     }
-    keep(next);
+    save(next);
     return true;
   }
 
-  private void keep(List<ToolAccount> next) throws IOException {
+  private void save(List<ToolAccount> next) throws IOException {
     next.sort(Comparator.comparing(ToolAccount::name));
-    StringBuilder text = new StringBuilder(FIRST).append('\n');
+    StringBuilder text = new StringBuilder(HEADER).append('\n');
     for (ToolAccount each : next) {
       text.append(each.name()).append(SEPARATOR).append(each.passwordHash().hex());
-      each.read().forEach(filter -> text.append(SEPARATOR + READ).append(filter));
-      each.write().forEach(filter -> text.append(SEPARATOR + WRITE).append(filter));
+      each.read().forEach(filter -> text.append(SEPARATOR + READ_PREFIX).append(filter));
+      each.write().forEach(filter -> text.append(SEPARATOR + WRITE_PREFIX).append(filter));
       text.append('\n');
     }
     PrivateText.write(file, text.toString());
-    all = List.copyOf(next);
+    accounts = List.copyOf(next);
   }
 
   private static List<ToolAccount> read(Path file) throws IOException {
     List<String> lines = PrivateText.read(file, FILE_BYTES_MAX).lines().toList();
-    if (lines.isEmpty() || !lines.get(0).equals(FIRST)) {
+    if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
       throw new IOException(file + ":1: damaged; delete it and add the accounts again");
     }
     List<ToolAccount> accounts = new ArrayList<>();
@@ -117,7 +117,7 @@ public final class ToolAccounts {
         List<String> read = new ArrayList<>();
         List<String> write = new ArrayList<>();
         for (int field = 2; field < fields.length; field++) {
-          (fields[field].startsWith(READ) ? read : write).add(fields[field].substring(2));
+          (fields[field].startsWith(READ_PREFIX) ? read : write).add(fields[field].substring(2));
         }
         accounts.add(new ToolAccount(fields[0], Bytes.ofHex(fields[1]), read, write));
       } catch (IllegalArgumentException | IndexOutOfBoundsException e) {

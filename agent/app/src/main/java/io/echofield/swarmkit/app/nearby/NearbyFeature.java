@@ -44,11 +44,11 @@ public final class NearbyFeature implements Feature {
 
   /**
    * Interval between scans of the machine's networks; a cut-off node scans at every poll. Also the
-   * poll interval of an idle node, so it must be shorter than {@link Contact#LOST_MILLIS}.
+   * poll interval of an idle node, so it must be shorter than {@link Contact#CUT_OFF_AFTER_MILLIS}.
    */
-  private static final long NETWORKS_MILLIS = 10_000;
+  private static final long NETWORK_SCAN_MILLIS = 10_000;
 
-  private static final int FILE_BYTES_MAX = Neighbours.CARRIED_MAX * (2 * Author.BYTES + 1);
+  private static final int FILE_BYTES_MAX = Neighbours.CARRIED_MEMBERS_MAX * (2 * Author.BYTES + 1);
   private static final Pattern KEY_ID = Pattern.compile("[0-9a-f]{" + 2 * Author.BYTES + "}");
 
   // Set at construction.
@@ -65,21 +65,21 @@ public final class NearbyFeature implements Feature {
    * Rate limit for incoming announcements. Anybody on the network can send datagrams; 250 hubs send
    * 125 a second.
    */
-  private final TokenBucket datagrams = new TokenBucket(500, 250);
+  private final TokenBucket datagramLimiter = new TokenBucket(500, 250);
 
-  private List<Author> carried = List.of();
-  private Optional<HubAnnouncement> announced = Optional.empty();
-  private long announcedMillis;
-  private long networksMillis;
+  private List<Author> carriedMembers = List.of();
+  private Optional<HubAnnouncement> lastAnnouncement = Optional.empty();
+  private long lastAnnouncementMillis;
+  private long lastScanMillis;
 
   // Shared between threads.
   private volatile Optional<Broadcasts> socket = Optional.empty();
   private volatile boolean stopping;
   private volatile boolean cutOff;
-  private volatile boolean quiet;
-  private volatile List<String> heard = List.of();
+  private volatile boolean idle;
+  private volatile List<String> discoveredNames = List.of();
   private volatile List<NearbyFields.Unreachable> unreachable = List.of();
-  private volatile String fault = "";
+  private volatile String lastError = "";
 
   /**
    * Creates the feature. {@code brokerPort} supplies the port on which the node's broker listens
@@ -105,55 +105,56 @@ public final class NearbyFeature implements Feature {
   }
 
   private void run() {
-    carried = readCarried();
+    carriedMembers = readCarried();
     Neighbours neighbours =
         new Neighbours(
-            new Contact(Contact.configured(settings).or(OwnLinks::isShared)),
+            new Contact(Contact.regularLinks(settings).or(OwnLinks::isShared)),
             settings.links().stream().anyMatch(link -> link.tariff().isPresent()),
-            carried,
+            carriedMembers,
             (member, taken) -> NeighbourLinks.name(settings, taken),
             monoMillis());
-    NeighbourLinks own =
+    NeighbourLinks neighbourLinks =
         new NeighbourLinks(
             settings,
             identity,
             driver,
             links,
             from -> socket.filter(open -> open.isNeighbour(from)).isPresent());
-    driver.addHook(AfterCommitHook.following((node, now) -> neighbours.watch(node, monoMillis())));
-    networksMillis = monoMillis() - NETWORKS_MILLIS;
+    driver.addHook(
+        AfterCommitHook.following((node, now) -> neighbours.trackContact(node, monoMillis())));
+    lastScanMillis = monoMillis() - NETWORK_SCAN_MILLIS;
     while (!stopping) {
       try {
         if (socket.isEmpty()) {
           socket = Optional.of(new Broadcasts());
         }
-        look(neighbours, own, socket.get());
-        fault = "";
+        poll(neighbours, neighbourLinks, socket.get());
+        lastError = "";
         listen(neighbours, socket.get());
       } catch (IOException | AgentException | RuntimeException e) {
-        failed(e);
+        onFailure(e);
       }
     }
     socket.ifPresent(Broadcasts::close);
   }
 
-  private void failed(Exception e) {
+  private void onFailure(Exception e) {
     String reason =
         (socket.isEmpty() ? "cannot listen on UDP port " + Broadcasts.PORT + ": " : "")
             + e.getMessage();
-    if (!stopping && !reason.equals(fault)) {
+    if (!stopping && !reason.equals(lastError)) {
       LOG.warn("nearby=failed reason=\"{}\"", reason);
     }
-    fault = reason;
-    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Neighbours.LOOK_MILLIS));
+    lastError = reason;
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Neighbours.POLL_MILLIS));
   }
 
-  private void look(Neighbours neighbours, NeighbourLinks own, Broadcasts network)
+  private void poll(Neighbours neighbours, NeighbourLinks neighbourLinks, Broadcasts network)
       throws IOException, AgentException {
     long now = monoMillis();
     int broker = brokerPort.getAsInt();
-    if (cutOff || now - networksMillis >= NETWORKS_MILLIS) {
-      networksMillis = now;
+    if (cutOff || now - lastScanMillis >= NETWORK_SCAN_MILLIS) {
+      lastScanMillis = now;
       network.refresh();
     }
     List<NearbyFields.Unreachable> logged = unreachable;
@@ -161,13 +162,13 @@ public final class NearbyFeature implements Feature {
         driver
             .query(
                 node -> {
-                  heard =
-                      neighbours.announced().stream()
+                  discoveredNames =
+                      neighbours.announcedMembers().stream()
                           .map(node::nameOf)
                           .sorted(NaturalOrder.NAMES)
                           .toList();
-                  Neighbours.Step next = neighbours.look(node, broker != 0, now);
-                  quiet = neighbours.isQuiet(now);
+                  Neighbours.Step next = neighbours.poll(node, broker != 0, now);
+                  idle = neighbours.isIdle(now);
                   unreachable = neighbours.unreachable(node, now);
                   return next;
                 })
@@ -178,60 +179,65 @@ public final class NearbyFeature implements Feature {
             "nearby=unreachable node={} host={} tcp_port={}", one.node(), one.host(), one.port());
       }
     }
-    if (step.open() != cutOff) {
-      cutOff = step.open();
+    if (step.hubOpen() != cutOff) {
+      cutOff = step.hubOpen();
       LOG.info("nearby={}", cutOff ? "cut-off" : "connected");
     }
     // Set the carried members at every poll, because a rebuilt core loses the list.
-    if (!step.carried().isEmpty() || !carried.isEmpty() || cutOff) {
-      driver.carry(step.carried());
+    if (!step.carriedMembers().isEmpty() || !carriedMembers.isEmpty() || cutOff) {
+      driver.carry(step.carriedMembers());
     }
-    Optional<HubAnnouncement> notice = own.follow(step, broker);
-    if (notice.isPresent()
-        && (!notice.equals(announced) || now - announcedMillis >= Neighbours.NOTICE_MILLIS)) {
-      announcedMillis = now;
+    Optional<HubAnnouncement> announcement = neighbourLinks.apply(step, broker);
+    if (announcement.isPresent()
+        && (!announcement.equals(lastAnnouncement)
+            || now - lastAnnouncementMillis >= Neighbours.ANNOUNCE_INTERVAL_MILLIS)) {
+      lastAnnouncementMillis = now;
       network.send(
-          from -> notice.get().signed(identity.signer(), identity.swarm().swarmId(), bytes(from)));
+          from ->
+              announcement
+                  .get()
+                  .toSignedDatagram(identity.signer(), identity.swarm().swarmId(), bytes(from)));
     }
-    announced = notice;
-    if (!step.carried().equals(carried)) {
-      carried = step.carried();
+    lastAnnouncement = announcement;
+    if (!step.carriedMembers().equals(carriedMembers)) {
+      carriedMembers = step.carriedMembers();
       writeCarried();
     }
   }
 
   /** Receives announcements until the next poll is due. A new hub brings that poll forward. */
   private void listen(Neighbours neighbours, Broadcasts network) throws IOException {
-    long end = monoMillis() + (quiet ? NETWORKS_MILLIS : Neighbours.LOOK_MILLIS);
+    long end = monoMillis() + (idle ? NETWORK_SCAN_MILLIS : Neighbours.POLL_MILLIS);
     for (long now = monoMillis(); now < end; now = monoMillis()) {
       Optional<Broadcasts.Heard> datagram = network.receive((int) (end - now));
-      if (datagram.isPresent() && take(datagram.get(), neighbours)) {
+      if (datagram.isPresent() && onDatagram(datagram.get(), neighbours)) {
         // Wait briefly for the same hub's announcements from its other addresses.
-        end = Math.min(end, monoMillis() + Neighbours.LOOK_MILLIS / 10);
+        end = Math.min(end, monoMillis() + Neighbours.POLL_MILLIS / 10);
       }
     }
   }
 
-  private boolean take(Broadcasts.Heard datagram, Neighbours neighbours) {
-    Optional<HubAnnouncement> notice =
+  private boolean onDatagram(Broadcasts.Heard datagram, Neighbours neighbours) {
+    Optional<HubAnnouncement> announcement =
         HubAnnouncement.read(datagram.content())
             .filter(
                 read ->
                     !read.member().equals(identity.signer().author())
-                        && datagrams.take(1, monoMillis()));
+                        && datagramLimiter.take(1, monoMillis()));
     SwarmId swarm = identity.swarm().swarmId();
     boolean valid =
-        notice
+        announcement
             .flatMap(read -> driver.query(node -> node.roster().member(read.member())).join())
             .filter(
                 member ->
                     HubAnnouncement.isSigned(
                         datagram.content(), member.publicKey(), swarm, bytes(datagram.from())))
             .isPresent();
-    Neighbours.Place place =
-        new Neighbours.Place(datagram.network(), datagram.from().getHostAddress());
+    Neighbours.HubAddress place =
+        new Neighbours.HubAddress(datagram.network(), datagram.from().getHostAddress());
     long now = monoMillis();
-    return valid && driver.query(node -> neighbours.heard(notice.get(), place, now)).join();
+    return valid
+        && driver.query(node -> neighbours.onAnnouncement(announcement.get(), place, now)).join();
   }
 
   private static Bytes bytes(InetAddress address) {
@@ -252,7 +258,9 @@ public final class NearbyFeature implements Feature {
 
   private void writeCarried() throws IOException {
     String text =
-        carried.stream().map(member -> member.bytes().hex() + "\n").collect(Collectors.joining());
+        carriedMembers.stream()
+            .map(member -> member.bytes().hex() + "\n")
+            .collect(Collectors.joining());
     AtomicFile.write(
         carriedFile.resolveSibling("carried.new"),
         carriedFile,
@@ -267,7 +275,9 @@ public final class NearbyFeature implements Feature {
     List<String> networks = socket.map(Broadcasts::networks).orElse(List.of());
     return Optional.of(
         new NearbyFields(
-            Optional.of(new NearbyFields.Search(cutOff, networks, heard, fault, unreachable))));
+            Optional.of(
+                new NearbyFields.Search(
+                    cutOff, networks, discoveredNames, lastError, unreachable))));
   }
 
   /**
@@ -279,6 +289,6 @@ public final class NearbyFeature implements Feature {
     stopping = true;
     socket.ifPresent(Broadcasts::close);
     LockSupport.unpark(thread);
-    Daemons.awaitEnd(thread, Neighbours.LOOK_MILLIS);
+    Daemons.awaitEnd(thread, Neighbours.POLL_MILLIS);
   }
 }

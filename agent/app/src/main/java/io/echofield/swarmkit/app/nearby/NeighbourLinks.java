@@ -9,7 +9,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.HubAccessControl;
-import io.echofield.swarmkit.app.links.HubAccessControl.Fellows;
+import io.echofield.swarmkit.app.links.HubAccessControl.MemberSets;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.settings.links.LinkNames;
@@ -46,23 +46,23 @@ final class NeighbourLinks {
   private final Identity identity;
   private final NodeDriver driver;
   private final LinkModule links;
-  private final Predicate<InetAddress> neighbours;
+  private final Predicate<InetAddress> isNeighbour;
 
-  private Optional<Open> open = Optional.empty();
+  private Optional<RunningHub> runningHub = Optional.empty();
 
-  private record Open(HttpHub hub, HubAccessControl guard, Bytes pin) {}
+  private record RunningHub(HttpHub hub, HubAccessControl accessControl, Bytes pin) {}
 
   NeighbourLinks(
       Settings settings,
       Identity identity,
       NodeDriver driver,
       LinkModule links,
-      Predicate<InetAddress> neighbours) {
+      Predicate<InetAddress> isNeighbour) {
     this.settings = settings;
     this.identity = identity;
     this.driver = driver;
     this.links = links;
-    this.neighbours = neighbours;
+    this.isNeighbour = isNeighbour;
   }
 
   /**
@@ -78,64 +78,64 @@ final class NeighbourLinks {
   }
 
   /** Carries out a step; returns what to announce, if the hub listens. */
-  Optional<HubAnnouncement> follow(Neighbours.Step step, int brokerPort) throws AgentException {
-    step.end().forEach(this::end);
-    for (Neighbours.Call call : step.begin()) {
-      begin(call);
+  Optional<HubAnnouncement> apply(Neighbours.Step step, int brokerPort) throws AgentException {
+    step.linksToClose().forEach(this::closeLink);
+    for (Neighbours.Connection call : step.linksToOpen()) {
+      openLink(call);
     }
-    if (step.again()) {
+    if (step.reintroduce()) {
       driver.introduceAgain();
     }
-    if (!step.open()) {
-      open.ifPresent(was -> end(was.hub().name()));
-      open = Optional.empty();
+    if (!step.hubOpen()) {
+      runningHub.ifPresent(running -> closeLink(running.hub().name()));
+      runningHub = Optional.empty();
       return Optional.empty();
     }
-    Fellows fellows = driver.query(Fellows::of).join();
-    Open now = open.isPresent() ? open.get() : open(fellows);
-    open = Optional.of(now);
-    now.guard().rosterIs(fellows);
+    MemberSets memberSets = driver.query(MemberSets::of).join();
+    RunningHub current = runningHub.isPresent() ? runningHub.get() : openHub(memberSets);
+    runningHub = Optional.of(current);
+    current.accessControl().setMemberSets(memberSets);
     long version = driver.query(node -> node.roster().version()).join();
     Optional<HubAnnouncement> announcement =
         Optional.of(
             new HubAnnouncement(
                 identity.signer().author(),
                 version,
-                now.hub().port(),
+                current.hub().port(),
                 brokerPort,
-                now.pin(),
+                current.pin(),
                 step.linked(),
-                step.served()));
-    return listens(now.hub()) ? announcement : Optional.empty();
+                step.reachesOperator()));
+    return isListening(current.hub()) ? announcement : Optional.empty();
   }
 
-  private static boolean listens(HttpHub hub) {
+  private static boolean isListening(HttpHub hub) {
     return hub.status().state() == LinkStatus.State.UP
         || hub.status().state() == LinkStatus.State.AWAY;
   }
 
-  private Open open(Fellows fellows) throws AgentException {
+  private RunningHub openHub(MemberSets memberSets) throws AgentException {
     BrokerCertificate key = BrokerHost.certificate(new NodeFolders(settings.dataDir()));
     Bytes authority = identity.swarm().authorityPublicKey().orElseThrow();
-    HubAccessControl guard =
+    HubAccessControl accessControl =
         new HubAccessControl(
             identity.swarm().swarmId().bytes(),
             identity.keys()::currentSwarmKey,
             List::of,
-            fellows,
+            memberSets,
             (entry, publicKey) -> Membership.enrols(entry, publicKey, identity.hash(), authority));
-    HubSettings where =
+    HubSettings hubSettings =
         new HubSettings(
             LinkName.unused(NAME, LinkNames.all(settings)::contains),
             "0.0.0.0",
             port(),
             settings.cell(),
             Optional.of(() -> Tls.server(key.keyStore(), key.password())),
-            Optional.of(neighbours));
-    HttpHub hub = new HttpHub(where, identity.signer().author(), guard);
+            Optional.of(isNeighbour));
+    HttpHub hub = new HttpHub(hubSettings, identity.signer().author(), accessControl);
     hub.recorder.markFound();
     driver.addLink(hub);
-    return new Open(hub, guard, key.pin());
+    return new RunningHub(hub, accessControl, key.pin());
   }
 
   /** Returns the default port, or 0 for any free one if that is taken. */
@@ -147,7 +147,7 @@ final class NeighbourLinks {
     }
   }
 
-  private void begin(Neighbours.Call call) throws AgentException {
+  private void openLink(Neighbours.Connection call) throws AgentException {
     HubAnnouncement hub = call.hub();
     Security pinned = new Security.Pinned(hub.pin());
     String broker = "mqtts://" + new HostPort(call.host(), hub.brokerPort()).text();
@@ -163,11 +163,11 @@ final class NeighbourLinks {
                 Optional.empty(),
                 pinned);
     LOG.info("link={} found={}", call.link(), setting.address());
-    driver.addLink(links.found(setting, driver.query(Membership::of).join()));
+    driver.addLink(links.discoveredLink(setting, driver.query(Membership::of).join()));
   }
 
   /** Closes a link and waits until its name can be reused. */
-  private void end(LinkName link) {
+  private void closeLink(LinkName link) {
     LOG.info("link={} found=no-more", link);
     links.forget(link);
     driver.removeLink(link).join();

@@ -82,7 +82,7 @@ public final class AgentNode implements AutoCloseable {
   private final Timers timers = new Timers();
 
   /** The components of a live node; empty for an offline node. */
-  private final Optional<NodeComposition> parts;
+  private final Optional<NodeComposition> composition;
 
   private final Optional<SettingsReloader> reloader;
   private final Injector injector;
@@ -90,7 +90,7 @@ public final class AgentNode implements AutoCloseable {
   private final AgentApi api;
   private final Authority authority;
   private final FeatureSet features;
-  private final List<Reason> tolerated;
+  private final List<Reason> toleratedErrors;
 
   // Set during startup.
   private final List<LocalClient> brokerClients = new ArrayList<>();
@@ -99,9 +99,9 @@ public final class AgentNode implements AutoCloseable {
   private final List<Runnable> closers = new ArrayList<>();
 
   private volatile Optional<BrokerHost> broker = Optional.empty();
-  private volatile Optional<NearbyBrokers> nearby = Optional.empty();
+  private volatile Optional<NearbyBrokers> nearbyBrokers = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
-  private Optional<TaskIndexFile> foldedTasks = Optional.empty();
+  private Optional<TaskIndexFile> taskIndexFile = Optional.empty();
   private boolean running;
 
   // Replaced when shared settings change.
@@ -122,17 +122,21 @@ public final class AgentNode implements AutoCloseable {
     this.live = live;
     this.brokerSlot = brokerSlot;
     this.jobs = jobs;
-    this.tolerated = ToleratedErrors.problems(configured);
+    this.toleratedErrors = ToleratedErrors.problems(configured);
     this.sharedTexts = SharedFile.read(folder.root()).texts();
-    this.settings = SharedLayers.over(StoredSettings.read(folder).over(configured), sharedTexts);
-    LostKeys.refuse(folder, Optional.of(settings.nodeId()));
+    this.settings =
+        SharedLayers.apply(StoredSettings.read(folder).applyTo(configured), sharedTexts);
+    LostKeys.requireKeys(folder, Optional.of(settings.nodeId()));
     this.identity = Identity.load(folder.keys(), settings.topicRoot());
     this.admissions = Admissions.load(folder.keys(), settings.topicRoot());
-    Module ofFeatures = Modules.combine(Modules.combine(modules), new FeaturePorts(this, timers));
-    this.parts = live ? Optional.of(compose(brokers, ofFeatures)) : Optional.empty();
-    this.reloader = parts.map(SettingsReloader::new);
+    Module featureModule =
+        Modules.combine(Modules.combine(modules), new FeaturePorts(this, timers));
+    this.composition = live ? Optional.of(compose(brokers, featureModule)) : Optional.empty();
+    this.reloader = composition.map(SettingsReloader::new);
     this.injector =
-        live ? parts.get().injector() : NodeComposition.offline(settings, identity, ofFeatures);
+        live
+            ? composition.get().injector()
+            : NodeComposition.offline(settings, identity, featureModule);
     this.driver = injector.getInstance(NodeDriver.class);
     this.catalog = injector.getInstance(ActionCatalog.class);
     AgentInfo info =
@@ -142,7 +146,7 @@ public final class AgentNode implements AutoCloseable {
             settings.dataDir(),
             live,
             injector.getInstance(IncidentSettings.class),
-            () -> broker.map(BrokerHost::text).orElse(""),
+            () -> broker.map(BrokerHost::statusText).orElse(""),
             this::problems,
             injector.getInstance(DataUseSource.class));
     // Offline commands omit the actions of plugins, which are slow to load.
@@ -150,7 +154,7 @@ public final class AgentNode implements AutoCloseable {
         new KnownActions(
             new ActionCatalog(catalog.withoutOrders().actions(), () -> this.catalog.orders()),
             live || !Plugins.areInstalled(),
-            this::isArriving);
+            this::isScriptArriving);
     this.api = new AgentApi(driver, info, actions, new NodeTaskSources(this), stop);
     this.authority = new Authority(folder.keys(), identity, driver);
     this.features = new FeatureSet(injector.getInstance(NodeComposition.FEATURES));
@@ -160,25 +164,31 @@ public final class AgentNode implements AutoCloseable {
    * Whether a shared script is on its way to a target. For this node, the local settings already
    * show whether it will be accepted.
    */
-  private boolean isArriving(SwarmNode node, Author target, ActionName script) {
+  private boolean isScriptArriving(SwarmNode node, Author target, ActionName script) {
     SharingSetting sharing = settings.remediation().sharing();
-    boolean takesScripts = sharing.scripts() && !sharing.keeps("remediation");
-    return (takesScripts || !target.equals(node.self()))
+    boolean acceptsScripts = sharing.scripts() && !sharing.keeps("remediation");
+    return (acceptsScripts || !target.equals(node.self()))
         && ArrivingScripts.include(node, target, script);
   }
 
-  private NodeComposition compose(Optional<BrokerFactory> brokers, Module ofFeatures) {
+  private NodeComposition compose(Optional<BrokerFactory> brokers, Module featureModule) {
     Plugins plugins = Plugins.find();
     NodeComposition composed =
-        plugins.with(
+        plugins.build(
             settings.remediation().actions(),
-            more ->
+            pluginModules ->
                 NodeComposition.live(
-                    Stage.TOOL, settings, identity, brokers, jobs, ofFeatures, more),
-            more ->
+                    Stage.TOOL, settings, identity, brokers, jobs, featureModule, pluginModules),
+            pluginModules ->
                 NodeComposition.live(
-                    Stage.PRODUCTION, settings, identity, brokers, jobs, ofFeatures, more));
-    plugins.leftOut().forEach(jar -> LOG.warn("plugins reason=\"{}\"", jar));
+                    Stage.PRODUCTION,
+                    settings,
+                    identity,
+                    brokers,
+                    jobs,
+                    featureModule,
+                    pluginModules));
+    plugins.describeSkipped().forEach(jar -> LOG.warn("plugins reason=\"{}\"", jar));
     return composed;
   }
 
@@ -222,7 +232,7 @@ public final class AgentNode implements AutoCloseable {
       }
       features.start();
       if (live) {
-        listen(parts.orElseThrow().links());
+        startServers(composition.orElseThrow().links());
       }
       return this;
     } catch (CallRefusal e) {
@@ -235,9 +245,9 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** Starts the task event publisher, broker, mDNS discovery and hub, as configured. */
-  private void listen(LinkModule links) throws AgentException {
+  private void startServers(LinkModule links) throws AgentException {
     if (settings.tools().taskEvents()) {
-      closers.add(TaskEventPublisher.start(driver, links.notices()::tellTask)::close);
+      closers.add(TaskEventPublisher.start(driver, links.alerts()::publishTaskEvent)::close);
     }
     if (settings.broker().enabled()) {
       requireClosedSwarmForTls(settings, identity);
@@ -256,11 +266,15 @@ public final class AgentNode implements AutoCloseable {
       stopBroker();
     }
     if (settings.mdns()) {
-      nearby =
+      nearbyBrokers =
           Optional.of(
               new NearbyBrokers(
-                  settings, identity, driver, links, () -> broker.flatMap(BrokerHost::reachable)));
-      nearby.get().start();
+                  settings,
+                  identity,
+                  driver,
+                  links,
+                  () -> broker.flatMap(BrokerHost::remoteEndpoint)));
+      nearbyBrokers.get().start();
     }
     if (settings.hub().address().isPresent()) {
       hub = Optional.of(new HubHost(settings, identity, admissions.invitations(), driver));
@@ -269,15 +283,15 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** Applies shared settings; see {@link NodeConfiguration#use}. Not thread-safe. */
-  boolean use(List<SharedText> texts) {
-    Settings next = SharedLayers.over(settings.own(), texts);
-    boolean used = next.equals(settings) || reloader.orElseThrow().to(next);
-    if (used) {
+  boolean applySharedSettings(List<SharedText> texts) {
+    Settings next = SharedLayers.apply(settings.own(), texts);
+    boolean applied = next.equals(settings) || reloader.orElseThrow().reload(next);
+    if (applied) {
       sharedTexts = texts;
       settings = next;
       catalog = reloader.orElseThrow().catalog();
     }
-    return used;
+    return applied;
   }
 
   public AgentJobs jobs() {
@@ -288,7 +302,7 @@ public final class AgentNode implements AutoCloseable {
    * Whether an action is running that a restart would interrupt. Returns false while the store is
    * unavailable.
    */
-  public boolean acts() {
+  public boolean isRunningAction() {
     return driver.acts().exceptionally(refused -> false).join();
   }
 
@@ -305,7 +319,7 @@ public final class AgentNode implements AutoCloseable {
    */
   private static void requireClosedSwarmForTls(Settings settings, Identity identity)
       throws AgentException {
-    if (settings.broker().tls().isPresent() && identity.closed().isEmpty()) {
+    if (settings.broker().tls().isPresent() && identity.closedSwarm().isEmpty()) {
       throw new AgentException(
           Exit.CONFIG,
           "the broker of an open swarm listens on loopback only, since anybody could log in",
@@ -326,8 +340,8 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** Returns the node's closed swarm; empty if its swarm is open. */
-  public Optional<ClosedSwarm> closed() {
-    return identity.closed();
+  public Optional<ClosedSwarm> closedSwarm() {
+    return identity.closedSwarm();
   }
 
   public Admissions admissions() {
@@ -356,8 +370,8 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** The brokers found on the local network; empty unless {@code discovery.mdns} is on. */
-  public Optional<NearbyBrokers> nearby() {
-    return nearby;
+  public Optional<NearbyBrokers> nearbyBrokers() {
+    return nearbyBrokers;
   }
 
   public Optional<HubHost> hub() {
@@ -369,7 +383,7 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** Returns a component that a Guice module binds as a singleton. */
-  public <T> T part(Class<T> type) {
+  public <T> T component(Class<T> type) {
     return injector.getInstance(type);
   }
 
@@ -384,11 +398,11 @@ public final class AgentNode implements AutoCloseable {
 
   /** Returns the link module; empty for an offline node. */
   Optional<LinkModule> links() {
-    return parts.map(NodeComposition::links);
+    return composition.map(NodeComposition::links);
   }
 
   /** Registers a feature as a client of the broker, which starts after the features. */
-  void admit(LocalClient client) {
+  void addBrokerClient(LocalClient client) {
     brokerClients.add(client);
   }
 
@@ -404,9 +418,9 @@ public final class AgentNode implements AutoCloseable {
     closers.forEach(Runnable::run);
     timers.close();
     features.stop();
-    nearby.ifPresent(NearbyBrokers::close);
+    nearbyBrokers.ifPresent(NearbyBrokers::close);
 
-    foldedTasks.ifPresent(TaskIndexFile::close);
+    taskIndexFile.ifPresent(TaskIndexFile::close);
     hub.ifPresent(HubHost::close);
     if (running) {
       driver.stop(STOP_GRACE_MILLIS, planned || !settings.notices().shutdowns());
@@ -417,35 +431,35 @@ public final class AgentNode implements AutoCloseable {
 
   /** Lets machines with an invitation of this node join. */
   private void answerJoins(EnrolmentDispatcher dispatcher) {
-    if (closed().isPresent()) {
-      JoinResponder made =
+    if (closedSwarm().isPresent()) {
+      JoinResponder responder =
           new JoinResponder(
               admissions.invitations(),
               authority,
-              () -> closed().orElseThrow().withKey(identity.keys()),
+              () -> closedSwarm().orElseThrow().withKey(identity.keys()),
               settings.nodeId(),
               this::ownLinks,
               driver::post,
-              () -> broker.ifPresent(BrokerHost::accessMayHaveChanged));
-      closers.add(made::close);
-      dispatcher.handleJoins(made::requested);
+              () -> broker.ifPresent(BrokerHost::refreshAccess));
+      closers.add(responder::close);
+      dispatcher.handleJoins(responder::onRequest);
       dispatcher.awaitWhile(
-          () -> !admissions.invitations().atTheDoor(System.currentTimeMillis()).isEmpty());
+          () -> !admissions.invitations().allowedToLogIn(System.currentTimeMillis()).isEmpty());
     }
   }
 
   /** Returns the link URIs for new members: each address of this node, with its full key pin. */
   List<String> ownLinks() {
     List<String> links = new ArrayList<>();
-    broker.ifPresent(here -> links.addAll(here.links()));
-    hub.ifPresent(here -> links.addAll(here.links()));
+    broker.ifPresent(host -> links.addAll(host.links()));
+    hub.ifPresent(host -> links.addAll(host.links()));
     return links;
   }
 
   private void openStore() throws AgentException {
     TaskIndexFile file =
-        new TaskIndexFile(driver, new NodeFolders(settings.dataDir()).foldedTasks());
-    file.recall();
+        new TaskIndexFile(driver, new NodeFolders(settings.dataDir()).taskStateCache());
+    file.load();
     try {
       if (live) {
         driver.start();
@@ -453,10 +467,10 @@ public final class AgentNode implements AutoCloseable {
         driver.startWithoutLinks();
       }
     } catch (StoreException e) {
-      throw StoreErrors.refusal(e);
+      throw StoreErrors.toAgentException(e);
     }
     running = true;
-    foldedTasks = Optional.of(file);
+    taskIndexFile = Optional.of(file);
     file.start();
     if (!identity.roster().isEmpty()) {
       storeRoster();
@@ -480,10 +494,10 @@ public final class AgentNode implements AutoCloseable {
 
   private List<Reason> problems() {
     List<Reason> problems = new ArrayList<>();
-    if (closed().isPresent() && authority.hasLeft()) {
+    if (closedSwarm().isPresent() && authority.wasRemoved()) {
       problems.add(ProblemCode.REMOVED.reason());
     }
-    problems.addAll(tolerated);
+    problems.addAll(toleratedErrors);
     problems.addAll(DryRunSettings.problems(settings));
     problems.addAll(OrderRegistry.problems(catalog.orders()));
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);

@@ -30,12 +30,12 @@ final class CheckModule implements Module {
         .forEach(
             (name, check) -> {
               Provider<HealthCheck> hooked =
-                  () -> named.contains(name) ? hooked(name, check, hooks.get()) : check;
+                  () -> named.contains(name) ? applyHooks(name, check, hooks.get()) : check;
               checks.addBinding(name).toProvider(hooked);
             });
   }
 
-  private static HealthCheck hooked(String name, HealthCheck check, Set<ExecutionHook> hooks) {
+  private static HealthCheck applyHooks(String name, HealthCheck check, Set<ExecutionHook> hooks) {
     HealthCheck hooked = check;
     for (ExecutionHook hook : hooks) {
       hooked = hook.check(name, hooked);

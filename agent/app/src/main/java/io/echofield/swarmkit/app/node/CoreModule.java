@@ -115,14 +115,14 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  ProfileBuilder ownProfile(
+  ProfileBuilder profileBuilder(
       Settings settings, Identity identity, ActionCatalog catalog, MachineFacts facts) {
-    return new ProfileBuilder(settings, catalog, identity.closed().isEmpty(), facts);
+    return new ProfileBuilder(settings, catalog, identity.closedSwarm().isEmpty(), facts);
   }
 
   @Provides
   @Singleton
-  NodeProfile firstProfile(ProfileBuilder profile) {
+  NodeProfile initialProfile(ProfileBuilder profile) {
     return profile.get();
   }
 
@@ -151,14 +151,14 @@ public final class CoreModule extends AbstractModule {
         new HealingSettings(
             settings.remediation().repairs().verifyMillis(),
             ProcessMark.bootMark(),
-            outward(settings),
+            connectivityReadings(settings),
             settings.remediation().repairs().all(),
-            alerts(settings)),
+            alertTextsByAction(settings)),
         Optional.of(profile));
   }
 
   /** Returns the texts of the {@code notify} actions that have no address of their own. */
-  private static SortedMap<ActionName, String> alerts(Settings settings) {
+  private static SortedMap<ActionName, String> alertTextsByAction(Settings settings) {
     SortedMap<ActionName, String> alerts = new TreeMap<>();
     for (Action action : settings.remediation().actions()) {
       if (settings.notices().rules() && action.handler().equals(NotifyHandler.NAME)) {
@@ -170,7 +170,7 @@ public final class CoreModule extends AbstractModule {
     return alerts;
   }
 
-  private static List<String> outward(Settings settings) {
+  private static List<String> connectivityReadings(Settings settings) {
     return settings.checks().named().stream()
         .filter(check -> check.subject() instanceof ReachTargets)
         .map(check -> check.name() + Term.UP)
@@ -218,7 +218,7 @@ public final class CoreModule extends AbstractModule {
                       settings.links().contains(link)
                           || !link.text().startsWith(BrokerSelection.PREFIX)),
               found);
-      keys.begin(node.roster());
+      keys.initialise(node.roster());
       return node;
     };
   }
@@ -246,11 +246,11 @@ public final class CoreModule extends AbstractModule {
     }
     Ed25519Verifier verifier = new Ed25519Verifier();
     KeyRequests requests = new KeyRequests(identity.swarm().swarmId(), identity.signer(), verifier);
-    RosterResender router =
+    RosterResender resender =
         new RosterResender(requests, verifier.author(authority.get()), entries, new SecureRandom());
-    enrolment.handleKeys(router::received);
-    enrolment.awaitWhile(router::awaitsAnswer);
-    return Optional.of(new RosterWatch(identity.keys(), router));
+    enrolment.handleKeys(resender::onMessage);
+    enrolment.awaitWhile(resender::awaitsAnswer);
+    return Optional.of(new RosterWatch(identity.keys(), resender));
   }
 
   @ProvidesIntoSet
@@ -271,7 +271,7 @@ public final class CoreModule extends AbstractModule {
   NodeDriver driver(
       Settings settings,
       NodeStore store,
-      ContinuityStore keeper,
+      ContinuityStore continuityStore,
       NodeFactory factory,
       Set<Link> links,
       Jobs jobs,
@@ -285,17 +285,19 @@ public final class CoreModule extends AbstractModule {
         (link, frame) -> interceptors.forEach(each -> each.coming(link, frame));
     AfterCommitHook attendAll =
         (driver, node, now) -> {
-          long again = Long.MAX_VALUE;
+          long nextCallMono = Long.MAX_VALUE;
           for (AfterCommitHook hook : hooks) {
-            again = Math.min(again, hook.attend(driver, node, now));
+            nextCallMono = Math.min(nextCallMono, hook.attend(driver, node, now));
           }
-          return watch.isPresent() ? Math.min(again, watch.get().attend(driver, node, now)) : again;
+          return watch.isPresent()
+              ? Math.min(nextCallMono, watch.get().attend(driver, node, now))
+              : nextCallMono;
         };
     NodeDriver nodeDriver =
         new NodeDriver(
             settings.nodeId(),
             store,
-            keeper,
+            continuityStore,
             factory,
             List.copyOf(links),
             jobs,

@@ -99,7 +99,7 @@ final class FeaturePorts extends AbstractModule {
         (topic, json, deadline) ->
             node.links()
                 .orElseThrow(() -> new DeliveryException("the node is not running", null))
-                .notices()
+                .alerts()
                 .publishText(topic, json, deadline),
         () -> node.broker().filter(BrokerHost::isStarting).isPresent());
   }
@@ -162,7 +162,7 @@ final class FeaturePorts extends AbstractModule {
       @Override
       public Optional<Signer> authority() {
         try {
-          return node.authority().isHere()
+          return node.authority().hasKey()
               ? Optional.of(node.authority().signer())
               : Optional.empty();
         } catch (AgentException | KeyException e) {
@@ -187,7 +187,7 @@ final class FeaturePorts extends AbstractModule {
 
       @Override
       public void pauseSwarm(boolean paused) throws IOException {
-        long unused = RefusalMapper.inCall(() -> node.authority().pause(paused));
+        long unused = RefusalMapper.runForCall(() -> node.authority().pause(paused));
       }
     };
   }
@@ -208,7 +208,7 @@ final class FeaturePorts extends AbstractModule {
             String prefix = mqtt.topicPrefix().isEmpty() ? "" : mqtt.topicPrefix() + "/";
             brokers.add(
                 new External(
-                    LinkModule.external(mqtt, settings),
+                    LinkModule.externalClientSettings(mqtt, settings),
                     mqtt.login().clientId(),
                     prefix + settings.topicRoot()));
           }
@@ -218,7 +218,7 @@ final class FeaturePorts extends AbstractModule {
 
       @Override
       public void admit(LocalClient client) {
-        node.admit(client);
+        node.addBrokerClient(client);
       }
     };
   }

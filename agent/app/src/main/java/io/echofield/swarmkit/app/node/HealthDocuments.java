@@ -23,14 +23,18 @@ final class HealthDocuments implements HealthText {
   @Override
   public Bytes render(long session, Optional<HealthReport> report) {
     return report
-        .map(told -> HealthJson.report(self, told, session, version))
+        .map(health -> HealthJson.report(self, health, session, version))
         .orElseGet(() -> HealthJson.offline(self, session, System.currentTimeMillis()));
   }
 
   @Override
-  public Bytes renderFar(RelayedNode far) {
-    return far.report()
-        .map(told -> HealthJson.reportVia(self, far.node(), told, far.session(), far.version()))
-        .orElseGet(() -> HealthJson.offlineVia(self, far.node(), far.wallMillis()));
+  public Bytes renderFar(RelayedNode relayed) {
+    return relayed
+        .report()
+        .map(
+            health ->
+                HealthJson.reportVia(
+                    self, relayed.node(), health, relayed.session(), relayed.version()))
+        .orElseGet(() -> HealthJson.offlineVia(self, relayed.node(), relayed.wallMillis()));
   }
 }

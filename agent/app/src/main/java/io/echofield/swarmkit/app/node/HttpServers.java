@@ -55,7 +55,7 @@ public final class HttpServers implements AutoCloseable {
       throws AgentException {
     Path dataDir = settings.dataDir();
     HostPort http = settings.http();
-    ApiToken token = token(dataDir);
+    ApiToken token = renewToken(dataDir);
     RepeatableCalls.write(ApiToken.file(dataDir), api.signatures());
     HttpServers servers;
     try {
@@ -77,7 +77,7 @@ public final class HttpServers implements AutoCloseable {
               driver,
               dataDir,
               NodeFeatureContext.values(settings),
-              remote(settings));
+              remoteListener(settings));
       features.forEach(feature -> servers.closers.add(feature.serve(context)));
       return servers;
     } catch (CallRefusal e) {
@@ -97,7 +97,8 @@ public final class HttpServers implements AutoCloseable {
    * Returns the dashboard's remote listener, if configured. With TLS it uses the broker's
    * certificate.
    */
-  private static Optional<HttpContext.Remote> remote(Settings settings) throws AgentException {
+  private static Optional<HttpContext.Remote> remoteListener(Settings settings)
+      throws AgentException {
     if (settings.tools().page().isEmpty()) {
       return Optional.empty();
     }
@@ -120,11 +121,11 @@ public final class HttpServers implements AutoCloseable {
   }
 
   /** Reuses the last port if possible, so that open dashboards keep working. */
-  private static ApiServer listen(HostPort http, int last, AgentCalls api, ApiToken token)
+  private static ApiServer listen(HostPort http, int previousPort, AgentCalls api, ApiToken token)
       throws IOException {
-    if (http.port() == 0 && last != 0) {
+    if (http.port() == 0 && previousPort != 0) {
       try {
-        return ApiServer.start(http.host(), last, api, token.hex());
+        return ApiServer.start(http.host(), previousPort, api, token.hex());
       } catch (BindException e) {
         // Another process now uses the previous port; fall back to any free one.
       }
@@ -132,7 +133,7 @@ public final class HttpServers implements AutoCloseable {
     return ApiServer.start(http.host(), http.port(), api, token.hex());
   }
 
-  private static ApiToken token(Path dataDir) throws AgentException {
+  private static ApiToken renewToken(Path dataDir) throws AgentException {
     try {
       return ApiToken.renew(dataDir, new SecureRandom());
     } catch (IOException e) {

@@ -33,7 +33,7 @@ public final class LocalChecks {
   public static SortedMap<String, HealthCheck> all(Path folder, Settings settings) {
     SortedMap<String, HealthCheck> own = configured(folder, settings);
     Plugins plugins = Plugins.find();
-    if (!plugins.any()) {
+    if (!plugins.hasAny()) {
       return own;
     }
     Module machine =
@@ -44,10 +44,11 @@ public final class LocalChecks {
           own.forEach((name, check) -> checks.addBinding(name).toInstance(check));
         };
     Map<String, HealthCheck> all =
-        plugins.with(
+        plugins.build(
             settings.remediation().actions(),
-            more -> injector(Stage.TOOL, machine, more),
-            more -> injector(Stage.DEVELOPMENT, machine, more).getInstance(CHECKS));
+            pluginModules -> injector(Stage.TOOL, machine, pluginModules),
+            pluginModules ->
+                injector(Stage.DEVELOPMENT, machine, pluginModules).getInstance(CHECKS));
     return new TreeMap<>(all);
   }
 
@@ -70,8 +71,8 @@ public final class LocalChecks {
     return checks;
   }
 
-  private static Injector injector(Stage stage, Module machine, List<Module> more) {
-    List<Module> modules = new ArrayList<>(more);
+  private static Injector injector(Stage stage, Module machine, List<Module> pluginModules) {
+    List<Module> modules = new ArrayList<>(pluginModules);
     modules.add(machine);
     return Guice.createInjector(stage, modules);
   }

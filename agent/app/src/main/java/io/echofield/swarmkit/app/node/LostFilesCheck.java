@@ -27,13 +27,13 @@ import java.util.stream.Stream;
  */
 final class LostFilesCheck implements HealthCheck {
   private final NodeStore store;
-  private final List<Path> keys;
+  private final List<Path> keyFiles;
 
   /**
    * The key files that have existed during this run. A node has only some, and may create others
    * later.
    */
-  private final Set<Path> seen = ConcurrentHashMap.newKeySet();
+  private final Set<Path> seenKeyFiles = ConcurrentHashMap.newKeySet();
 
   @Inject
   LostFilesCheck(Settings settings, NodeStore store) {
@@ -45,12 +45,16 @@ final class LostFilesCheck implements HealthCheck {
             NewSwarm.AUTHORITY_FILE,
             BrokerCertificate.STORE_NAME);
     this.store = store;
-    this.keys = Stream.concat(names.map(folder.keys()::resolve), Stream.of(folder.kept())).toList();
-    noteKeys();
+    this.keyFiles =
+        Stream.concat(names.map(folder.keys()::resolve), Stream.of(folder.storedSettings()))
+            .toList();
+    recordExistingKeys();
   }
 
-  private void noteKeys() {
-    keys.stream().filter(key -> !seen.contains(key) && key.toFile().exists()).forEach(seen::add);
+  private void recordExistingKeys() {
+    keyFiles.stream()
+        .filter(key -> !seenKeyFiles.contains(key) && key.toFile().exists())
+        .forEach(seenKeyFiles::add);
   }
 
   @Override
@@ -64,14 +68,15 @@ final class LostFilesCheck implements HealthCheck {
    */
   @Override
   public Findings look(long deadlineNanos) {
-    noteKeys();
-    List<Path> lost = keys.stream().filter(seen::contains).filter(Files::notExists).toList();
+    recordExistingKeys();
+    List<Path> lost =
+        keyFiles.stream().filter(seenKeyFiles::contains).filter(Files::notExists).toList();
     return lost.isEmpty()
-        ? found("ledger_files_lost", store.lostFiles())
-        : found("key_files_lost", lost);
+        ? toFindings("ledger_files_lost", store.lostFiles())
+        : toFindings("key_files_lost", lost);
   }
 
-  private static Findings found(String name, List<Path> lost) {
+  private static Findings toFindings(String name, List<Path> lost) {
     if (lost.isEmpty()) {
       return Findings.of(List.of());
     }

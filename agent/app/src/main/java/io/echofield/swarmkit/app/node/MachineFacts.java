@@ -14,18 +14,18 @@ import java.util.concurrent.TimeUnit;
  * profile.
  */
 final class MachineFacts {
-  private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long CACHE_TTL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int ADDRESSES_MAX = 4;
   private static final int SYSTEM_BYTES_MAX = 64;
   private static final String NAME_KEY = "PRETTY_NAME=";
 
   // Set at construction.
   private final Path root;
-  private final long startSeconds;
+  private final long uptimeAtStartSeconds;
 
   // Guarded by this object's monitor.
   private NodeProfile.Machine facts;
-  private long readNanos;
+  private long lastReadNanos;
 
   /**
    * Records the current uptime, so call it when the node starts. {@code root} contains {@code etc}
@@ -34,30 +34,31 @@ final class MachineFacts {
   MachineFacts(Path root) {
     this.root = root;
     String seconds = KernelFiles.whole(root.resolve("proc/uptime")).split("\\.", 2)[0];
-    this.startSeconds = seconds.matches("[0-9]{1,9}") ? Math.max(1, Long.parseLong(seconds)) : 0;
+    this.uptimeAtStartSeconds =
+        seconds.matches("[0-9]{1,9}") ? Math.max(1, Long.parseLong(seconds)) : 0;
   }
 
   synchronized NodeProfile.Machine get() {
-    if (facts == null || System.nanoTime() - readNanos >= FRESH_NANOS) {
-      readNanos = System.nanoTime();
+    if (facts == null || System.nanoTime() - lastReadNanos >= CACHE_TTL_NANOS) {
+      lastReadNanos = System.nanoTime();
       List<String> addresses =
-          OwnAddresses.all().stream().limit(ADDRESSES_MAX).map(MachineFacts::shortened).toList();
+          OwnAddresses.all().stream().limit(ADDRESSES_MAX).map(MachineFacts::compressIpv6).toList();
       // Read the system name only once: the driver thread also calls this, and must not block on a
       // disk.
       facts =
           new NodeProfile.Machine(
-              facts == null ? system() : facts.system(), addresses, startSeconds);
+              facts == null ? readSystemName() : facts.system(), addresses, uptimeAtStartSeconds);
     }
     return facts;
   }
 
   /** Writes the first run of zeros in an IPv6 address as {@code ::}. */
-  private static String shortened(String address) {
+  private static String compressIpv6(String address) {
     return address.replaceFirst("(:0){2,}(:|$)", "::");
   }
 
   /** Returns the operating system's name from os-release(5), and the CPU architecture. */
-  private String system() {
+  private String readSystemName() {
     String name =
         KernelFiles.text(root.resolve("etc/os-release"))
             .or(() -> KernelFiles.text(root.resolve("usr/lib/os-release")))

@@ -39,7 +39,7 @@ final class NodeCarryKeys implements CarryKeys {
 
   @Override
   public void encryptedRead() {
-    node.identity().keys().encrypt();
+    node.identity().keys().enableEncryption();
   }
 
   private KeyChain chain() {

@@ -26,12 +26,12 @@ final class NodeComposition {
   static final Key<Set<Feature>> FEATURES = new Key<>() {};
 
   private final LinkModule links;
-  private final RemedyModule.Memory memory;
+  private final RemedyModule.MachineState machineState;
   private final Injector injector;
 
-  NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector injector) {
+  NodeComposition(LinkModule links, RemedyModule.MachineState machineState, Injector injector) {
     this.links = links;
-    this.memory = memory;
+    this.machineState = machineState;
     this.injector = injector;
   }
 
@@ -39,8 +39,8 @@ final class NodeComposition {
     return links;
   }
 
-  RemedyModule.Memory memory() {
-    return memory;
+  RemedyModule.MachineState machineState() {
+    return machineState;
   }
 
   Injector injector() {
@@ -62,7 +62,7 @@ final class NodeComposition {
       Module features,
       List<Module> plugins) {
     LinkModule links = new LinkModule(settings, identity);
-    RemedyModule.Memory memory = new RemedyModule.Memory(settings, jobs);
+    RemedyModule.MachineState machineState = new RemedyModule.MachineState(settings, jobs);
     List<Module> modules = new ArrayList<>(plugins);
     modules.add(new StoreModule(true));
     modules.add(links);
@@ -73,7 +73,7 @@ final class NodeComposition {
                 .addBinding("data folder")
                 .to(LostFilesCheck.class)
                 .asEagerSingleton());
-    modules.add(new RemedyModule(settings, memory));
+    modules.add(new RemedyModule(settings, machineState));
     modules.add(
         binder -> {
           OptionalBinder<BrokerFactory> own =
@@ -81,7 +81,7 @@ final class NodeComposition {
           brokers.ifPresent(factory -> own.setDefault().toInstance(factory));
         });
     modules.add(features);
-    return new NodeComposition(links, memory, injector(stage, settings, identity, modules));
+    return new NodeComposition(links, machineState, injector(stage, settings, identity, modules));
   }
 
   /** Creates the components of an offline node, which only opens its store. */

@@ -31,7 +31,7 @@ final class NodeEncryption implements EncryptionSwitch {
   @Override
   public boolean isHere() {
     try {
-      return node.authority().isHere() && !node.authority().hasLeft();
+      return node.authority().hasKey() && !node.authority().wasRemoved();
     } catch (KeyException e) {
       return false; // Commands that need the authority key report this error.
     }
@@ -45,13 +45,13 @@ final class NodeEncryption implements EncryptionSwitch {
       throw new CallRefusal(
           e.exit(), "only the node with the authority key can switch encryption on", e.next(), e);
     } catch (KeyException e) {
-      throw RefusalMapper.ofCall(RefusalMapper.of(e));
+      throw RefusalMapper.toCallRefusal(RefusalMapper.toAgentException(e));
     }
   }
 
   @Override
   public void switchOn(Consumer<SwarmNode> check) {
-    long unused = RefusalMapper.inCall(() -> node.authority().encrypt(check));
+    long unused = RefusalMapper.runForCall(() -> node.authority().encrypt(check));
   }
 
   @Override
@@ -65,7 +65,7 @@ final class NodeEncryption implements EncryptionSwitch {
       boolean isBroker =
           node.driver().links().stream()
               .anyMatch(one -> one.name().equals(name) && one.status().kind().equals("mqtt"));
-      return isBroker ? onBroker(health, settings) : List.of();
+      return isBroker ? brokerDocuments(health, settings) : List.of();
     }
     return link.get()
         .fold(
@@ -74,7 +74,7 @@ final class NodeEncryption implements EncryptionSwitch {
                 return List.of();
               }
               return mqtt.documents()
-                  ? onBroker(health, settings)
+                  ? brokerDocuments(health, settings)
                   : List.of("that a node has lost its connection");
             },
             folder -> List.of(health + "health.json"),
@@ -82,7 +82,7 @@ final class NodeEncryption implements EncryptionSwitch {
             radio -> List.of());
   }
 
-  private static List<String> onBroker(String health, Settings settings) {
+  private static List<String> brokerDocuments(String health, Settings settings) {
     List<String> documents = new ArrayList<>(List.of(health + settings.topicRoot() + "/health/"));
     documents.add("alerts and notify actions that name a topic");
     if (settings.tools().taskEvents()) {

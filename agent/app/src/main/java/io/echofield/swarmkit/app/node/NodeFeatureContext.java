@@ -61,7 +61,7 @@ final class NodeFeatureContext implements FeatureContext {
 
   @Override
   public Optional<String> swarmTitle() {
-    return node.closed().map(ClosedSwarm::title);
+    return node.closedSwarm().map(ClosedSwarm::title);
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.Optional;
 public interface NodeHost {
   /** A change to the data folder that is applied while the node is stopped. */
   interface Change<T> {
-    T make() throws AgentException;
+    T apply() throws AgentException;
   }
 
   /**

@@ -31,7 +31,7 @@ final class NodeLinkFeatures implements LinkFeatures {
   public Feature nearby() {
     Settings settings = node.settings();
     if (!node.isLive()
-        || node.closed().isEmpty()
+        || node.closedSwarm().isEmpty()
         || !settings.features().get(Consent.ACCEPTS_NEARBY)) {
       return new Feature() {};
     }
@@ -42,8 +42,8 @@ final class NodeLinkFeatures implements LinkFeatures {
         node.links().orElseThrow(),
         () ->
             node.broker()
-                .filter(BrokerHost::welcomesOthers)
-                .flatMap(BrokerHost::reachable)
+                .filter(BrokerHost::acceptsRemoteClients)
+                .flatMap(BrokerHost::remoteEndpoint)
                 .map(NearbyBrokers.OwnBroker::port)
                 .orElse(0));
   }
@@ -54,7 +54,7 @@ final class NodeLinkFeatures implements LinkFeatures {
       @Override
       public Optional<Record> addition(Record answer) {
         return answer instanceof LinkList
-            ? node.nearby().map(NearbyBrokers::fields)
+            ? node.nearbyBrokers().map(NearbyBrokers::fields)
             : Optional.empty();
       }
     };
@@ -65,7 +65,7 @@ final class NodeLinkFeatures implements LinkFeatures {
     return new SharedLinksFeature(
         node.settings(),
         node.driver(),
-        node.closed().isPresent() ? node.links() : Optional.empty(),
+        node.closedSwarm().isPresent() ? node.links() : Optional.empty(),
         dataUse);
   }
 

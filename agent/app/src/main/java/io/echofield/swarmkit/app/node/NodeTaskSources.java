@@ -46,13 +46,13 @@ final class NodeTaskSources implements TaskSources {
 
   @Override
   public boolean isRemoved() {
-    return node.closed().isPresent() && node.authority().hasLeft();
+    return node.closedSwarm().isPresent() && node.authority().wasRemoved();
   }
 
   @Override
   public boolean isAwaited(String name) {
     Stream<NodeId> invited =
-        node.admissions().invitations().open(System.currentTimeMillis()).stream()
+        node.admissions().invitations().listOpen(System.currentTimeMillis()).stream()
             .flatMap(invitation -> invitation.node().stream());
     return Stream.concat(node.settings().peers().stream(), invited)
             .map(NodeId::text)

@@ -20,7 +20,7 @@ final class NodeUpgradeHost implements UpgradeHost {
 
   NodeUpgradeHost(AgentNode node) {
     this.node = node;
-    this.contact = new Contact(Contact.configured(node.settings()));
+    this.contact = new Contact(Contact.regularLinks(node.settings()));
   }
 
   @Override
@@ -55,7 +55,7 @@ final class NodeUpgradeHost implements UpgradeHost {
 
   @Override
   public boolean hears(SwarmNode core, Author member) {
-    return contact.hears(core, member);
+    return contact.reachesDirectly(core, member);
   }
 
   @Override

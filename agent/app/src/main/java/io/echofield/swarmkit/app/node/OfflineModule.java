@@ -38,7 +38,7 @@ final class OfflineModule extends AbstractModule {
   @Singleton
   ActionCatalog catalog(Settings settings) {
     List<Action> actions = settings.remediation().actions();
-    return new ActionCatalog(actions, () -> OrderRegistry.offered(settings, actions));
+    return new ActionCatalog(actions, () -> OrderRegistry.readOffered(settings, actions));
   }
 
   @Provides
@@ -57,7 +57,7 @@ final class OfflineModule extends AbstractModule {
       @Override
       public List<Job.RunRemedy> resumable() {
         return new RootResults(Path.of("/"))
-            .latest().stream().filter(Job.RunRemedy::order).toList();
+            .latestJobs().stream().filter(Job.RunRemedy::order).toList();
       }
     };
   }

@@ -46,41 +46,41 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
    */
   @Override
   public synchronized NodeProfile get() {
-    List<Action> now = catalog.orders().actions();
-    if (!now.equals(orders) || !facts.get().equals(machine)) {
-      orders = now;
+    List<Action> currentOrders = catalog.orders().actions();
+    if (!currentOrders.equals(orders) || !facts.get().equals(machine)) {
+      orders = currentOrders;
       machine = facts.get();
-      profile = make();
+      profile = build();
     }
     return profile;
   }
 
-  private NodeProfile make() {
+  private NodeProfile build() {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
     labels.remove(Settings.NODE_LABEL, settings.nodeId().text());
     return ProfileWire.fit(
         new NodeProfile(
             labels,
             settings.remediation().mode().word(),
-            settings.tools().page().map(ProfileBuilder::page).orElse(""),
+            settings.tools().page().map(ProfileBuilder::dashboardUrl).orElse(""),
             open ? List.of() : ActionProfiles.told(catalog, settings.remediation().fromMembers()),
             open,
-            open ? Optional.empty() : Optional.of(Consent.told(settings)),
+            open ? Optional.empty() : Optional.of(Consent.forProfile(settings)),
             machine));
   }
 
   /**
    * Returns the dashboard's URL; empty if it uses an ephemeral port or listens only on loopback.
    */
-  private static String page(HostPort listens) {
-    boolean any = WILDCARDS.contains(listens.host());
+  private static String dashboardUrl(HostPort address) {
+    boolean wildcard = WILDCARDS.contains(address.host());
     Optional<String> host =
-        any ? OwnAddresses.all().stream().findFirst() : Optional.of(listens.host());
-    if (listens.port() == 0) {
+        wildcard ? OwnAddresses.all().stream().findFirst() : Optional.of(address.host());
+    if (address.port() == 0) {
       return "";
     }
     return host.filter(name -> !HostPort.isLoopback(name))
-        .map(name -> "https://" + new HostPort(name, listens.port()).text() + "/")
+        .map(name -> "https://" + new HostPort(name, address.port()).text() + "/")
         .orElse("");
   }
 }

@@ -60,24 +60,24 @@ import java.util.Set;
 /** Binds the allow-list of actions, the safety gate that guards it, and the handlers by name. */
 final class RemedyModule extends AbstractModule {
   private final Settings settings;
-  private final Memory memory;
+  private final MachineState machineState;
   private final RootActions rootActions;
 
   /** State that a node has collected about its machine. It survives a change of settings. */
-  static final class Memory {
+  static final class MachineState {
     private final Interfaces interfaces;
     private final Mounts mounts;
     private final MachineBusy busy;
     private final AgentJobs jobs;
 
-    Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy, AgentJobs jobs) {
+    MachineState(Interfaces interfaces, Mounts mounts, MachineBusy busy, AgentJobs jobs) {
       this.interfaces = interfaces;
       this.mounts = mounts;
       this.busy = busy;
       this.jobs = jobs;
     }
 
-    Memory(Settings settings, AgentJobs jobs) {
+    MachineState(Settings settings, AgentJobs jobs) {
       this(
           new Interfaces(),
           new Mounts(),
@@ -86,10 +86,10 @@ final class RemedyModule extends AbstractModule {
     }
   }
 
-  RemedyModule(Settings settings, Memory memory) {
+  RemedyModule(Settings settings, MachineState machineState) {
     this.settings = settings;
-    this.memory = memory;
-    this.rootActions = new RootActions(settings, memory.mounts);
+    this.machineState = machineState;
+    this.rootActions = new RootActions(settings, machineState.mounts);
   }
 
   @Override
@@ -109,30 +109,30 @@ final class RemedyModule extends AbstractModule {
     handlers.addBinding(CollectDiagnosticsHandler.NAME).toInstance(diagnostics);
     handlers
         .addBinding(CleanDirectoryHandler.NAME)
-        .toInstance(new CleanDirectoryHandler(data, home, clock, memory.mounts));
+        .toInstance(new CleanDirectoryHandler(data, home, clock, machineState.mounts));
     Path root = Path.of("/");
     handlers
         .addBinding(RestartHandler.NAME)
-        .toInstance(new RestartHandler(new Services(), memory.interfaces));
+        .toInstance(new RestartHandler(new Services(), machineState.interfaces));
     handlers.addBinding(ProgramHandler.NAME).toInstance(new ProgramHandler());
     handlers.addBinding(PowerHandler.REBOOT).toInstance(PowerHandler.reboot(root));
     handlers.addBinding(PowerHandler.POWEROFF).toInstance(PowerHandler.poweroff(root));
-    if (needsMemory()) {
+    if (needsMachineState()) {
       MapBinder.newMapBinder(binder(), String.class, HealthCheck.class)
           .addBinding("remedies")
-          .toInstance(this::remember);
+          .toInstance(this::recordMachineState);
     }
     Multibinder<Action> actions = Multibinder.newSetBinder(binder(), Action.class);
     settings.remediation().actions().forEach(action -> actions.addBinding().toInstance(action));
   }
 
   /** Whether a path occurs anywhere in the node's settings, shared scripts or variables. */
-  private boolean isNamed(Path path) {
+  private boolean isPathReferenced(Path path) {
     return (settings + " " + settings.features().get(TransferModule.FILES) + System.getenv())
         .contains(path.toString());
   }
 
-  private boolean needsMemory() {
+  private boolean needsMachineState() {
     return settings.remediation().actions().stream()
         .map(Action::handler)
         .anyMatch(List.of(RestartHandler.NAME, CleanDirectoryHandler.NAME)::contains);
@@ -142,10 +142,10 @@ final class RemedyModule extends AbstractModule {
    * Records state that handlers need after a failure: the routes of a network interface, and the
    * disk that holds a folder.
    */
-  private List<Reading> remember(long deadlineNanos) throws CheckException {
+  private List<Reading> recordMachineState(long deadlineNanos) throws CheckException {
     for (Action action : settings.remediation().actions()) {
       try {
-        memory.interfaces.remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
+        machineState.interfaces.remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
       } catch (IOException e) {
         throw new CheckException("cannot read routes: " + e.getMessage(), e);
       } catch (InterruptedException e) {
@@ -154,7 +154,7 @@ final class RemedyModule extends AbstractModule {
       }
       Optional.ofNullable(action.fixed().get("path"))
           .map(Path::of)
-          .ifPresent(memory.mounts::remember);
+          .ifPresent(machineState.mounts::remember);
     }
     return List.of();
   }
@@ -207,7 +207,7 @@ final class RemedyModule extends AbstractModule {
       Map<String, RemediationHandler> handlers,
       Set<ExecutionHook> hooks) {
     Program.endLeftovers();
-    ScriptHome.of(System.getenv()).ifPresent(home -> home.create(this::isNamed));
+    ScriptHome.of(System.getenv()).ifPresent(home -> home.create(this::isPathReferenced));
     HostJobs.Handlers all =
         new HostJobs.Handlers() {
           @Override
@@ -220,11 +220,12 @@ final class RemedyModule extends AbstractModule {
             RemediationHandler waiting = HostJobs.Handlers.super.ofResumed(job);
             // Keep only a script's output: a resumed job no longer names the service, so consent to
             // report on it cannot be checked.
-            return job.isScript() ? output(job).around(waiting, false) : waiting;
+            return job.isScript() ? output(job).wrap(waiting, false) : waiting;
           }
         };
     Jobs jobs =
-        new HostJobs(checks, catalog, all, memory.jobs.scripts(), settings.healthIntervalMillis());
+        new HostJobs(
+            checks, catalog, all, machineState.jobs.scripts(), settings.healthIntervalMillis());
     for (ExecutionHook hook : hooks) {
       jobs = hook.jobs(jobs);
     }
@@ -239,27 +240,38 @@ final class RemedyModule extends AbstractModule {
     KeptOutput output = output(job);
     RemediationHandler diagnostics =
         new CollectDiagnosticsHandler(
-            settings.dataDir(), InstantSource.system(), this::summary, output::report);
+            settings.dataDir(), InstantSource.system(), this::summary, output::setReport);
     // The script handler is not registered by name, because a plugin may use the same name.
     boolean isScript = job.order() && action.handler().equals(Orders.SCRIPT);
     boolean restarts = action.handler().equals(RestartHandler.NAME);
-    return Optional.ofNullable(isScript ? script(job, output) : handlers.get(action.handler()))
-        .map(any -> any instanceof NotifyHandler notify ? notify.of(action.name().text()) : any)
-        .map(any -> any instanceof RestartHandler restart ? restart.reporting(output::text) : any)
-        .map(any -> any instanceof CollectDiagnosticsHandler ? diagnostics : any)
+    return Optional.ofNullable(
+            isScript ? scriptHandler(job, output) : handlers.get(action.handler()))
+        .map(
+            candidate ->
+                candidate instanceof NotifyHandler notify
+                    ? notify.of(action.name().text())
+                    : candidate)
+        .map(
+            candidate ->
+                candidate instanceof RestartHandler restart
+                    ? restart.reporting(output::setText)
+                    : candidate)
+        .map(candidate -> candidate instanceof CollectDiagnosticsHandler ? diagnostics : candidate)
         .map(local -> rootActions.handler(action, job, local))
-        .map(handler -> action.handler().equals(PowerHandler.REBOOT) ? noted(handler) : handler)
-        .map(handler -> hooked(action, job, handler, hooks))
+        .map(
+            handler ->
+                action.handler().equals(PowerHandler.REBOOT) ? withRebootHold(handler) : handler)
+        .map(handler -> applyHooks(action, job, handler, hooks))
         .map(handler -> restarts ? new DiagnosedHandler(handler, diagnostics) : handler)
-        .map(handler -> output.around(handler, restarts));
+        .map(handler -> output.wrap(handler, restarts));
   }
 
-  private RemediationHandler script(Job.RunRemedy job, KeptOutput output) {
-    RunningOutputs running = memory.jobs.outputs();
+  private RemediationHandler scriptHandler(Job.RunRemedy job, KeptOutput output) {
+    RunningOutputs running = machineState.jobs.outputs();
     Optional<Path> input = CommandInputs.file(settings.dataDir(), job.task(), job.parameters());
     return (parameters, dryRun, deadlineNanos) -> {
       try {
-        return new ScriptHandler(output::text, new ScriptStreams(input, running.open(job)))
+        return new ScriptHandler(output::setText, new ScriptStreams(input, running.open(job)))
             .run(parameters, dryRun, deadlineNanos);
       } finally {
         running.close(job);
@@ -271,7 +283,7 @@ final class RemedyModule extends AbstractModule {
     return new KeptOutput(new TaskOutputs(settings.dataDir()), job);
   }
 
-  private static RemediationHandler hooked(
+  private static RemediationHandler applyHooks(
       Action action, Job.RunRemedy job, RemediationHandler handler, Set<ExecutionHook> hooks) {
     RemediationHandler hooked = handler;
     for (ExecutionHook hook : hooks) {
@@ -281,11 +293,11 @@ final class RemedyModule extends AbstractModule {
   }
 
   /** Wraps the reboot handler so that, after it runs, orders wait until the next start. */
-  private RemediationHandler noted(RemediationHandler reboot) {
+  private RemediationHandler withRebootHold(RemediationHandler reboot) {
     return (parameters, dryRun, deadlineNanos) -> {
       String result = reboot.run(parameters, dryRun, deadlineNanos);
       if (!dryRun) {
-        memory.busy.reboots();
+        machineState.busy.onRebootRequested();
       }
       return result;
     };
@@ -299,7 +311,7 @@ final class RemedyModule extends AbstractModule {
         settings.remediation().fromMembers(),
         paused,
         false,
-        memory.jobs.on(memory.busy));
+        machineState.jobs.decorate(machineState.busy));
   }
 
   private String summary() {

@@ -35,16 +35,16 @@ final class SettingsReloader {
   private static final Key<Map<String, RemediationHandler>> HANDLERS = new Key<>() {};
   private static final Key<Set<Action>> ACTIONS = new Key<>() {};
 
-  private final NodeComposition parts;
-  private final Injector first;
+  private final NodeComposition composition;
+  private final Injector initialInjector;
   private Jobs jobs;
   private ActionCatalog actions;
 
-  SettingsReloader(NodeComposition parts) {
-    this.parts = parts;
-    this.first = parts.injector();
-    this.jobs = first.getInstance(Jobs.class);
-    this.actions = first.getInstance(ActionCatalog.class);
+  SettingsReloader(NodeComposition composition) {
+    this.composition = composition;
+    this.initialInjector = composition.injector();
+    this.jobs = initialInjector.getInstance(Jobs.class);
+    this.actions = initialInjector.getInstance(ActionCatalog.class);
   }
 
   /** Returns the actions that the node has now. */
@@ -58,33 +58,34 @@ final class SettingsReloader {
    * @return false if nothing was changed, because an action runs
    * @throws RuntimeException if the components cannot be created; the node is then unchanged
    */
-  boolean to(Settings settings) {
-    Injector next = injector(settings, ofPlugins());
+  boolean reload(Settings settings) {
+    Injector next = injector(settings, pluginBindings());
     ActionCatalog catalog = next.getInstance(ActionCatalog.class);
-    Identity identity = first.getInstance(Identity.class);
+    Identity identity = initialInjector.getInstance(Identity.class);
     CoreModule core = new CoreModule();
     ProfileBuilder profile =
-        core.ownProfile(settings, identity, catalog, first.getInstance(MachineFacts.class));
+        core.profileBuilder(
+            settings, identity, catalog, initialInjector.getInstance(MachineFacts.class));
     NodeFactory factory =
         core.nodeFactory(
             core.nodeSettings(settings, profile.get()),
             identity,
-            first.getInstance(EntryCodec.class),
-            first.getInstance(FrameCodec.class),
-            first.getInstance(SwarmKeys.class),
-            first.getInstance(PrefetchVerifier.class),
+            initialInjector.getInstance(EntryCodec.class),
+            initialInjector.getInstance(FrameCodec.class),
+            initialInjector.getInstance(SwarmKeys.class),
+            initialInjector.getInstance(PrefetchVerifier.class),
             next.getInstance(ExecutionGate.class),
             profile);
-    Jobs fresh = next.getInstance(Jobs.class);
+    Jobs newJobs = next.getInstance(Jobs.class);
     // The wait is uninterruptible, because the driver adopts the new jobs even if this thread stops
     // waiting.
-    NodeDriver driver = first.getInstance(NodeDriver.class);
-    if (!driver.reload(factory, fresh).join()) {
-      fresh.stop(0);
+    NodeDriver driver = initialInjector.getInstance(NodeDriver.class);
+    if (!driver.reload(factory, newJobs).join()) {
+      newJobs.stop(0);
       return false;
     }
     jobs.stop(0);
-    jobs = fresh;
+    jobs = newJobs;
     actions = catalog;
     return true;
   }
@@ -92,10 +93,12 @@ final class SettingsReloader {
   private Injector injector(Settings settings, Module more) {
     return Guice.createInjector(
         new CheckModule(settings),
-        new RemedyModule(settings, parts.memory()),
+        new RemedyModule(settings, composition.machineState()),
         binder -> {
-          binder.bind(AlertSink.class).toInstance(first.getInstance(AlertSink.class));
-          binder.bind(NodeComposition.HOOKS).toInstance(first.getInstance(NodeComposition.HOOKS));
+          binder.bind(AlertSink.class).toInstance(initialInjector.getInstance(AlertSink.class));
+          binder
+              .bind(NodeComposition.HOOKS)
+              .toInstance(initialInjector.getInstance(NodeComposition.HOOKS));
         },
         more);
   }
@@ -103,29 +106,34 @@ final class SettingsReloader {
   /**
    * Returns a module with the checks, handlers and actions that plugins and features have added.
    */
-  private Module ofPlugins() {
-    Injector bare = injector(first.getInstance(Settings.class), Modules.EMPTY_MODULE);
+  private Module pluginBindings() {
+    Injector baseInjector =
+        injector(initialInjector.getInstance(Settings.class), Modules.EMPTY_MODULE);
     return binder -> {
-      bindOthers(MapBinder.newMapBinder(binder, String.class, HealthCheck.class), CHECKS, bare);
-      bindOthers(
-          MapBinder.newMapBinder(binder, String.class, RemediationHandler.class), HANDLERS, bare);
+      bindAdditions(
+          MapBinder.newMapBinder(binder, String.class, HealthCheck.class), CHECKS, baseInjector);
+      bindAdditions(
+          MapBinder.newMapBinder(binder, String.class, RemediationHandler.class),
+          HANDLERS,
+          baseInjector);
       Multibinder<Action> more = Multibinder.newSetBinder(binder, Action.class);
-      first.getInstance(ACTIONS).stream()
-          .filter(action -> !bare.getInstance(ACTIONS).contains(action))
+      initialInjector.getInstance(ACTIONS).stream()
+          .filter(action -> !baseInjector.getInstance(ACTIONS).contains(action))
           .forEach(action -> more.addBinding().toInstance(action));
     };
   }
 
-  private <T> void bindOthers(MapBinder<String, T> to, Key<Map<String, T>> all, Injector bare) {
-    Set<String> own = bare.getInstance(all).keySet();
-    first
-        .getInstance(all)
+  private <T> void bindAdditions(
+      MapBinder<String, T> mapBinder, Key<Map<String, T>> key, Injector baseInjector) {
+    Set<String> own = baseInjector.getInstance(key).keySet();
+    initialInjector
+        .getInstance(key)
         .forEach(
             (name, part) -> {
               if (!own.contains(name)) {
                 // Bind a provider, since Guice would inject the members of an instance again.
                 Provider<T> same = () -> part;
-                to.addBinding(name).toProvider(same);
+                mapBinder.addBinding(name).toProvider(same);
               }
             });
   }

@@ -46,13 +46,13 @@ final class SharedConfiguration implements NodeConfiguration {
         node.settings().own().remediation().actions().stream()
             .filter(action -> !action.ownRulesOnly())
             .toList();
-    SharedReader.Read read =
+    SharedReader.Result read =
         SharedReader.check(file, content, known, elsewhere, allowsSecrets, faults);
     return new Checked(
         faults.inOrder().stream().map(ConfigDocument::of).toList(),
         read.checks().size(),
         read.rules().size(),
-        read.schedules());
+        read.scheduleCount());
   }
 
   @Override
@@ -72,7 +72,7 @@ final class SharedConfiguration implements NodeConfiguration {
 
   @Override
   public List<String> lacking(String yaml) {
-    return NewerKeys.lacking(yaml);
+    return NewerKeys.unsupportedRemarks(yaml);
   }
 
   @Override
@@ -82,9 +82,9 @@ final class SharedConfiguration implements NodeConfiguration {
 
   @Override
   public Checked count(String yaml) {
-    SharedReader.Read read =
+    SharedReader.Result read =
         SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults());
-    return new Checked(List.of(), read.checks().size(), read.rules().size(), read.schedules());
+    return new Checked(List.of(), read.checks().size(), read.rules().size(), read.scheduleCount());
   }
 
   @Override
@@ -98,7 +98,7 @@ final class SharedConfiguration implements NodeConfiguration {
     Map<SharedText, List<String>> remarks = new HashMap<>();
     for (SharedText text : texts) {
       List<String> phrases = new ArrayList<>();
-      if (layers.repairs(text)) {
+      if (layers.actsByRepairConsent(text)) {
         phrases.add(RolloutRemarks.REPAIRS);
       }
       if (!maskedKeys(text.yaml()).isEmpty()) {
@@ -113,7 +113,7 @@ final class SharedConfiguration implements NodeConfiguration {
   @Override
   public boolean use(List<SharedText> texts) throws Unusable {
     try {
-      return node.use(texts);
+      return node.applySharedSettings(texts);
     } catch (RuntimeException e) {
       throw new Unusable(Plugins.reason(e), e);
     }

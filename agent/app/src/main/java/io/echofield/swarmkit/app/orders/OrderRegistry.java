@@ -30,19 +30,19 @@ public final class OrderRegistry implements Supplier<Orders> {
    * How long a folder listing is cached. A node queries it for each of possibly thousands of
    * waiting tasks.
    */
-  private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long CACHE_TTL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Settings settings;
-  private final List<Action> others;
+  private final List<Action> otherActions;
 
   // Guarded by this object's monitor.
-  private Orders last = Orders.NONE;
-  private long readNanos = System.nanoTime() - FRESH_NANOS;
+  private Orders cachedOrders = Orders.NONE;
+  private long lastReadNanos = System.nanoTime() - CACHE_TTL_NANOS;
 
-  /** Creates a registry. No script may have the name of an action in {@code others}. */
-  public OrderRegistry(Settings settings, List<Action> others) {
+  /** Creates a registry. No script may have the name of an action in {@code otherActions}. */
+  public OrderRegistry(Settings settings, List<Action> otherActions) {
     this.settings = settings;
-    this.others = List.copyOf(others);
+    this.otherActions = List.copyOf(otherActions);
   }
 
   /** Reads a node's orders once, ignoring plugins. */
@@ -50,15 +50,17 @@ public final class OrderRegistry implements Supplier<Orders> {
     return read(settings, settings.remediation().actions());
   }
 
-  private static Orders read(Settings settings, List<Action> others) {
+  private static Orders read(Settings settings, List<Action> otherActions) {
     OrderSetting setting = settings.remediation().orders();
     ScriptFolder.Found found =
         new ScriptFolder(setting.scripts(settings.dataDir()))
-            .read(file -> others.stream().anyMatch(action -> clashes(action, file)));
+            .read(file -> otherActions.stream().anyMatch(action -> clashes(action, file)));
     List<Action> actions = new ArrayList<>(setting.actions());
     Orders local = new Orders(false, found.scripts(), found.faults());
     actions.removeIf(
-        action -> action.handler().equals(Orders.SCRIPT) && isTaken(action.name(), local, others));
+        action ->
+            action.handler().equals(Orders.SCRIPT)
+                && isNameTaken(action.name(), local, otherActions));
     actions.addAll(found.scripts());
     return new Orders(setting.accepted(), actions, found.faults());
   }
@@ -68,10 +70,10 @@ public final class OrderRegistry implements Supplier<Orders> {
    * schedules and the root process do not run. A local script or action with that name takes
    * precedence.
    */
-  public static Orders offered(Settings settings, List<Action> others) {
-    Orders orders = read(settings, others);
+  public static Orders readOffered(Settings settings, List<Action> otherActions) {
+    Orders orders = read(settings, otherActions);
     if (!settings.remediation().sharing().scripts()
-        || isTaken(RemoteCommands.ACTION, orders, others)) {
+        || isNameTaken(RemoteCommands.ACTION, orders, otherActions)) {
       return orders;
     }
     List<Action> all =
@@ -83,10 +85,10 @@ public final class OrderRegistry implements Supplier<Orders> {
    * Whether a local script or action has this name. A shared script never replaces a local one,
    * even an invalid one.
    */
-  private static boolean isTaken(ActionName name, Orders local, List<Action> others) {
+  private static boolean isNameTaken(ActionName name, Orders local, List<Action> otherActions) {
     return local.action(name).isPresent()
         || local.fault(name).isPresent()
-        || others.stream().anyMatch(action -> action.name().equals(name));
+        || otherActions.stream().anyMatch(action -> action.name().equals(name));
   }
 
   /**
@@ -116,17 +118,17 @@ public final class OrderRegistry implements Supplier<Orders> {
 
   @Override
   public synchronized Orders get() {
-    if (System.nanoTime() - readNanos >= FRESH_NANOS) {
-      Orders now = offered(settings, others);
-      if (!now.actions().equals(last.actions())) {
-        LOG.info("orders=\"{}\"", now.actions().stream().map(Action::name).toList());
+    if (System.nanoTime() - lastReadNanos >= CACHE_TTL_NANOS) {
+      Orders current = readOffered(settings, otherActions);
+      if (!current.actions().equals(cachedOrders.actions())) {
+        LOG.info("orders=\"{}\"", current.actions().stream().map(Action::name).toList());
       }
-      now.faults().values().stream()
-          .filter(fault -> !last.faults().containsValue(fault))
+      current.faults().values().stream()
+          .filter(fault -> !cachedOrders.faults().containsValue(fault))
           .forEach(fault -> LOG.warn("script=not-run reason=\"{}\"", fault));
-      last = now;
-      readNanos = System.nanoTime();
+      cachedOrders = current;
+      lastReadNanos = System.nanoTime();
     }
-    return last;
+    return cachedOrders;
   }
 }

@@ -56,22 +56,22 @@ public final class Plugins {
   /**
    * Name of the health check that reports broken plugins. No configured check can have this name.
    */
-  private static final String CHECK = "plugin jars";
+  private static final String CHECK_NAME = "plugin jars";
 
   private static final String PROVIDERS = "META-INF/services/" + SwarmPlugin.class.getName();
   private static final int REASON_CHARACTERS_MAX = 200;
 
   /** Guice's message about two checks or handlers with one name. */
-  private static final Pattern TWICE = Pattern.compile("Duplicate key (\"[^\"]*\") found");
+  private static final Pattern DUPLICATE_KEY = Pattern.compile("Duplicate key (\"[^\"]*\") found");
 
   private record Plugin(String jar, SwarmPlugin plugin, List<Action> actions) {}
 
-  private record Fitting(String jar, Module module) {}
+  private record PluginModule(String jar, Module module) {}
 
   private final List<Plugin> plugins = new ArrayList<>();
 
   /** The reason why each skipped jar failed, by jar name. */
-  private final SortedMap<String, String> broken = new TreeMap<>();
+  private final SortedMap<String, String> errorByJar = new TreeMap<>();
 
   private Plugins() {}
 
@@ -88,23 +88,25 @@ public final class Plugins {
   /** Loads the plugins on the class path. This is slow. */
   public static Plugins find() {
     Plugins found = new Plugins();
-    Optional.ofNullable(System.getProperty(FOLDER_PROPERTY)).map(Path::of).ifPresent(found::open);
+    Optional.ofNullable(System.getProperty(FOLDER_PROPERTY))
+        .map(Path::of)
+        .ifPresent(found::checkJarsReadable);
     ClassLoader loader = loader();
     Set<String> loaded = new HashSet<>();
-    if (!mayBeThere()) {
+    if (!hasThirdPartyJars()) {
       return found;
     }
     try {
       for (URL providers : Collections.list(loader.getResources(PROVIDERS))) {
         String jar = jar(providers);
-        for (String name : found.attempt(jar, () -> names(providers)).orElse(List.of())) {
+        for (String name : found.attempt(jar, () -> providerNames(providers)).orElse(List.of())) {
           if (loaded.add(name)) {
             found.attempt(jar, () -> load(jar, name, loader)).ifPresent(found.plugins::add);
           }
         }
       }
     } catch (IOException e) {
-      found.broken.put("class path", reason(e));
+      found.errorByJar.put("class path", reason(e));
     }
     return found;
   }
@@ -113,7 +115,7 @@ public final class Plugins {
    * Whether the class path has more than the program's own jars. Scanning all of those costs 1.5
    * MB, since Java keeps a list of what is in each jar that it ever opened.
    */
-  private static boolean mayBeThere() {
+  private static boolean hasThirdPartyJars() {
     String home = System.getProperty("echofield.home");
     return home == null
         || Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -121,7 +123,7 @@ public final class Plugins {
   }
 
   /** Records the unreadable jars in a folder, which Java would skip silently. */
-  private void open(Path folder) {
+  private void checkJarsReadable(Path folder) {
     try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
       for (Path jar : jars) {
         attempt(
@@ -132,7 +134,7 @@ public final class Plugins {
             });
       }
     } catch (IOException e) {
-      broken.put(folder.toString(), reason(e));
+      errorByJar.put(folder.toString(), reason(e));
     }
   }
 
@@ -142,7 +144,7 @@ public final class Plugins {
     return place.substring(place.lastIndexOf('/') + 1);
   }
 
-  private static List<String> names(URL providers) throws IOException {
+  private static List<String> providerNames(URL providers) throws IOException {
     try (InputStream in = providers.openStream()) {
       return FileText.lenient(in.readAllBytes())
           .lines()
@@ -160,8 +162,8 @@ public final class Plugins {
   }
 
   /** Whether a jar may add checks that the configuration does not name. */
-  public boolean any() {
-    return !plugins.isEmpty() || !broken.isEmpty();
+  public boolean hasAny() {
+    return !plugins.isEmpty() || !errorByJar.isEmpty();
   }
 
   /** Returns the plugins' actions, which tasks and configured rules may use. */
@@ -177,21 +179,21 @@ public final class Plugins {
    * Builds an object from the modules of all compatible plugins.
    *
    * @param known the actions that exist without plugins
-   * @param trial validates modules without building anything; throws Guice's exception if a plugin
-   *     conflicts with earlier ones
-   * @param maker builds the object from the modules; called again without a plugin that fails only
-   *     at this stage
+   * @param validator validates modules without building anything; throws Guice's exception if a
+   *     plugin conflicts with earlier ones
+   * @param factory builds the object from the modules; called again without a plugin that fails
+   *     only at this stage
    */
-  public <T> T with(
-      List<Action> known, Consumer<List<Module>> trial, Function<List<Module>, T> maker) {
-    List<Fitting> fitting = fitting(known, trial);
+  public <T> T build(
+      List<Action> known, Consumer<List<Module>> validator, Function<List<Module>, T> factory) {
+    List<PluginModule> compatible = compatibleModules(known, validator);
     try {
-      return maker.apply(modules(fitting));
+      return factory.apply(modules(compatible));
     } catch (CreationException | ProvisionException | LinkageError e) {
-      if (fitting.isEmpty()) {
+      if (compatible.isEmpty()) {
         throw e;
       }
-      return without(fitting, e, maker);
+      return buildWithoutFailing(compatible, e, factory);
     }
   }
 
@@ -199,39 +201,43 @@ public final class Plugins {
    * Builds the object without the failing plugin, or without any plugin if omitting one is not
    * enough.
    */
-  private <T> T without(List<Fitting> fitting, Throwable failure, Function<List<Module>, T> maker) {
-    for (Fitting one : fitting) {
+  private <T> T buildWithoutFailing(
+      List<PluginModule> compatible, Throwable failure, Function<List<Module>, T> factory) {
+    for (PluginModule one : compatible) {
       try {
         T made =
-            maker.apply(modules(fitting.stream().filter(other -> !other.equals(one)).toList()));
-        leaveOut(one.jar(), failure);
+            factory.apply(
+                modules(compatible.stream().filter(other -> !other.equals(one)).toList()));
+        skip(one.jar(), failure);
         return made;
       } catch (CreationException | ProvisionException | LinkageError e) {
         // The build also fails without this plugin, so try omitting the next one.
       }
     }
-    fitting.forEach(one -> leaveOut(one.jar(), failure));
-    return maker.apply(modules(List.of()));
+    compatible.forEach(one -> skip(one.jar(), failure));
+    return factory.apply(modules(List.of()));
   }
 
-  private List<Fitting> fitting(List<Action> known, Consumer<List<Module>> trial) {
+  private List<PluginModule> compatibleModules(
+      List<Action> known, Consumer<List<Module>> validator) {
     Set<ActionName> names = known.stream().map(Action::name).collect(Collectors.toSet());
-    List<Fitting> fitting = new ArrayList<>();
+    List<PluginModule> compatible = new ArrayList<>();
     for (Plugin plugin : plugins) {
       attempt(
               plugin.jar(),
               () -> {
-                Fitting next = new Fitting(plugin.jar(), module(plugin, names));
-                trial.accept(modules(Stream.concat(fitting.stream(), Stream.of(next)).toList()));
+                PluginModule next = new PluginModule(plugin.jar(), module(plugin, names));
+                validator.accept(
+                    modules(Stream.concat(compatible.stream(), Stream.of(next)).toList()));
                 return next;
               })
           .ifPresent(
               next -> {
-                fitting.add(next);
+                compatible.add(next);
                 plugin.actions().forEach(action -> names.add(action.name()));
               });
     }
-    return fitting;
+    return compatible;
   }
 
   /**
@@ -253,31 +259,31 @@ public final class Plugins {
         Elements.getElements(Stage.PRODUCTION, plugin.plugin().module(), actions));
   }
 
-  private List<Module> modules(List<Fitting> fitting) {
-    List<Module> modules = new ArrayList<>(fitting.stream().map(Fitting::module).toList());
-    if (any()) {
-      modules.add(this::tell);
+  private List<Module> modules(List<PluginModule> compatible) {
+    List<Module> modules = new ArrayList<>(compatible.stream().map(PluginModule::module).toList());
+    if (hasAny()) {
+      modules.add(this::bindHealthCheck);
     }
     return modules;
   }
 
-  private void tell(Binder binder) {
-    HealthCheck check = deadline -> look();
+  private void bindHealthCheck(Binder binder) {
+    HealthCheck check = deadline -> checkHealth();
     MapBinder.newMapBinder(binder, String.class, HealthCheck.class)
-        .addBinding(CHECK)
+        .addBinding(CHECK_NAME)
         .toInstance(check);
   }
 
-  private List<Reading> look() throws CheckException {
-    if (broken.isEmpty()) {
+  private List<Reading> checkHealth() throws CheckException {
+    if (errorByJar.isEmpty()) {
       return List.of();
     }
-    throw new CheckException(String.join("; ", leftOut()));
+    throw new CheckException(String.join("; ", describeSkipped()));
   }
 
   /** One line for each jar that was left out. */
-  public List<String> leftOut() {
-    return broken.entrySet().stream()
+  public List<String> describeSkipped() {
+    return errorByJar.entrySet().stream()
         .map(jar -> jar.getKey() + " is left out: " + jar.getValue())
         .toList();
   }
@@ -289,13 +295,13 @@ public final class Plugins {
     try {
       return Optional.of(work.call());
     } catch (Exception | LinkageError e) {
-      leaveOut(jar, e);
+      skip(jar, e);
       return Optional.empty();
     }
   }
 
-  private void leaveOut(String jar, Throwable why) {
-    broken.put(jar, reason(why));
+  private void skip(String jar, Throwable cause) {
+    errorByJar.put(jar, reason(cause));
   }
 
   /** Returns one short line about a failure, also about one that Guice reports. */
@@ -314,9 +320,9 @@ public final class Plugins {
     } else {
       text = thrown.getClass().getSimpleName() + ": " + thrown.getMessage();
     }
-    Matcher twice = TWICE.matcher(text);
-    if (twice.lookingAt()) {
-      text = "duplicate check or handler " + twice.group(1);
+    Matcher duplicate = DUPLICATE_KEY.matcher(text);
+    if (duplicate.lookingAt()) {
+      text = "duplicate check or handler " + duplicate.group(1);
     }
     String first = text.strip().lines().findFirst().orElse("no reason given");
     return first.substring(0, Math.min(REASON_CHARACTERS_MAX, first.length()));

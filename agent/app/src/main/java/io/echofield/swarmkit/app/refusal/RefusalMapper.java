@@ -20,21 +20,21 @@ public final class RefusalMapper {
   /**
    * Runs an operation for an API call, converting the agent's exceptions to {@link CallRefusal}.
    */
-  public static <T, E extends Exception> T inCall(Work<T, E> work) throws E {
+  public static <T, E extends Exception> T runForCall(Work<T, E> work) throws E {
     try {
       return work.run();
     } catch (AgentException e) {
-      throw ofCall(e);
+      throw toCallRefusal(e);
     } catch (KeyException e) {
-      throw ofCall(of(e));
+      throw toCallRefusal(toAgentException(e));
     }
   }
 
-  public static CallRefusal ofCall(AgentException e) {
+  public static CallRefusal toCallRefusal(AgentException e) {
     return new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
   }
 
-  public static AgentException of(KeyException e) {
+  public static AgentException toAgentException(KeyException e) {
     return new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
   }
 

@@ -24,30 +24,30 @@ final class AllServices {
   private final Settings settings;
 
   /** The actions that the machine's own files define, by name. */
-  private final SortedMap<String, Optional<Action>> known = new TreeMap<>();
+  private final SortedMap<String, Optional<Action>> actionByName = new TreeMap<>();
 
   AllServices(Settings settings) {
     this.settings = settings.own();
     OwnServices.withRestarts(settings)
-        .forEach(action -> known.put(action.name().text(), Optional.of(action)));
+        .forEach(action -> actionByName.put(action.name().text(), Optional.of(action)));
   }
 
   /**
    * Returns whether a rule's action is unknown to the root process, so that the request must name
    * the service.
    */
-  boolean lacks(ActionName action) {
-    return OwnServices.acceptsAll(settings) && !known.containsKey(action.text());
+  boolean isUnknownToRoot(ActionName action) {
+    return OwnServices.acceptsAll(settings) && !actionByName.containsKey(action.text());
   }
 
   /**
    * Returns the restart action for a request that names a service; empty if the machine does not
    * accept that repair from shared rules.
    */
-  Optional<Action> asked(RootRequest request) {
+  Optional<Action> requestedRestart(RootRequest request) {
     return Optional.ofNullable(request.values().get(SERVICE))
-        .filter(service -> !request.order() && lacks(request.action()))
-        .map(service -> OwnServices.restart(service, known))
+        .filter(service -> !request.order() && isUnknownToRoot(request.action()))
+        .map(service -> OwnServices.restart(service, actionByName))
         .filter(restart -> OwnServices.isAcceptedRepair(restart, settings));
   }
 
@@ -60,7 +60,7 @@ final class AllServices {
   Action check(Action action, Map<String, String> parameters, boolean order, long deadlineNanos)
       throws RemedyException {
     String service = parameters.get(SERVICE);
-    if (!action.handler().equals(RestartHandler.NAME) || !needsAll(action, service, order)) {
+    if (!action.handler().equals(RestartHandler.NAME) || !needsWildcard(action, service, order)) {
       return action;
     }
     try {
@@ -68,7 +68,7 @@ final class AllServices {
         throw new IOException("it is a network interface");
       }
       String unit = ManagedUnits.require(Path.of("/"), service, deadlineNanos);
-      return order ? action : OwnServices.restart(unit, known);
+      return order ? action : OwnServices.restart(unit, actionByName);
     } catch (IOException e) {
       throw RemedyException.untried(FailureText.notCovered(service, e.getMessage()));
     } catch (InterruptedException e) {
@@ -81,9 +81,10 @@ final class AllServices {
    * Returns whether only {@code repairs=*} could allow this restart. In dry-run mode, naming a
    * service in the machine's own file allows only orders.
    */
-  private boolean needsAll(Action action, String service, boolean order) {
+  private boolean needsWildcard(Action action, String service, boolean order) {
     boolean isOwn =
-        known.containsKey(action.name().text()) || OwnServices.names(settings).contains(service);
+        actionByName.containsKey(action.name().text())
+            || OwnServices.names(settings).contains(service);
     return OwnServices.acceptsAll(settings)
         && (service.equals(OwnServices.ALL)
             || !settings.remediation().sharing().repairs().contains(service))

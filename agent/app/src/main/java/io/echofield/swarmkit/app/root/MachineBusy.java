@@ -30,7 +30,7 @@ public final class MachineBusy implements SafetyGate.Machine {
   static final long UPTIME_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
   /** The file that logind writes when a shutdown is scheduled, which may be days ahead. */
-  private static final String SHUTDOWN_PLAN = "run/systemd/shutdown/scheduled";
+  private static final String SCHEDULED_SHUTDOWN_FILE = "run/systemd/shutdown/scheduled";
 
   /**
    * The file that blocks logins during a shutdown. Unlike /etc/nologin, which an administrator may
@@ -54,7 +54,7 @@ public final class MachineBusy implements SafetyGate.Machine {
   private static final long REBOOT_NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
 
   private final Path root;
-  private final List<Path> hold;
+  private final List<Path> holdFiles;
   private final boolean isService;
   private final Supplier<OptionalLong> uptimeMillis;
   private volatile long rebootNanos = System.nanoTime() - REBOOT_NANOS_MAX;
@@ -63,31 +63,32 @@ public final class MachineBusy implements SafetyGate.Machine {
    * Watches one machine.
    *
    * @param root the root directory of the machine's file system
-   * @param hold files with which the owner holds actions back
+   * @param holdFiles files with which the owner holds actions back
    */
-  public MachineBusy(Path root, List<Path> hold) {
-    this(root, hold, Uptime::sinceStartMillis, ThisUser.name().equals(RootSetup.CALLER));
+  public MachineBusy(Path root, List<Path> holdFiles) {
+    this(root, holdFiles, Uptime::sinceStartMillis, ThisUser.name().equals(RootSetup.CALLER));
   }
 
   /** {@code isService}: whether root's process runs the actions of this node that need root. */
-  MachineBusy(Path root, List<Path> hold, Supplier<OptionalLong> uptimeMillis, boolean isService) {
+  MachineBusy(
+      Path root, List<Path> holdFiles, Supplier<OptionalLong> uptimeMillis, boolean isService) {
     this.isService = isService;
     this.uptimeMillis = uptimeMillis;
     this.root = root;
-    this.hold = List.copyOf(hold);
+    this.holdFiles = List.copyOf(holdFiles);
   }
 
   @Override
   public Optional<String> held(boolean restarts) {
     return heldByOwner()
-        .or(this::update)
-        .or(this::shutdown)
-        .or(() -> restarts ? young() : Optional.empty());
+        .or(this::heldByPackageManager)
+        .or(this::heldByShutdown)
+        .or(() -> restarts ? heldByShortUptime() : Optional.empty());
   }
 
   @Override
   public Optional<String> heldByOwner() {
-    return hold.stream()
+    return holdFiles.stream()
         .filter(Files::exists)
         .findFirst()
         .map(file -> "held back while " + file + " exists");
@@ -97,13 +98,15 @@ public final class MachineBusy implements SafetyGate.Machine {
   public Optional<String> refusal(Action action, Precautions precautions) {
     // Do not refuse while a hold file exists: it may defer the task until long after the rate limit
     // has expired.
-    if (!isService || !RootActions.needsRoot(action) || hold.stream().anyMatch(Files::exists)) {
+    if (!isService
+        || !RootActions.needsRoot(action)
+        || holdFiles.stream().anyMatch(Files::exists)) {
       return Optional.empty();
     }
-    long youngMillis = UPTIME_MILLIS_MIN - uptimeMillis.get().orElse(UPTIME_MILLIS_MIN);
-    long delayMillis = precautions.restarts() ? Math.max(0, youngMillis) : 0;
+    long missingUptimeMillis = UPTIME_MILLIS_MIN - uptimeMillis.get().orElse(UPTIME_MILLIS_MIN);
+    long delayMillis = precautions.restarts() ? Math.max(0, missingUptimeMillis) : 0;
     return new RootUsageCounter(root.resolve(RootUsageCounter.FOLDER), InstantSource.system())
-        .reachedAfter(delayMillis, action.name(), precautions.limits())
+        .limitReachedAfter(delayMillis, action.name(), precautions.limits())
         .map(limit -> RootUsageCounter.refusal(action.name(), limit));
   }
 
@@ -111,7 +114,7 @@ public final class MachineBusy implements SafetyGate.Machine {
    * Records that a reboot was requested, so that orders are deferred rather than interrupted.
    * Thread-safe.
    */
-  public void reboots() {
+  public void onRebootRequested() {
     rebootNanos = System.nanoTime();
   }
 
@@ -123,21 +126,21 @@ public final class MachineBusy implements SafetyGate.Machine {
     Path lock = root.resolve(SCRIPT_LOCK);
     return !parallel
             && Files.exists(lock)
-            && locked(lock, KernelFiles.whole(root.resolve("proc/locks")))
+            && isLocked(lock, KernelFiles.whole(root.resolve("proc/locks")))
         ? Optional.of("held back while an earlier script still runs as root")
         : Optional.empty();
   }
 
   @Override
   public List<Job.RunRemedy> resumable() {
-    return new RootResults(root).latest();
+    return new RootResults(root).latestJobs();
   }
 
-  private Optional<String> update() {
+  private Optional<String> heldByPackageManager() {
     String locks = KernelFiles.whole(root.resolve("proc/locks"));
     return PackageLocks.FILES.stream()
         .map(root::resolve)
-        .filter(file -> locked(file, locks))
+        .filter(file -> isLocked(file, locks))
         .findFirst()
         .map(file -> "held back while packages are installed: " + file + " is locked");
   }
@@ -146,7 +149,7 @@ public final class MachineBusy implements SafetyGate.Machine {
    * Returns whether a file is locked. A line of {@code /proc/locks} names a file by its device and
    * inode: {@code 08:01:1234}. A file of another disk or of a container may have the same inode.
    */
-  private boolean locked(Path file, String locks) {
+  private boolean isLocked(Path file, String locks) {
     try {
       Object inode = Files.getAttribute(file, "unix:ino", LinkOption.NOFOLLOW_LINKS);
       String end = ":" + inode + " ";
@@ -171,14 +174,14 @@ public final class MachineBusy implements SafetyGate.Machine {
         .orElse("");
   }
 
-  private Optional<String> shutdown() {
-    return Optional.of(root.resolve(SHUTDOWN_PLAN))
-        .filter(MachineBusy::isNear)
+  private Optional<String> heldByShutdown() {
+    return Optional.of(root.resolve(SCHEDULED_SHUTDOWN_FILE))
+        .filter(MachineBusy::isShutdownImminent)
         .or(() -> Optional.of(root.resolve(NO_LOGIN)).filter(Files::exists))
         .map(file -> "held back while this machine shuts down: " + file + " exists");
   }
 
-  private static boolean isNear(Path plan) {
+  private static boolean isShutdownImminent(Path plan) {
     return KernelFiles.word(KernelFiles.whole(plan), "USEC=", 0)
         .filter(micros -> micros.matches("[0-9]{1,18}"))
         .map(micros -> Long.parseLong(micros) / 1_000 - System.currentTimeMillis())
@@ -186,7 +189,7 @@ public final class MachineBusy implements SafetyGate.Machine {
         .isPresent();
   }
 
-  private Optional<String> young() {
+  private Optional<String> heldByShortUptime() {
     OptionalLong millis = uptimeMillis.get();
     return millis.isPresent() && millis.getAsLong() < UPTIME_MILLIS_MIN
         ? Optional.of(

@@ -26,24 +26,25 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RootActions {
   /** The handlers that change the machine itself and therefore need root. */
-  private static final List<String> OF_ROOT =
+  private static final List<String> ROOT_HANDLERS =
       List.of(RestartHandler.NAME, PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
-  private static final List<String> POWER = List.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
+  private static final List<String> POWER_HANDLERS =
+      List.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
-  private static final String NO_WAY =
+  private static final String NEEDS_ROOT_MESSAGE =
       "it needs root's rights; see \"Actions that need root\" in install.md";
-  private static final long LOOK_SECONDS_MAX = 5;
+  private static final long PROBE_SECONDS_MAX = 5;
 
   private final Mounts mounts;
-  private final AllServices all;
+  private final AllServices allServices;
 
   /**
    * @param mounts remembers which disk each folder was on; the root process is too short-lived to
    *     do so
    */
   public RootActions(Settings settings, Mounts mounts) {
-    this.all = new AllServices(settings);
+    this.allServices = new AllServices(settings);
     this.mounts = mounts;
   }
 
@@ -51,21 +52,21 @@ public final class RootActions {
    * Returns whether an action needs root privileges, because of its handler or its configuration.
    */
   public static boolean needsRoot(Action action) {
-    return OF_ROOT.contains(action.handler()) || ProgramHandler.isAsRoot(action.fixed());
+    return ROOT_HANDLERS.contains(action.handler()) || ProgramHandler.isAsRoot(action.fixed());
   }
 
   /** Returns whether this process delegates the action to the root process. */
-  public static boolean isHandedOver(Action action) {
+  public static boolean isDelegated(Action action) {
     return needsRoot(action) && !ThisUser.isRoot();
   }
 
   /** Returns why this process cannot run an action, with what to do; empty if it can. */
-  public static Optional<String> obstacle(Action action) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOOK_SECONDS_MAX);
-    if (!isHandedOver(action)) {
+  public static Optional<String> unavailableReason(Action action) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PROBE_SECONDS_MAX);
+    if (!isDelegated(action)) {
       return Optional.empty();
     } else if (RootCall.find(deadline).isEmpty()) {
-      return Optional.of(NO_WAY);
+      return Optional.of(NEEDS_ROOT_MESSAGE);
     }
     try {
       RootFiles.check(RootSetup.CONFIG);
@@ -79,12 +80,15 @@ public final class RootActions {
    * Returns the handler that runs an action, as root if necessary.
    *
    * @param job the job that the action belongs to
-   * @param plain the handler that runs the action with this process's privileges
+   * @param unprivileged the handler that runs the action with this process's privileges
    */
-  public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler plain) {
+  public RemediationHandler handler(
+      Action action, Job.RunRemedy job, RemediationHandler unprivileged) {
     RemediationHandler local =
-        action.handler().equals(RestartHandler.NAME) ? checked(action, job, plain) : plain;
-    if (!isHandedOver(action)) {
+        action.handler().equals(RestartHandler.NAME)
+            ? withServiceCheck(action, job, unprivileged)
+            : unprivileged;
+    if (!isDelegated(action)) {
       return local;
     }
     return (parameters, dryRun, deadlineNanos) -> {
@@ -104,12 +108,12 @@ public final class RootActions {
       if (call.isPresent()) {
         String request = request(action, job, parameters).text();
         return RootResults.orGuardResult(
-            Path.of("/"), job, () -> read(call.get().ask(request, deadlineNanos), action));
+            Path.of("/"), job, () -> read(call.get().send(request, deadlineNanos), action));
       }
-      if (OF_ROOT.contains(action.handler())) {
-        return withoutRoot(local, parameters, deadlineNanos);
+      if (ROOT_HANDLERS.contains(action.handler())) {
+        return runUnprivileged(local, parameters, deadlineNanos);
       }
-      throw RemedyException.untried(NO_WAY);
+      throw RemedyException.untried(NEEDS_ROOT_MESSAGE);
     };
   }
 
@@ -117,16 +121,18 @@ public final class RootActions {
    * Wraps a restart handler with the {@code repairs=*} check, for restarts that do not go through
    * the root process.
    */
-  private RemediationHandler checked(Action action, Job.RunRemedy job, RemediationHandler restart) {
+  private RemediationHandler withServiceCheck(
+      Action action, Job.RunRemedy job, RemediationHandler restart) {
     return (parameters, dryRun, deadlineNanos) -> {
-      Action unused = dryRun ? action : all.check(action, parameters, job.order(), deadlineNanos);
+      Action unused =
+          dryRun ? action : allServices.check(action, parameters, job.order(), deadlineNanos);
       return restart.run(parameters, dryRun, deadlineNanos);
     };
   }
 
   private static String read(String answer, Action action) throws RemedyException {
     // A reboot may end the root process before it answers.
-    return answer.isEmpty() && POWER.contains(action.handler())
+    return answer.isEmpty() && POWER_HANDLERS.contains(action.handler())
         ? "asked for " + action.handler()
         : RootAnswer.read(answer);
   }
@@ -135,20 +141,22 @@ public final class RootActions {
    * Tries the action without root. Some systems allow that, for example to members of the docker
    * group.
    */
-  private static String withoutRoot(
+  private static String runUnprivileged(
       RemediationHandler local, SortedMap<String, String> parameters, long deadlineNanos)
       throws RemedyException {
     try {
       return local.run(parameters, false, deadlineNanos);
     } catch (RemedyException e) {
-      throw e.isUntried() ? e : new RemedyException(e.getMessage() + "; " + NO_WAY, e);
+      throw e.isUntried() ? e : new RemedyException(e.getMessage() + "; " + NEEDS_ROOT_MESSAGE, e);
     }
   }
 
   private RootRequest request(
       Action action, Job.RunRemedy job, SortedMap<String, String> parameters) {
     SortedMap<String, String> values = new TreeMap<>(parameters);
-    if (job.order() || !action.handler().equals(RestartHandler.NAME) || !all.lacks(action.name())) {
+    if (job.order()
+        || !action.handler().equals(RestartHandler.NAME)
+        || !allServices.isUnknownToRoot(action.name())) {
       values.keySet().removeAll(action.fixed().keySet());
     }
     return new RootRequest(
@@ -157,6 +165,6 @@ public final class RootActions {
 
   /** Checks that root's process answers. */
   public static void probe(long deadlineNanos) throws RemedyException {
-    String unused = RootCall.askNow(RootProcess.PROBE, deadlineNanos);
+    String unused = RootCall.sendControlRequest(RootProcess.PROBE, deadlineNanos);
   }
 }

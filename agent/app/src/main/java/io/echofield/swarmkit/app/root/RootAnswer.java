@@ -8,9 +8,9 @@ import java.util.Locale;
  *
  * @param text a human-readable result; only a script's output has several lines
  */
-record RootAnswer(End end, String text) {
+record RootAnswer(Outcome outcome, String text) {
   /** The outcome of a request. */
-  enum End {
+  enum Outcome {
     DONE,
     FAILED,
     /** Nothing was tried, so a rule does not continue with its next step. */
@@ -18,12 +18,15 @@ record RootAnswer(End end, String text) {
   }
 
   static RootAnswer of(RemedyException failure) {
-    return new RootAnswer(failure.isUntried() ? End.UNTRIED : End.FAILED, failure.getMessage());
+    return new RootAnswer(
+        failure.isUntried() ? Outcome.UNTRIED : Outcome.FAILED, failure.getMessage());
   }
 
   /** The line that goes over the wire, with a tab for each line feed of the text. */
   String line() {
-    return end.name().toLowerCase(Locale.ROOT) + " " + text.replace('\t', ' ').replace('\n', '\t');
+    return outcome.name().toLowerCase(Locale.ROOT)
+        + " "
+        + text.replace('\t', ' ').replace('\n', '\t');
   }
 
   /**
@@ -33,14 +36,16 @@ record RootAnswer(End end, String text) {
    * @throws RemedyException with the response's text if the action failed or was not tried
    */
   static String read(String line) throws RemedyException {
-    for (End end : End.values()) {
-      String start = end.name().toLowerCase(Locale.ROOT) + " ";
+    for (Outcome outcome : Outcome.values()) {
+      String start = outcome.name().toLowerCase(Locale.ROOT) + " ";
       if (line.startsWith(start)) {
         String text = line.substring(start.length()).replace('\t', '\n');
-        if (end == End.DONE) {
+        if (outcome == Outcome.DONE) {
           return text;
         }
-        throw end == End.UNTRIED ? RemedyException.untried(text) : new RemedyException(text);
+        throw outcome == Outcome.UNTRIED
+            ? RemedyException.untried(text)
+            : new RemedyException(text);
       }
     }
     throw new RemedyException(

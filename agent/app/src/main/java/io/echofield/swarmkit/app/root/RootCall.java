@@ -36,15 +36,15 @@ final class RootCall {
   /** Returns a client that uses the socket or sudo; empty if this process may use neither. */
   static Optional<RootCall> find(long deadlineNanos) {
     boolean hasSocket = Files.isWritable(SOCKET);
-    boolean hasWay = hasSocket || maySudo(deadlineNanos);
-    return hasWay ? Optional.of(new RootCall(hasSocket)) : Optional.empty();
+    boolean available = hasSocket || maySudo(deadlineNanos);
+    return available ? Optional.of(new RootCall(hasSocket)) : Optional.empty();
   }
 
   /** Sends a control request, such as a probe or a stop, and returns the text of the response. */
-  static String askNow(String request, long deadlineNanos) throws RemedyException {
+  static String sendControlRequest(String request, long deadlineNanos) throws RemedyException {
     RootCall call =
         find(deadlineNanos).orElseThrow(() -> new RemedyException("cannot call root's process"));
-    return RootAnswer.read(call.ask(request, deadlineNanos));
+    return RootAnswer.read(call.send(request, deadlineNanos));
   }
 
   /**
@@ -52,9 +52,9 @@ final class RootCall {
    *
    * @return the answer's last line; empty if there is none
    */
-  String ask(String request, long deadlineNanos) throws RemedyException {
+  String send(String request, long deadlineNanos) throws RemedyException {
     try {
-      return hasSocket ? bySocket(request) : bySudo(request, deadlineNanos);
+      return hasSocket ? sendBySocket(request) : sendBySudo(request, deadlineNanos);
     } catch (ClosedByInterruptException e) {
       throw new RemedyException("stopped waiting for root's process, which continues", e);
     } catch (IOException e) {
@@ -66,7 +66,7 @@ final class RootCall {
     }
   }
 
-  private static String bySocket(String text) throws IOException {
+  private static String sendBySocket(String text) throws IOException {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(SOCKET))) {
       Channels.newOutputStream(channel).write(text.getBytes(UTF_8));
       channel.shutdownOutput(); // The root process reads until end of stream.
@@ -80,11 +80,11 @@ final class RootCall {
     if (!ThisUser.name().equals(RootSetup.CALLER) || !Files.isExecutable(Path.of(SUDO.get(0)))) {
       return false;
     }
-    List<String> question = new ArrayList<>(SUDO);
-    question.add("-l");
-    question.addAll(COMMAND);
+    List<String> listCommand = new ArrayList<>(SUDO);
+    listCommand.add("-l");
+    listCommand.addAll(COMMAND);
     try {
-      return Program.run(question, deadlineNanos).exit() == 0;
+      return Program.run(listCommand, deadlineNanos).exit() == 0;
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {
@@ -93,7 +93,7 @@ final class RootCall {
     }
   }
 
-  private static String bySudo(String text, long deadlineNanos)
+  private static String sendBySudo(String text, long deadlineNanos)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(SUDO);
     command.addAll(COMMAND);

@@ -19,7 +19,7 @@ final class RootLifetime implements AutoCloseable {
   private static final long SHUTDOWN_MILLIS_MAX = 8_000;
 
   private final Thread thread = Daemons.thread("lifetime", this::watch);
-  private volatile long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
+  private volatile long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
 
   private RootLifetime() {}
 
@@ -33,14 +33,14 @@ final class RootLifetime implements AutoCloseable {
 
   /** Extends the deadline by the given time. Not thread-safe. */
   void extend(long nanos) {
-    long end = endNanos;
-    endNanos = end + nanos;
+    long end = deadlineNanos;
+    deadlineNanos = end + nanos;
   }
 
   private void watch() {
     try {
-      while (endNanos - System.nanoTime() > 0) {
-        TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
+      while (deadlineNanos - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.sleep(deadlineNanos - System.nanoTime());
       }
       Runtime.getRuntime().halt(1);
     } catch (InterruptedException e) {

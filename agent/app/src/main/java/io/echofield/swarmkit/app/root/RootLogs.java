@@ -50,12 +50,12 @@ public final class RootLogs implements LogSource {
         new RootRequest(
             TransferKind.LOGS.action(), false, false, new TreeMap<>(values), Optional.empty());
     try {
-      String unused = RootAnswer.read(call.get().ask(request.text(), deadline));
+      String unused = RootAnswer.read(call.get().send(request.text(), deadline));
     } catch (RemedyException e) {
       throw new IOException(e.getMessage(), e);
     }
     return new RootResults(ROOT)
-        .text(KIND, title)
+        .readText(KIND, title)
         .orElseThrow(() -> new IOException("root's process has left no log"));
   }
 
@@ -69,7 +69,7 @@ public final class RootLogs implements LogSource {
    * Whether a request asks for logs. Unlike a request for an action of the same name, it has no
    * attempt.
    */
-  static boolean isAsked(RootRequest request) {
+  static boolean isLogRequest(RootRequest request) {
     return request.action().equals(TransferKind.LOGS.action())
         && request.attempt().isEmpty()
         && request.values().keySet().equals(Set.of(SERVICE, SINCE, LINES, TITLE));

@@ -68,8 +68,8 @@ public final class RootProcess {
    */
   private static final long SECONDS_MAX = 55;
 
-  private static final Path STATE = Path.of("/", RootUsageCounter.FOLDER);
-  private static final Path STATE_IN_MEMORY = Path.of("/run/echofield-root");
+  private static final Path STATE_DIR = Path.of("/", RootUsageCounter.FOLDER);
+  private static final Path RUNTIME_STATE_DIR = Path.of("/run/echofield-root");
 
   private final PrintStream log;
 
@@ -95,15 +95,16 @@ public final class RootProcess {
     String text = new String(bytes, StandardCharsets.UTF_8);
     // Log the request first, because a reboot may end this process immediately.
     log.println("asked: " + text.strip().replaceAll("\\p{Cc}+", " "));
-    if (new RootStop(Path.of("/")).take(text)) {
-      out.println(new RootAnswer(RootAnswer.End.DONE, "stopping").line());
+    if (new RootStop(Path.of("/")).tryHandle(text)) {
+      out.println(new RootAnswer(RootAnswer.Outcome.DONE, "stopping").line());
       return;
     } else if (text.equals(PROBE)) {
       out.println(probe().line());
       return;
     }
     Decoded<RootRequest> request = Decoding.flatMap(RootRequest.read(text), this::checkLane);
-    Optional<RootResults.Pending> pending = request.fold(this::begin, reason -> Optional.empty());
+    Optional<RootResults.Pending> pending =
+        request.fold(this::beginResult, reason -> Optional.empty());
     RootAnswer answer = answer(request, lifetime);
     if (request instanceof Decoded.Accepted<RootRequest> good && !output.isEmpty()) {
       storeOutput(good.value());
@@ -118,9 +119,9 @@ public final class RootProcess {
   private RootAnswer probe() {
     try {
       RootFiles.check(RootSetup.CONFIG);
-      return new RootAnswer(RootAnswer.End.DONE, settings().nodeId().text());
+      return new RootAnswer(RootAnswer.Outcome.DONE, settings().nodeId().text());
     } catch (IOException | AgentException e) {
-      return new RootAnswer(RootAnswer.End.FAILED, e.getMessage());
+      return new RootAnswer(RootAnswer.Outcome.FAILED, e.getMessage());
     }
   }
 
@@ -149,7 +150,7 @@ public final class RootProcess {
    * Creates the result file for a request. The action runs even if this fails, since it may be the
    * repair of a full disk.
    */
-  private Optional<RootResults.Pending> begin(RootRequest request) {
+  private Optional<RootResults.Pending> beginResult(RootRequest request) {
     if (request.attempt().isEmpty()) {
       return Optional.empty();
     }
@@ -178,7 +179,7 @@ public final class RootProcess {
 
   private void store(RootResults.Pending result, RootAnswer answer) {
     try (result) {
-      result.end(answer);
+      result.complete(answer);
     } catch (IOException e) {
       log.println("cannot store the result: " + e);
     }
@@ -186,42 +187,44 @@ public final class RootProcess {
 
   private RootAnswer answer(Decoded<RootRequest> request, RootLifetime lifetime) {
     try {
-      return new RootAnswer(RootAnswer.End.DONE, act(request, lifetime));
+      return new RootAnswer(RootAnswer.Outcome.DONE, execute(request, lifetime));
     } catch (RemedyException e) {
       return RootAnswer.of(e);
     } catch (IOException | AgentException e) {
-      return new RootAnswer(RootAnswer.End.UNTRIED, "refused: " + e.getMessage());
+      return new RootAnswer(RootAnswer.Outcome.UNTRIED, "refused: " + e.getMessage());
     } catch (RuntimeException e) {
-      return new RootAnswer(RootAnswer.End.FAILED, "failed by a fault of the program: " + e);
+      return new RootAnswer(RootAnswer.Outcome.FAILED, "failed by a fault of the program: " + e);
     }
   }
 
-  private String act(Decoded<RootRequest> asked, RootLifetime lifetime)
+  private String execute(Decoded<RootRequest> decodedRequest, RootLifetime lifetime)
       throws IOException, AgentException, RemedyException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     RootFiles.check(RootSetup.CONFIG);
     Settings settings = settings();
-    RootRequest request = accepted(asked);
+    RootRequest request = acceptOrThrow(decodedRequest);
     RemedyMode mode = settings.remediation().mode();
-    if (RootLogs.isAsked(request) && mode != RemedyMode.OFF) {
+    if (RootLogs.isLogRequest(request) && mode != RemedyMode.OFF) {
       return RootLogs.serve(request, settings, caller());
     }
     AllServices all = new AllServices(settings);
-    Optional<Action> unnamed = all.asked(request);
+    Optional<Action> wildcardRestart = all.requestedRestart(request);
     boolean actsInDryRun =
-        request.order() || unnamed.isPresent() || isAcceptedRepair(request.action(), settings);
+        request.order()
+            || wildcardRestart.isPresent()
+            || isAcceptedRepair(request.action(), settings);
     if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !actsInDryRun)) {
-      throw refused("remediation.mode is " + mode.word() + " in " + RootSetup.CONFIG);
+      throw refusal("remediation.mode is " + mode.word() + " in " + RootSetup.CONFIG);
     }
-    Action named = unnamed.isPresent() ? unnamed.get() : action(request, settings);
+    Action named = wildcardRestart.isPresent() ? wildcardRestart.get() : action(request, settings);
     SortedMap<String, String> parameters =
-        unnamed.isPresent()
+        wildcardRestart.isPresent()
             ? named.fixed()
-            : accepted(ActionCatalog.check(named, request.values()));
+            : acceptOrThrow(ActionCatalog.check(named, request.values()));
     Action action = all.check(named, parameters, request.order(), deadline);
     refuseOptions(action, parameters);
     if (parameters.containsKey("program")) {
-      RootFiles.checkCommand(accepted(CommandLine.read(parameters.get("program"))).words());
+      RootFiles.checkCommand(acceptOrThrow(CommandLine.read(parameters.get("program"))).words());
     }
     Precautions precautions =
         new PrecautionPolicy(settings.remediation().repairs().limits()).precautions(action);
@@ -229,13 +232,13 @@ public final class RootProcess {
         new MachineBusy(Path.of("/"), settings.remediation().repairs().hold())
             .held(precautions.restarts());
     if (held.isPresent()) {
-      throw refused(held.get());
+      throw refusal(held.get());
     }
     if (action.handler().equals(Orders.SCRIPT)) {
       lifetime.extend(ScriptHandler.extraNanos(action) + Program.INSTALLATION_NANOS_MAX);
-      return script(request, action, precautions, deadline + ScriptHandler.extraNanos(action));
+      return runScript(request, action, precautions, deadline + ScriptHandler.extraNanos(action));
     }
-    count(action, precautions);
+    enforceRateLimit(action, precautions);
     return handler(action, settings).run(parameters, false, deadline);
   }
 
@@ -252,18 +255,18 @@ public final class RootProcess {
       return new ActionCatalog(OwnServices.withRestarts(settings))
           .action(name)
           .filter(RootActions::needsRoot)
-          .orElseThrow(() -> refused(RootSetup.CONFIG + " has no action " + name + " for root"));
+          .orElseThrow(() -> refusal(RootSetup.CONFIG + " has no action " + name + " for root"));
     }
     Orders orders = OrderRegistry.read(settings);
     String missing = "this machine has no order " + name + " for root";
     return orders
         .action(name)
         .filter(RootActions::needsRoot)
-        .orElseThrow(() -> refused(orders.faults().getOrDefault(name.text(), missing)));
+        .orElseThrow(() -> refusal(orders.faults().getOrDefault(name.text(), missing)));
   }
 
   /** Runs one script in each lane, so that scripts leave connections for repairs. */
-  private String script(
+  private String runScript(
       RootRequest request, Action action, Precautions precautions, long deadlineNanos)
       throws IOException, RemedyException {
     Path file =
@@ -274,13 +277,13 @@ public final class RootProcess {
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
       if (lock.tryLock() == null) {
-        throw refused("another script still runs as root");
+        throw refusal("another script still runs as root");
       }
       try {
-        count(action, precautions);
+        enforceRateLimit(action, precautions);
         Program.endLeftovers(); // End programs left behind by a root process that was killed.
         return new RootStop(Path.of("/"))
-            .around(request.attempt(), new ScriptHandler(text -> output = text))
+            .stoppable(request.attempt(), new ScriptHandler(text -> output = text))
             .run(action.fixed(), false, deadlineNanos);
       } finally {
         Files.deleteIfExists(file);
@@ -296,41 +299,42 @@ public final class RootProcess {
     for (Parameter parameter : action.variable()) {
       String value = parameters.getOrDefault(parameter.name(), "");
       if (value.startsWith("-") && !(parameter.kind() instanceof Parameter.OneOf)) {
-        throw refused("parameter " + parameter.name() + " begins with -, and no one_of lists it");
+        throw refusal("parameter " + parameter.name() + " begins with -, and no one_of lists it");
       }
     }
   }
 
-  private void count(Action action, Precautions precautions) throws IOException, RemedyException {
-    Optional<Allowance> over;
+  private void enforceRateLimit(Action action, Precautions precautions)
+      throws IOException, RemedyException {
+    Optional<Allowance> exceededLimit;
     try {
-      over = uses(STATE).add(action.name(), precautions.limits());
+      exceededLimit = usageCounter(STATE_DIR).add(action.name(), precautions.limits());
     } catch (IOException e) {
       if (precautions.restarts()) {
         throw e; // The usage count must survive a reboot.
       }
       // Count in memory instead: a full disk must not block the repair of a service or of the disk
       // itself.
-      over = uses(STATE_IN_MEMORY).add(action.name(), precautions.limits());
+      exceededLimit = usageCounter(RUNTIME_STATE_DIR).add(action.name(), precautions.limits());
     }
-    if (over.isPresent()) {
-      throw RemedyException.untried(RootUsageCounter.refusal(action.name(), over.get()));
+    if (exceededLimit.isPresent()) {
+      throw RemedyException.untried(RootUsageCounter.refusal(action.name(), exceededLimit.get()));
     }
   }
 
-  private static RootUsageCounter uses(Path folder) {
+  private static RootUsageCounter usageCounter(Path folder) {
     return new RootUsageCounter(folder, InstantSource.system());
   }
 
   private Settings settings() throws AgentException {
-    Surroundings nothingElse =
+    Surroundings isolated =
         new Surroundings(
             Map.of(),
             Path.of("/"),
             Path.of("/root"),
             Surroundings.hostNameOfThisMachine(),
             RootSetup.CONFIG);
-    return new SettingsLoader(nothingElse)
+    return new SettingsLoader(isolated)
         .load(AgentFlags.none().with(Flag.CONFIG, RootSetup.CONFIG.toString()))
         .orElseThrow();
   }
@@ -349,11 +353,11 @@ public final class RootProcess {
     };
   }
 
-  private static <T> T accepted(Decoded<T> decoded) throws RemedyException {
-    return Decoding.orThrow(decoded, RootProcess::refused);
+  private static <T> T acceptOrThrow(Decoded<T> decoded) throws RemedyException {
+    return Decoding.orThrow(decoded, RootProcess::refusal);
   }
 
-  private static RemedyException refused(String why) {
-    return RemedyException.untried("refused: " + why);
+  private static RemedyException refusal(String reason) {
+    return RemedyException.untried("refused: " + reason);
   }
 }

@@ -43,7 +43,7 @@ public final class RootResults {
       List.of("var/lib/echofield-results", "run/echofield-results");
 
   private static final int BYTES_MAX = 8_192;
-  private static final String TEXT = ".txt";
+  private static final String TEXT_SUFFIX = ".txt";
 
   private final Path root;
 
@@ -68,7 +68,7 @@ public final class RootResults {
       return file;
     }
 
-    void end(RootAnswer answer) throws IOException {
+    void complete(RootAnswer answer) throws IOException {
       append(file, answer.line());
     }
 
@@ -126,15 +126,15 @@ public final class RootResults {
 
   /** Stores a text that is too long for a response, replacing the previous text of this kind. */
   void store(String kind, String title, String text, UserPrincipal reader) throws IOException {
-    List<Path> files = files(kind + TEXT);
+    List<Path> files = files(kind + TEXT_SUFFIX);
     try (Pending file = begin(files, title, reader)) {
       append(file.file, text);
     }
   }
 
   /** Returns the text that {@link #store} has stored with this title; empty if there is none. */
-  Optional<String> text(String kind, String title) {
-    return files(kind + TEXT).stream()
+  Optional<String> readText(String kind, String title) {
+    return files(kind + TEXT_SUFFIX).stream()
         .flatMap(file -> KernelFiles.text(file, TaskOutputs.TEXT_BYTES_MAX).stream())
         .filter(text -> text.startsWith(title + "\n") && text.length() > title.length() + 1)
         .map(text -> text.substring(title.length() + 1, text.length() - 1))
@@ -146,40 +146,40 @@ public final class RootResults {
     UpgradeGuard guard = new UpgradeGuard(root);
     return guard.has(Attempt.of(job).text())
         ? guard.output()
-        : text(job.lane(), Attempt.of(job).text());
+        : readText(job.lane(), Attempt.of(job).text());
   }
 
   /**
    * Returns the latest attempts that the root process started for this user, whether or not they
    * have ended.
    */
-  public List<Job.RunRemedy> latest() {
+  public List<Job.RunRemedy> latestJobs() {
     List<Job.RunRemedy> jobs = new ArrayList<>();
     for (String folder : FOLDERS) {
       Stream.ofNullable(root.resolve(folder).toFile().list())
           .flatMap(Stream::of)
           .filter(name -> !name.contains("."))
           .sorted(Comparator.reverseOrder())
-          .forEach(lane -> job(root.resolve(folder).resolve(lane), lane).ifPresent(jobs::add));
+          .forEach(lane -> readJob(root.resolve(folder).resolve(lane), lane).ifPresent(jobs::add));
     }
     return jobs;
   }
 
-  private static Optional<Job.RunRemedy> job(Path file, String lane) {
+  private static Optional<Job.RunRemedy> readJob(Path file, String lane) {
     if (!file.toFile().canRead()) {
       return Optional.empty();
     }
     try (FileChannel channel = FileChannel.open(file)) {
       // Check the owner, because root may run its own node alongside the service.
       return Files.getOwner(file).equals(ThisUser.principal())
-          ? job(lines(channel), lane)
+          ? readJob(lines(channel), lane)
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // The task will end with an unknown outcome.
     }
   }
 
-  private static Optional<Job.RunRemedy> job(List<String> lines, String lane) {
+  private static Optional<Job.RunRemedy> readJob(List<String> lines, String lane) {
     String title = lines.isEmpty() ? "" : lines.get(0);
     int end = title.lastIndexOf(' ');
     String action = title.substring(end + 1);
@@ -200,7 +200,7 @@ public final class RootResults {
   }
 
   /**
-   * Waits until the root process has finished one of the {@link #latest} attempts.
+   * Waits until the root process has finished one of the {@link #latestJobs} attempts.
    *
    * @return the result text of the successful action
    * @throws RemedyException if it failed, or has no result
@@ -211,12 +211,13 @@ public final class RootResults {
 
   private String awaitProcess(Job.RunRemedy job) throws RemedyException {
     for (Path file : files(job.lane())) {
-      if (job(file, job.lane()).filter(job::isSameAttempt).isPresent()) {
+      if (readJob(file, job.lane()).filter(job::isSameAttempt).isPresent()) {
         try (FileChannel channel = FileChannel.open(file)) {
           // The lock is held until the channel closes.
           FileLock unused = channel.lock(0, Long.MAX_VALUE, true);
           List<String> lines = lines(channel);
-          if (lines.size() > 1 && job(lines, job.lane()).filter(job::isSameAttempt).isPresent()) {
+          if (lines.size() > 1
+              && readJob(lines, job.lane()).filter(job::isSameAttempt).isPresent()) {
             return RootAnswer.read(lines.get(1));
           }
         } catch (IOException e) {

@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  * script has started, and from a later agent.
  */
 public final class RootStop {
-  private static final String REQUEST = "stop ";
-  private static final long LOOK_MILLIS = 250;
-  private static final long AGAIN_MILLIS = 30_000;
+  private static final String REQUEST_PREFIX = "stop ";
+  private static final long POLL_MILLIS = 250;
+  private static final long RETRY_MILLIS = 30_000;
 
   /** Size above which the file of stop requests is truncated. */
   private static final long BYTES_MAX = 4_096;
@@ -44,21 +44,22 @@ public final class RootStop {
    * Asks the root process to stop a job, and retries until the thread that waits for the job has
    * ended.
    */
-  public static void ask(Job.RunRemedy job, Thread waiting) {
+  public static void requestStop(Job.RunRemedy job, Thread waiting) {
     try {
       while (waiting.isAlive()) {
-        askOnce(job);
-        waiting.join(AGAIN_MILLIS);
+        sendStopRequest(job);
+        waiting.join(RETRY_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static void askOnce(Job.RunRemedy job) {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(AGAIN_MILLIS);
+  private static void sendStopRequest(Job.RunRemedy job) {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
     try {
-      String unused = RootCall.askNow(REQUEST + Attempt.of(job).text() + "\n", deadline);
+      String unused =
+          RootCall.sendControlRequest(REQUEST_PREFIX + Attempt.of(job).text() + "\n", deadline);
     } catch (RemedyException e) {
       LOG.warn("script={} stop=failed reason=\"{}\"", job.action(), e.getMessage());
     }
@@ -67,10 +68,10 @@ public final class RootStop {
   /**
    * Handles a stop request in the root process. Returns false if the request is of another kind.
    */
-  boolean take(String request) throws IOException {
+  boolean tryHandle(String request) throws IOException {
     Optional<Attempt> attempt =
-        request.startsWith(REQUEST)
-            ? Attempt.read(request.substring(REQUEST.length()).strip())
+        request.startsWith(REQUEST_PREFIX)
+            ? Attempt.read(request.substring(REQUEST_PREFIX.length()).strip())
             : Optional.empty();
     if (attempt.isPresent()) {
       boolean full = file.toFile().length() > BYTES_MAX;
@@ -84,14 +85,14 @@ public final class RootStop {
   }
 
   /** Returns a handler that is interrupted when a stop of its attempt is requested. */
-  RemediationHandler around(Optional<Attempt> attempt, RemediationHandler handler) {
+  RemediationHandler stoppable(Optional<Attempt> attempt, RemediationHandler handler) {
     return (parameters, dryRun, deadlineNanos) -> {
       FutureTask<String> run =
           new FutureTask<>(() -> handler.run(parameters, dryRun, deadlineNanos));
       Thread thread = Daemons.start("script", run);
       try {
-        while (thread.isAlive() && attempt.filter(this::isAsked).isEmpty()) {
-          thread.join(LOOK_MILLIS);
+        while (thread.isAlive() && attempt.filter(this::isStopRequested).isEmpty()) {
+          thread.join(POLL_MILLIS);
         }
         thread.interrupt();
         return run.get();
@@ -103,7 +104,7 @@ public final class RootStop {
     };
   }
 
-  private boolean isAsked(Attempt attempt) {
+  private boolean isStopRequested(Attempt attempt) {
     // An unreadable file is treated as empty; the next poll reads it again.
     return KernelFiles.whole(file).lines().anyMatch(attempt.text()::equals);
   }

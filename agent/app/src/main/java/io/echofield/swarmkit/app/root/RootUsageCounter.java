@@ -33,7 +33,7 @@ public final class RootUsageCounter {
   /**
    * Maximum number of timestamps kept per action, which is more than any limit needs within a day.
    */
-  private static final int KEPT_MAX = 1_000;
+  private static final int TIMESTAMPS_MAX = 1_000;
 
   private final Path folder;
   private final InstantSource clock;
@@ -59,9 +59,9 @@ public final class RootUsageCounter {
       FileLock unused = lock.lock(); // The lock is held until the channel closes.
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
       Path file = folder.resolve(action.text());
-      List<Long> uses = uses(file);
+      List<Long> uses = readUseTimes(file);
       long now = clock.millis();
-      Optional<Allowance> reached = reached(uses, limits, now);
+      Optional<Allowance> reached = firstReachedLimit(uses, limits, now);
       if (reached.isEmpty()) {
         uses.add(now);
         PrivateText.write(
@@ -69,7 +69,7 @@ public final class RootUsageCounter {
             fresh -> {
               Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
               return uses.stream()
-                  .skip(Math.max(0, uses.size() - KEPT_MAX))
+                  .skip(Math.max(0, uses.size() - TIMESTAMPS_MAX))
                   .map(use -> use + "\n")
                   .collect(Collectors.joining());
             });
@@ -82,10 +82,11 @@ public final class RootUsageCounter {
    * Returns the limit that will forbid a use after a delay. Any user may call it. Empty if the
    * counts cannot be read.
    */
-  public Optional<Allowance> reachedAfter(
+  public Optional<Allowance> limitReachedAfter(
       long delayMillis, ActionName action, List<Allowance> limits) {
     try {
-      return reached(uses(folder.resolve(action.text())), limits, clock.millis() + delayMillis);
+      return firstReachedLimit(
+          readUseTimes(folder.resolve(action.text())), limits, clock.millis() + delayMillis);
     } catch (IOException e) {
       return Optional.empty(); // The root process still enforces the limit when it is called.
     }
@@ -96,7 +97,8 @@ public final class RootUsageCounter {
     return FailureText.limit(action.text(), limit.text());
   }
 
-  private static Optional<Allowance> reached(List<Long> uses, List<Allowance> limits, long millis) {
+  private static Optional<Allowance> firstReachedLimit(
+      List<Long> uses, List<Allowance> limits, long millis) {
     // A clock without a battery jumps back, so an earlier use may appear to be in the future.
     return limits.stream()
         .filter(
@@ -106,7 +108,7 @@ public final class RootUsageCounter {
         .findFirst();
   }
 
-  private static List<Long> uses(Path file) throws IOException {
+  private static List<Long> readUseTimes(Path file) throws IOException {
     List<Long> uses = new ArrayList<>();
     if (Files.exists(file)) {
       for (String line : Files.readAllLines(file, ISO_8859_1)) {

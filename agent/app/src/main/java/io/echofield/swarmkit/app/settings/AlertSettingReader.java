@@ -32,14 +32,14 @@ import java.util.stream.IntStream;
 final class AlertSettingReader {
   private static final List<String> KINDS =
       List.of("webhook", "topic", "program", Destination.MAIL);
-  private static final List<String> OF_WEBHOOKS = List.of("template", "method", "headers");
+  private static final List<String> WEBHOOK_KEYS = List.of("template", "method", "headers");
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "PATCH");
   private static final int TEMPLATE_CHARACTERS_MAX = 8_192;
   private static final int HEADER_CHARACTERS_MAX = 1_024;
   private static final Pattern HEADER_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
 
   /** Headers that the HTTP client manages and that users cannot set. */
-  private static final List<String> OWN_HEADERS =
+  private static final List<String> RESERVED_HEADERS =
       List.of("connection", "content-length", "expect", "host", "transfer-encoding", "upgrade");
 
   private final Section notices;
@@ -56,21 +56,27 @@ final class AlertSettingReader {
     notices
         .entry("to")
         .map(Yaml.Entry::value)
-        .ifPresent(value -> layer.put(SettingKey.NOTICES_TO, reader.all(value), value.at()));
-    layer.put(SettingKey.ALIVE, notices.value("alive", notices.tolerant("alive", reader::alive)));
+        .ifPresent(
+            value -> layer.put(SettingKey.NOTICES_TO, reader.readDestinations(value), value.at()));
+    layer.put(
+        SettingKey.NOTICES_ALIVE,
+        notices.value("alive", notices.tolerant("alive", reader::parseHeartbeatUrl)));
   }
 
-  private Decoded<String> alive(String text, boolean strict) {
+  private Decoded<String> parseHeartbeatUrl(String text, boolean strict) {
     boolean isUsable =
-        UrlReader.isWeb(text) && Address.parseTolerant(text) instanceof Decoded.Accepted<Address>;
-    return isUsable && !strict ? new Decoded.Accepted<>(text) : SettingKey.ALIVE.read(text, paths);
+        UrlReader.isHttpUrl(text)
+            && Address.parseTolerant(text) instanceof Decoded.Accepted<Address>;
+    return isUsable && !strict
+        ? new Decoded.Accepted<>(text)
+        : SettingKey.NOTICES_ALIVE.read(text, paths);
   }
 
-  private List<Destination> all(Yaml value) {
+  private List<Destination> readDestinations(Yaml value) {
     List<Destination> all = new ArrayList<>();
     for (Yaml item : value instanceof Yaml.Items list ? list.items() : List.of(value)) {
       if (item instanceof Yaml.Mapping) {
-        notices.section(notices.name("to"), item).flatMap(this::mapping).ifPresent(all::addAll);
+        notices.section(notices.name("to"), item).flatMap(this::readMapping).ifPresent(all::addAll);
       } else {
         String name = notices.name("to");
         notices
@@ -78,7 +84,7 @@ final class AlertSettingReader {
             .ifPresent(some -> all.addAll(some.value()));
       }
       if (all.size() > Bounds.DESTINATIONS_MAX) {
-        notices.fault(
+        notices.reportError(
             item.at(),
             notices.name("to")
                 + ": more than "
@@ -92,7 +98,7 @@ final class AlertSettingReader {
 
   private Decoded<List<Destination>> address(String text, boolean strict) {
     if (text.startsWith(Destination.FILE)) {
-      return ofFile(text);
+      return destinationsFromFile(text);
     }
     boolean tolerated = !strict && Template.isUsableUrl(text);
     return Decoding.flatMap(
@@ -109,16 +115,16 @@ final class AlertSettingReader {
    * Returns one destination per address in a file. An unreadable file is not an error, because the
    * node may run as another user.
    */
-  private Decoded<List<Destination>> ofFile(String text) {
+  private Decoded<List<Destination>> destinationsFromFile(String text) {
     return Decoding.map(
         UrlReader.file(text, paths),
         path ->
-            IntStream.rangeClosed(1, Math.max(1, addresses(path)))
+            IntStream.rangeClosed(1, Math.max(1, countAddresses(path)))
                 .mapToObj(i -> Destination.of(Kind.URL, AddressFile.address(path, i)))
                 .toList());
   }
 
-  private static int addresses(Path file) {
+  private static int countAddresses(Path file) {
     try {
       return Math.min(AddressFile.read(file).size(), Bounds.DESTINATIONS_MAX + 1);
     } catch (IOException e) {
@@ -126,57 +132,64 @@ final class AlertSettingReader {
     }
   }
 
-  private Optional<List<Destination>> mapping(Section one) {
-    List<String> kinds = KINDS.stream().filter(key -> one.entry(key).isPresent()).toList();
-    List<String> rest = OF_WEBHOOKS.stream().filter(key -> one.entry(key).isPresent()).toList();
+  private Optional<List<Destination>> readMapping(Section destination) {
+    List<String> kinds = KINDS.stream().filter(key -> destination.entry(key).isPresent()).toList();
+    List<String> rest =
+        WEBHOOK_KEYS.stream().filter(key -> destination.entry(key).isPresent()).toList();
     if (kinds.size() != 1) {
-      one.fault(
-          one.at(),
-          one.name()
+      destination.reportError(
+          destination.origin(),
+          destination.name()
               + ": "
               + (kinds.isEmpty() ? "missing destination" : "more than one destination")
               + "; give one of "
               + String.join(", ", KINDS));
-      one.finish();
+      destination.finish();
       return Optional.empty();
     }
     String kind = kinds.get(0);
     if (!kind.equals("webhook") && !rest.isEmpty()) {
-      one.fault(
-          one.at(), one.name(rest.get(0)) + ": only valid for a webhook; remove it or add webhook");
+      destination.reportError(
+          destination.origin(),
+          destination.name(rest.get(0)) + ": only valid for a webhook; remove it or add webhook");
     }
     Optional<List<Destination>> found =
         switch (kind) {
-          case "webhook" -> webhook(one);
+          case "webhook" -> webhook(destination);
           // Conflicts with the swarm's own topics are checked later, when all settings are known.
           case "topic" ->
-              one.given(kind, ValueReader::someText)
+              destination
+                  .parse(kind, ValueReader::someText)
                   .map(topic -> List.of(Destination.of(Kind.TOPIC, topic)));
-          default -> program(one, kind);
+          default -> program(destination, kind);
         };
-    one.finishWithValues();
+    destination.finishWithValues();
     return found;
   }
 
-  private static Optional<List<Destination>> program(Section one, String key) {
+  private static Optional<List<Destination>> program(Section destination, String key) {
     String method = key.equals(Destination.MAIL) ? key : "";
-    return one.given(key, text -> Decoding.map(CommandLine.read(text), line -> text))
+    return destination
+        .parse(key, text -> Decoding.map(CommandLine.read(text), line -> text))
         .map(
             command ->
                 List.of(new Destination(Kind.PROGRAM, command, method, new TreeMap<>(), "")));
   }
 
-  private Optional<List<Destination>> webhook(Section one) {
+  private Optional<List<Destination>> webhook(Section destination) {
     Optional<List<Destination>> addresses =
-        one.given("webhook", one.tolerant("webhook", this::webAddress));
+        destination.parse("webhook", destination.tolerant("webhook", this::webAddress));
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    one.section("headers").ifPresent(section -> headers(section, headers));
+    destination.section("headers").ifPresent(section -> headers(section, headers));
     String type = headers.getOrDefault("Content-Type", "");
-    Section.Versions<String> body = (text, strict) -> template(text, type, strict);
-    String template = one.given("template", one.tolerant("template", body)).orElse("");
-    String method = one.given("method", AlertSettingReader::method).orElse("");
+    Section.VersionedParser<String> body = (text, strict) -> template(text, type, strict);
+    String template =
+        destination.parse("template", destination.tolerant("template", body)).orElse("");
+    String method = destination.parse("method", AlertSettingReader::method).orElse("");
     if (method.equals("GET") && !template.isEmpty()) {
-      one.fault(one.at(), one.name("template") + ": a GET request has no body; write method: POST");
+      destination.reportError(
+          destination.origin(),
+          destination.name("template") + ": a GET request has no body; write method: POST");
     }
     return addresses.map(
         some ->
@@ -186,7 +199,7 @@ final class AlertSettingReader {
   }
 
   private Decoded<List<Destination>> webAddress(String text, boolean strict) {
-    return text.startsWith(Destination.FILE) || UrlReader.isWeb(text)
+    return text.startsWith(Destination.FILE) || UrlReader.isHttpUrl(text)
         ? address(text, strict)
         : new Decoded.Rejected<>(
             "must begin with https://, http:// or file:/; give other addresses without `webhook`");
@@ -213,8 +226,8 @@ final class AlertSettingReader {
     for (Yaml.Entry entry : section.entries()) {
       String name = entry.key();
       if (!HEADER_NAME.matcher(name).matches()
-          || OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-        section.fault(
+          || RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+        section.reportError(
             entry.at(),
             section.name() + ": " + Wording.shown(name) + " is not an allowed header; remove it");
       } else {

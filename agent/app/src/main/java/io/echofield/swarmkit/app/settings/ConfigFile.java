@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public record ConfigFile(String label, Path path) {
   /** The environment variable that names the configuration file. */
-  static final String VARIABLE = "ECHOFIELD_CONFIG";
+  static final String PATH_VARIABLE = "ECHOFIELD_CONFIG";
 
   /**
    * The environment variable that overrides the file's name in messages. The container image sets
@@ -44,12 +44,13 @@ public record ConfigFile(String label, Path path) {
       AgentFlags flags, Surroundings surroundings, Faults faults) {
     Optional<String> named = flags.last(Flag.CONFIG);
     if (named.isPresent()) {
-      return named(named.get(), Origin.flag(Flag.CONFIG.text()), surroundings, faults);
+      return fromExplicitPath(named.get(), Origin.flag(Flag.CONFIG.text()), surroundings, faults);
     }
-    Optional<String> variable = surroundings.variable(VARIABLE);
+    Optional<String> variable = surroundings.variable(PATH_VARIABLE);
     if (variable.isPresent()) {
       String label = surroundings.variable(LABEL_VARIABLE).orElse(variable.get());
-      return named(variable.get(), Origin.environment(VARIABLE), surroundings, faults)
+      return fromExplicitPath(
+              variable.get(), Origin.environment(PATH_VARIABLE), surroundings, faults)
           .map(file -> new ConfigFile(label, file.path()));
     }
     Path here = surroundings.workingFolder().resolve(NAME);
@@ -62,12 +63,12 @@ public record ConfigFile(String label, Path path) {
         : Optional.empty();
   }
 
-  private static Optional<ConfigFile> named(
-      String text, Origin at, Surroundings surroundings, Faults faults) {
-    Optional<Path> path = faults.accept(at, surroundings.path(text));
+  private static Optional<ConfigFile> fromExplicitPath(
+      String text, Origin origin, Surroundings surroundings, Faults faults) {
+    Optional<Path> path = faults.accept(origin, surroundings.path(text));
     if (path.isPresent() && !Files.isRegularFile(path.get())) {
       faults.add(
-          at,
+          origin,
           Files.exists(path.get())
               ? Wording.shown(text) + " is not a regular file"
               : "there is no file "
@@ -82,7 +83,7 @@ public record ConfigFile(String label, Path path) {
    * Reads the settings; reports an error and returns empty if the file cannot be read or parsed.
    */
   public Optional<Layer> read(Surroundings surroundings, Faults faults, List<String> notices) {
-    Optional<String> text = text(faults);
+    Optional<String> text = readText(faults);
     if (text.filter(String::isBlank).isPresent()) {
       notices.add(label + ": the file is empty, using defaults; restore it if it had settings");
     }
@@ -92,7 +93,7 @@ public record ConfigFile(String label, Path path) {
                 FileReader.read(content, path.getParent(), surroundings.homeFolder(), faults));
   }
 
-  private Optional<String> text(Faults faults) {
+  private Optional<String> readText(Faults faults) {
     try {
       return Optional.of(FileText.read(path, BYTES_MAX));
     } catch (FileText.TooLongException e) {

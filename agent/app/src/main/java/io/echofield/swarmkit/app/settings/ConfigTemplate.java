@@ -39,13 +39,14 @@ public final class ConfigTemplate {
    */
   public static String text(AgentFlags flags, Surroundings surroundings) {
     Faults faults = new Faults();
-    Layer typed = FlagReader.read(flags, surroundings, faults);
+    Layer options = FlagReader.read(flags, surroundings, faults);
     if (!faults.isEmpty()) {
       throw new IllegalArgumentException(faults.inOrder().get(0).line());
     }
     String text = text();
-    Optional<String> node = typed.get(SettingKey.NODE_ID).map(given -> given.value().text());
-    Optional<String> folder = typed.get(SettingKey.DATA_DIR).map(given -> given.value().toString());
+    Optional<String> node = options.get(SettingKey.NODE_ID).map(given -> given.value().text());
+    Optional<String> folder =
+        options.get(SettingKey.DATA_DIR).map(given -> given.value().toString());
     text = node.isEmpty() ? text : withValue(text, SettingKey.NODE_ID, node.get());
     return folder.isEmpty() ? text : withValue(text, SettingKey.DATA_DIR, folder.get());
   }
@@ -74,13 +75,13 @@ public final class ConfigTemplate {
       Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
       FolderSync.force(file.toAbsolutePath().getParent());
     } catch (FileAlreadyExistsException e) {
-      FileAlreadyExistsException told =
+      FileAlreadyExistsException explained =
           new FileAlreadyExistsException(
               file.toString(),
               null,
               "already exists and was not changed; name another file, or move it away");
-      told.initCause(e);
-      throw told;
+      explained.initCause(e);
+      throw explained;
     }
   }
 }

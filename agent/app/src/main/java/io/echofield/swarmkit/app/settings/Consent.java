@@ -47,19 +47,19 @@ public record Consent(SortedSet<String> grants) {
    * The setting that lists the grants which a node's shared settings need but the node has not
    * accepted.
    */
-  public static final Setting<List<String>> NEEDS = new Setting.Derived<>("accept.needs");
+  public static final Setting<List<String>> MISSING_GRANTS = new Setting.Derived<>("accept.needs");
 
   /**
    * The grants that {@code manage} expands to. They are stored individually, so each can be
    * revoked.
    */
-  private static final String MANAGE =
+  private static final String MANAGE_GRANTS =
       "orders,scripts,nearby,repairs=*,logs=*,files=/srv/echofield";
 
   /**
    * Maximum number of missing grants in a node's profile, which must leave room for its actions.
    */
-  private static final int TOLD_NEEDS_MAX = 8;
+  private static final int PROFILE_NEEDS_MAX = 8;
 
   private static final int TOLD_NEED_CHARACTERS_MAX = 140;
 
@@ -67,7 +67,7 @@ public record Consent(SortedSet<String> grants) {
   private static final List<String> FLAGS = List.of("orders", "scripts", "nearby");
 
   /** The kinds of consent that take a list of values. */
-  public enum Listed {
+  public enum ListKind {
     /** The services that shared rules may restart even in dry-run mode. */
     REPAIRS,
     /** The services and files whose last lines operators may fetch. */
@@ -102,7 +102,7 @@ public record Consent(SortedSet<String> grants) {
 
   public Consent {
     grants = Collections.unmodifiableSortedSet(new TreeSet<>(grants));
-    for (Listed kind : Listed.values()) {
+    for (ListKind kind : ListKind.values()) {
       if (grants.stream().filter(grant -> kindOf(grant).equals(kind.word())).count() > ITEMS_MAX) {
         throw new IllegalArgumentException(kind.word() + " takes at most " + ITEMS_MAX + " names");
       }
@@ -136,11 +136,11 @@ public record Consent(SortedSet<String> grants) {
   /**
    * Builds a consent from a predicate that selects the flags by name, and the items of each list.
    */
-  public static Consent of(Predicate<String> flag, Function<Listed, Collection<String>> items) {
+  public static Consent of(Predicate<String> flag, Function<ListKind, Collection<String>> items) {
     return of(
         Stream.concat(
             FLAGS.stream().filter(flag),
-            Stream.of(Listed.values())
+            Stream.of(ListKind.values())
                 .flatMap(
                     kind -> items.apply(kind).stream().map(item -> kind.word() + "=" + item))));
   }
@@ -153,15 +153,15 @@ public record Consent(SortedSet<String> grants) {
    * Returns the consent as published in a node's profile, with long lists truncated and upgrade
    * keys omitted.
    */
-  public static NodeProfile.Consent told(Settings settings) {
+  public static NodeProfile.Consent forProfile(Settings settings) {
     return new NodeProfile.Consent(
         of(settings).words().stream()
             .map(word -> kindOf(word).equals("upgrades") ? "upgrades" : word)
             .map(word -> word.replaceFirst("^(.{100}).+", "$1..."))
             .toList(),
-        settings.features().get(NEEDS).stream()
+        settings.features().get(MISSING_GRANTS).stream()
             .filter(word -> word.length() <= TOLD_NEED_CHARACTERS_MAX)
-            .limit(TOLD_NEEDS_MAX)
+            .limit(PROFILE_NEEDS_MAX)
             .toList());
   }
 
@@ -170,7 +170,7 @@ public record Consent(SortedSet<String> grants) {
   }
 
   /** Returns the items of a list, in order. */
-  public List<String> items(Listed kind) {
+  public List<String> items(ListKind kind) {
     return grants.stream()
         .filter(grant -> kindOf(grant).equals(kind.word()))
         .map(grant -> grant.split("=", 2)[1])
@@ -187,22 +187,22 @@ public record Consent(SortedSet<String> grants) {
   public static Consent parse(List<String> arguments) {
     SortedSet<String> grants = new TreeSet<>();
     for (String argument : arguments) {
-      Optional<Listed> open = Optional.empty();
+      Optional<ListKind> currentList = Optional.empty();
       for (String word : argument.split(",", -1)) {
-        Optional<Listed> begun =
-            Stream.of(Listed.values())
+        Optional<ListKind> startedList =
+            Stream.of(ListKind.values())
                 .filter(kind -> word.startsWith(kind.word() + "="))
                 .findFirst();
         if (FLAGS.contains(word)) {
           grants.add(word);
-          open = Optional.empty();
-        } else if (begun.isPresent() || open.isPresent()) {
-          Listed kind = begun.isPresent() ? begun.get() : open.get();
-          String item = begun.isPresent() ? word.substring(kind.word().length() + 1) : word;
+          currentList = Optional.empty();
+        } else if (startedList.isPresent() || currentList.isPresent()) {
+          ListKind kind = startedList.isPresent() ? startedList.get() : currentList.get();
+          String item = startedList.isPresent() ? word.substring(kind.word().length() + 1) : word;
           grants.add(kind.word() + "=" + item(kind, item));
-          open = Optional.of(kind);
+          currentList = Optional.of(kind);
         } else if (word.equals("manage")) {
-          grants.addAll(parse(List.of(MANAGE)).grants);
+          grants.addAll(parse(List.of(MANAGE_GRANTS)).grants);
         } else {
           throw new IllegalArgumentException(
               "cannot accept "
@@ -214,7 +214,7 @@ public record Consent(SortedSet<String> grants) {
     return new Consent(grants);
   }
 
-  private static String item(Listed kind, String text) {
+  private static String item(ListKind kind, String text) {
     return Decoding.orThrow(
         kind.read(text), reason -> new IllegalArgumentException(kind.word() + ": " + reason));
   }
@@ -243,32 +243,33 @@ public record Consent(SortedSet<String> grants) {
    * whole list.
    */
   public Consent minus(List<String> arguments) {
-    List<String> less = named(arguments);
-    return of(grants.stream().filter(one -> !less.contains(one) && !less.contains(kindOf(one))));
+    List<String> revoked = expandArguments(arguments);
+    return of(
+        grants.stream().filter(one -> !revoked.contains(one) && !revoked.contains(kindOf(one))));
   }
 
   /**
    * Returns the grants named in the arguments that this consent lacks, and that {@link #minus}
    * would therefore ignore.
    */
-  public List<String> lacking(List<String> arguments) {
-    return named(arguments).stream()
+  public List<String> notGranted(List<String> arguments) {
+    return expandArguments(arguments).stream()
         .filter(
             word -> grants.stream().noneMatch(one -> one.equals(word) || kindOf(one).equals(word)))
         .toList();
   }
 
-  private static List<String> named(List<String> arguments) {
-    List<String> whole = Stream.of(Listed.values()).map(Listed::word).toList();
-    Consent single = parse(arguments.stream().filter(word -> !whole.contains(word)).toList());
-    return Stream.concat(single.grants.stream(), whole.stream().filter(arguments::contains))
+  private static List<String> expandArguments(List<String> arguments) {
+    List<String> listNames = Stream.of(ListKind.values()).map(ListKind::word).toList();
+    Consent single = parse(arguments.stream().filter(word -> !listNames.contains(word)).toList());
+    return Stream.concat(single.grants.stream(), listNames.stream().filter(arguments::contains))
         .toList();
   }
 
   /** Returns this consent as arguments that {@link #parse} accepts. */
   public List<String> words() {
     Stream<String> lists =
-        Stream.of(Listed.values())
+        Stream.of(ListKind.values())
             .filter(kind -> !items(kind).isEmpty())
             .map(kind -> kind.word() + "=" + String.join(",", items(kind)));
     return Stream.concat(FLAGS.stream().filter(flag -> grants.contains(flag)), lists).toList();

@@ -40,9 +40,9 @@ import java.util.stream.Stream;
  * can change it. Any other node has one in its data folder: such a node has no privileges beyond
  * those of its user, who owns that folder.
  *
- * @param ofRoot whether this is the root-owned file of the installed service
+ * @param rootOwned whether this is the root-owned file of the installed service
  */
-public record ConsentFile(Path path, boolean ofRoot) {
+public record ConsentFile(Path path, boolean rootOwned) {
   private static final String NAME = "accept.yaml";
   private static final List<SettingKey<Boolean>> FLAGS =
       List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS, SettingKey.ACCEPT_NEARBY);
@@ -82,19 +82,21 @@ public record ConsentFile(Path path, boolean ofRoot) {
   }
 
   /** Returns the consent file in the data folder of a node other than the installed service. */
-  public static ConsentFile in(Path dataDir) {
+  public static ConsentFile inDataDir(Path dataDir) {
     return new ConsentFile(dataDir.resolve(NAME), false);
   }
 
   /** Returns the file of the node with this configuration file and data folder. */
   static ConsentFile of(Optional<Path> config, Path dataDir) {
     Path service = Path.of(Orders.FOLDER).resolveSibling("service.yaml");
-    return config.map(Path::normalize).equals(Optional.of(service)) ? ofService() : in(dataDir);
+    return config.map(Path::normalize).equals(Optional.of(service))
+        ? ofService()
+        : inDataDir(dataDir);
   }
 
   /** Reads the file, and adds a warning to {@code notices} for anything that is ignored. */
   public Content read(List<String> notices) {
-    Layer stored = layer(notices);
+    Layer stored = readLayer(notices);
     SortedMap<String, String> labels = new TreeMap<>();
     labels(stored).forEach((name, label) -> labels.put(name, label.value()));
     Predicate<String> flag =
@@ -108,27 +110,27 @@ public record ConsentFile(Path path, boolean ofRoot) {
    * Merges this file into the settings of the configuration file. If both define a label, this file
    * wins.
    */
-  void addTo(Layer own, List<String> notices) {
-    Layer stored = layer(notices);
+  void addTo(Layer configLayer, List<String> notices) {
+    Layer stored = readLayer(notices);
     for (SettingKey<Boolean> key : FLAGS) {
-      if (isTrue(stored, key) && !isTrue(own, key)) {
-        own.put(key, stored.get(key));
+      if (isTrue(stored, key) && !isTrue(configLayer, key)) {
+        configLayer.put(key, stored.get(key));
       }
     }
-    for (Consent.Listed kind : Consent.Listed.values()) {
-      SortedSet<String> items = items(own, kind);
-      Layer source = items.isEmpty() ? stored : own;
+    for (Consent.ListKind kind : Consent.ListKind.values()) {
+      SortedSet<String> items = items(configLayer, kind);
+      Layer source = items.isEmpty() ? stored : configLayer;
       items.addAll(items(stored, kind));
       List<String> first = items.stream().limit(Consent.ITEMS_MAX).toList();
-      source.get(kind.key()).ifPresent(given -> own.put(kind.key(), first, given.origin()));
+      source.get(kind.key()).ifPresent(given -> configLayer.put(kind.key(), first, given.origin()));
     }
-    SortedMap<String, SourcedValue<String>> labels = labels(own);
+    SortedMap<String, SourcedValue<String>> labels = labels(configLayer);
     labels(stored)
         .forEach(
             (name, label) -> {
               if (labels.size() < Bounds.LABELS_MAX || labels.containsKey(name)) {
                 labels.put(name, label);
-                own.put(SettingKey.LABELS, labels, label.origin());
+                configLayer.put(SettingKey.LABELS, labels, label.origin());
               } else {
                 notices.add(label.origin().text() + ": ignored, there are too many labels");
               }
@@ -139,13 +141,13 @@ public record ConsentFile(Path path, boolean ofRoot) {
    * Parses the file. An error reduces the consent, but never prevents an unattended node from
    * starting.
    */
-  private Layer layer(List<String> notices) {
+  private Layer readLayer(List<String> notices) {
     if (!Files.exists(path)) {
       return new Layer();
     }
     Faults faults = new Faults();
     try {
-      if (ofRoot) {
+      if (rootOwned) {
         RootFiles.check(path);
       }
       return YamlReader.read(path.toString(), FileText.read(path, ConfigFile.BYTES_MAX), faults)
@@ -163,7 +165,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
     return layer.orElse(key, false);
   }
 
-  private static SortedSet<String> items(Layer layer, Consent.Listed kind) {
+  private static SortedSet<String> items(Layer layer, Consent.ListKind kind) {
     return new TreeSet<>(layer.orElse(kind.key(), List.of()));
   }
 
@@ -173,7 +175,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
 
   /** Replaces the file atomically and durably; removes it if it would be empty. */
   public void write(Content content) throws IOException {
-    if (ofRoot) {
+    if (rootOwned) {
       RootFiles.check(path.getParent());
     }
     if (content.consent().equals(Consent.NONE) && content.labels().isEmpty()) {
@@ -210,7 +212,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
             // Write "nearby" only if it is accepted, because earlier releases warn about unknown
             // keys.
             consent.grants().contains("nearby") ? "  nearby: true\n" : "",
-            Stream.of(Consent.Listed.values())
+            Stream.of(Consent.ListKind.values())
                 .filter(kind -> !consent.items(kind).isEmpty())
                 .map(kind -> "  " + kind.word() + ": " + yamlList(consent.items(kind)) + "\n")
                 .collect(Collectors.joining()),

@@ -64,24 +64,26 @@ final class FileReader {
   static Layer readConsent(Yaml.Mapping file, Faults faults) {
     Path none = Path.of("/");
     FileReader reader = new FileReader(new Section("", file, faults), none, none, faults);
-    reader.value(SettingKey.ACCEPT_ORDERS);
-    reader.value(SettingKey.ACCEPT_SCRIPTS);
-    reader.value(SettingKey.ACCEPT_NEARBY);
-    reader.acceptedLists();
-    reader.labels();
+    reader.readValue(SettingKey.ACCEPT_ORDERS);
+    reader.readValue(SettingKey.ACCEPT_SCRIPTS);
+    reader.readValue(SettingKey.ACCEPT_NEARBY);
+    reader.readAcceptedLists();
+    reader.readLabels();
     reader.finish();
     return reader.layer;
   }
 
   private void read() {
-    SettingKey.values().stream().filter(key -> !key.equals(SettingKey.ALIVE)).forEach(this::value);
-    flat(SettingKey.HEALTH_INTERVAL, "health_interval_seconds");
-    flat(SettingKey.SYNC_INTERVAL, "sync_interval_seconds");
-    flat(SettingKey.MAX_AGE, "max_sync_age_seconds");
-    acceptedLists();
-    labels();
-    peers();
-    ProxyReader.exceptions(root, layer);
+    SettingKey.values().stream()
+        .filter(key -> !key.equals(SettingKey.NOTICES_ALIVE))
+        .forEach(this::readValue);
+    readLegacyDuration(SettingKey.HEALTH_INTERVAL, "health_interval_seconds");
+    readLegacyDuration(SettingKey.SYNC_INTERVAL, "sync_interval_seconds");
+    readLegacyDuration(SettingKey.MAX_AGE, "max_sync_age_seconds");
+    readAcceptedLists();
+    readLabels();
+    readPeers();
+    ProxyReader.readNoProxy(root, layer);
     LinkListReader.read(root, base, home, faults)
         .ifPresent(links -> layer.put(SettingKey.LINKS, Optional.of(links)));
     section("health")
@@ -94,7 +96,7 @@ final class FileReader {
       sectionOf(key).ifPresent(section -> StructuredReader.read(section, key, layer));
     }
     KeepReader.read(root, layer);
-    refuseKeysOfOtherVersions();
+    rejectUnsupportedKeys();
     finish();
   }
 
@@ -102,19 +104,20 @@ final class FileReader {
     sections.values().forEach(section -> section.ifPresent(Section::finish));
   }
 
-  private void acceptedLists() {
-    for (Consent.Listed kind : Consent.Listed.values()) {
+  private void readAcceptedLists() {
+    for (Consent.ListKind kind : Consent.ListKind.values()) {
       layer.put(
           kind.key(),
           section("accept")
-              .flatMap(accept -> accept.texts(kind.word(), Consent.ITEMS_MAX, kind::read)));
+              .flatMap(accept -> accept.valueList(kind.word(), Consent.ITEMS_MAX, kind::read)));
     }
   }
 
-  private <T> void value(SettingKey.Value<T> setting) {
+  private <T> void readValue(SettingKey.Value<T> setting) {
     String key = setting.name().substring(setting.name().lastIndexOf('.') + 1);
-    Section.Versions<T> reader =
-        (text, strict) -> setting.read(text, strict ? this::path : name -> earlier(setting, name));
+    Section.VersionedParser<T> reader =
+        (text, strict) ->
+            setting.read(text, strict ? this::path : name -> legacyPath(setting, name));
     sectionOf(setting)
         .flatMap(section -> section.value(key, section.tolerant(key, reader)))
         .ifPresent(given -> layer.put(setting, given.value(), given.origin()));
@@ -124,7 +127,7 @@ final class FileReader {
    * Parses a path leniently, because the first release accepted any name for its data folder and
    * created that folder.
    */
-  private Decoded<Path> earlier(SettingKey<?> key, String text) {
+  private Decoded<Path> legacyPath(SettingKey<?> key, String text) {
     boolean isStore = key.equals(SettingKey.TASK_STORE) || key.equals(SettingKey.STATE_STORE);
     if (isStore && PathText.literal(text, base, home) instanceof Decoded.Accepted<Path> store) {
       return Files.exists(store.value().resolveSibling(".")) ? store : path(text);
@@ -141,18 +144,18 @@ final class FileReader {
     return sections.computeIfAbsent(name, root::section);
   }
 
-  private void refuseKeysOfOtherVersions() {
+  private void rejectUnsupportedKeys() {
     section("broker")
         .ifPresent(
             broker -> {
-              broker.unsupportedUnless("websocket_port", "0");
-              broker.unsupported("tls");
+              broker.rejectUnless("websocket_port", "0");
+              broker.rejectUnsupported("tls");
             });
-    section("discovery").ifPresent(discovery -> discovery.unsupportedUnless("any_broker", "false"));
+    section("discovery").ifPresent(discovery -> discovery.rejectUnless("any_broker", "false"));
   }
 
   /** Reads a duration from a legacy top-level key, such as {@code sync_interval_seconds}. */
-  private void flat(SettingKey.Value<Long> setting, String flatName) {
+  private void readLegacyDuration(SettingKey.Value<Long> setting, String flatName) {
     Optional<SourcedValue<Long>> flat =
         root.value(flatName, text -> setting.read(text, this::path));
     Optional<SourcedValue<Long>> structured = layer.get(setting);
@@ -170,7 +173,7 @@ final class FileReader {
     }
   }
 
-  private void labels() {
+  private void readLabels() {
     Optional<Section> section = root.section("labels");
     if (section.isEmpty()) {
       return;
@@ -194,9 +197,10 @@ final class FileReader {
     }
     if (labels.size() > Bounds.LABELS_MAX) {
       faults.add(
-          section.get().at(), "labels: more than " + Bounds.LABELS_MAX + " labels; remove some");
+          section.get().origin(),
+          "labels: more than " + Bounds.LABELS_MAX + " labels; remove some");
     }
-    layer.put(SettingKey.LABELS, labels, section.get().at());
+    layer.put(SettingKey.LABELS, labels, section.get().origin());
   }
 
   static boolean isLabel(String name, String value) {
@@ -215,7 +219,7 @@ final class FileReader {
   }
 
   /** Reads {@code peers}, which is either a list or one string separated by spaces or commas. */
-  private void peers() {
+  private void readPeers() {
     Optional<Yaml.Entry> entry = root.entry("peers");
     if (entry.isEmpty()) {
       return;

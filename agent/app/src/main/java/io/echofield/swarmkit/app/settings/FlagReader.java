@@ -58,31 +58,32 @@ public final class FlagReader {
     switchOn(Flag.INSECURE, SettingKey.HTTP_INSECURE);
     // An empty --broker only enables the broker.
     if (!flags.last(Flag.BROKER).equals(Optional.of(""))) {
-      address(
+      readAddress(
           Flag.BROKER, AddressReader::ownHostPort, SettingKey.BROKER_BIND, SettingKey.BROKER_PORT);
     }
-    address(Flag.HTTP, AddressReader::loopbackHostPort, SettingKey.HTTP_BIND, SettingKey.HTTP_PORT);
-    peers();
-    links();
+    readAddress(
+        Flag.HTTP, AddressReader::loopbackHostPort, SettingKey.HTTP_BIND, SettingKey.HTTP_PORT);
+    readPeers();
+    readLinks();
   }
 
-  private void peers() {
+  private void readPeers() {
     List<NodeId> peers = new ArrayList<>();
     for (String text : flags.all(Flag.PEERS)) {
       read(Flag.PEERS, text, ValueReader::nodeIds).ifPresent(peers::addAll);
     }
     if (peers.size() > Bounds.PEERS_MAX) {
-      faults.add(at(Flag.PEERS), "more than " + Bounds.PEERS_MAX + " peers; remove some");
+      faults.add(originOf(Flag.PEERS), "more than " + Bounds.PEERS_MAX + " peers; remove some");
     }
     if (!flags.all(Flag.PEERS).isEmpty()) {
-      layer.put(SettingKey.PEERS, peers, at(Flag.PEERS));
+      layer.put(SettingKey.PEERS, peers, originOf(Flag.PEERS));
     }
   }
 
-  private void links() {
+  private void readLinks() {
     List<LinkDraft> drafts = new ArrayList<>();
     for (String text : flags.all(Flag.LINK)) {
-      Origin at = at(Flag.LINK);
+      Origin at = originOf(Flag.LINK);
       read(
               Flag.LINK,
               text,
@@ -93,13 +94,13 @@ public final class FlagReader {
     flags
         .last(Flag.SYNC_PATH)
         .flatMap(text -> read(Flag.SYNC_PATH, text, surroundings::path))
-        .map(folder -> LinkDraft.drop(at(Flag.SYNC_PATH), "", Optional.empty(), folder))
+        .map(folder -> LinkDraft.drop(originOf(Flag.SYNC_PATH), "", Optional.empty(), folder))
         .ifPresent(drafts::add);
     if (drafts.size() > Bounds.LINKS_MAX) {
-      faults.add(at(Flag.LINK), "more than " + Bounds.LINKS_MAX + " links; remove some");
+      faults.add(originOf(Flag.LINK), "more than " + Bounds.LINKS_MAX + " links; remove some");
     }
     if (!drafts.isEmpty()) {
-      layer.put(SettingKey.LINKS, LinkDraft.named(drafts, faults), drafts.get(0).at());
+      layer.put(SettingKey.LINKS, LinkDraft.assignNames(drafts, faults), drafts.get(0).origin());
     }
   }
 
@@ -107,17 +108,17 @@ public final class FlagReader {
     flags
         .last(flag)
         .flatMap(text -> read(flag, text, given -> setting.read(given, surroundings::path)))
-        .ifPresent(value -> layer.put(setting, value, at(flag)));
+        .ifPresent(value -> layer.put(setting, value, originOf(flag)));
   }
 
   private void switchOn(Flag flag, SettingKey<Boolean> setting) {
     if (flags.last(flag).isPresent()) {
-      layer.put(setting, true, at(flag));
+      layer.put(setting, true, originOf(flag));
     }
   }
 
   /** Reads a {@code HOST:PORT} option into its bind and port settings. */
-  private void address(
+  private void readAddress(
       Flag flag,
       Function<String, Decoded<HostPort>> read,
       SettingKey<String> bind,
@@ -127,16 +128,16 @@ public final class FlagReader {
         .flatMap(text -> read(flag, text, read))
         .ifPresent(
             address -> {
-              layer.put(bind, address.host(), at(flag));
-              layer.put(port, address.port(), at(flag));
+              layer.put(bind, address.host(), originOf(flag));
+              layer.put(port, address.port(), originOf(flag));
             });
   }
 
   private <T> Optional<T> read(Flag flag, String text, Function<String, Decoded<T>> read) {
-    return faults.accept(at(flag), read.apply(text));
+    return faults.accept(originOf(flag), read.apply(text));
   }
 
-  private static Origin at(Flag flag) {
+  private static Origin originOf(Flag flag) {
     return Origin.flag(flag.text());
   }
 }

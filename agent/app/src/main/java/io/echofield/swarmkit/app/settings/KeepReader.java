@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Reads {@code keep}: the settings of a file that shared settings do not change. */
 final class KeepReader {
   private static final int KEYS_MAX = 128;
-  private static final String RULE = SettingKey.RULES.name() + ".";
+  private static final String RULE_PREFIX = SettingKey.RULES.name() + ".";
 
   /**
    * Matches the keys that can be kept. {@code remediation.mode} is never shared, but users expect
@@ -30,8 +30,8 @@ final class KeepReader {
         layer.orElse(SettingKey.RULES, List.of()).stream()
             .map(rule -> rule.value().name())
             .toList();
-    List<String> names = rules.isEmpty() ? List.of(RemediationResolver.RULE.name()) : rules;
-    layer.put(SettingKey.KEEP, root.texts("keep", KEYS_MAX, text -> key(text, names)));
+    List<String> names = rules.isEmpty() ? List.of(RemediationResolver.DEFAULT_RULE.name()) : rules;
+    layer.put(SettingKey.KEEP, root.valueList("keep", KEYS_MAX, text -> key(text, names)));
   }
 
   private static Decoded<String> key(String text, List<String> rules) {
@@ -40,10 +40,11 @@ final class KeepReader {
           Wording.shown(text)
               + " is not a setting that operators can share; write keys like health.checks.web,"
               + " health.interval, remediation.rules or remediation.limits");
-    } else if (text.startsWith(RULE) && !rules.contains(text.substring(RULE.length()))) {
+    } else if (text.startsWith(RULE_PREFIX)
+        && !rules.contains(text.substring(RULE_PREFIX.length()))) {
       return new Decoded.Rejected<>(
           "this file has no rule "
-              + Wording.shown(text.substring(RULE.length()))
+              + Wording.shown(text.substring(RULE_PREFIX.length()))
               + "; its rules are "
               + String.join(", ", rules));
     }

@@ -22,28 +22,28 @@ import java.util.stream.Stream;
 
 /** Resolves how a node reaches others and is reached: its links, broker, hub and proxy. */
 final class NetworkResolver {
-  private final SettingChoices from;
+  private final SettingChoices choices;
   private final Surroundings surroundings;
 
-  NetworkResolver(SettingChoices from, Surroundings surroundings) {
-    this.from = from;
+  NetworkResolver(SettingChoices choices, Surroundings surroundings) {
+    this.choices = choices;
     this.surroundings = surroundings;
   }
 
   BrokerSetting broker() {
-    boolean enabled = from.choose(SettingKey.BROKER_ENABLED);
-    String bind = from.choose(SettingKey.BROKER_BIND);
-    int port = from.choose(SettingKey.BROKER_PORT);
-    Anonymous anonymous = from.choose(SettingKey.BROKER_ANONYMOUS);
-    if (from.choose(SettingKey.BROKER_IN_PROCESS)) {
-      from.notices.add(
+    boolean enabled = choices.choose(SettingKey.BROKER_ENABLED);
+    String bind = choices.choose(SettingKey.BROKER_BIND);
+    int port = choices.choose(SettingKey.BROKER_PORT);
+    Anonymous anonymous = choices.choose(SettingKey.BROKER_ANONYMOUS);
+    if (choices.choose(SettingKey.BROKER_IN_PROCESS)) {
+      choices.warnings.add(
           "broker.in_process has no effect: the broker always runs in a process of its own;"
               + " delete the line");
     }
-    boolean insecure = from.choose(SettingKey.BROKER_INSECURE);
+    boolean insecure = choices.choose(SettingKey.BROKER_INSECURE);
 
     if (enabled && insecure && !HostPort.isLoopback(bind)) {
-      from.notices.add(
+      choices.warnings.add(
           "the broker listens on "
               + bind
               + " without TLS: everybody on that network can read passwords and messages");
@@ -53,13 +53,15 @@ final class NetworkResolver {
 
   HubSetting hub() {
     HubSetting hub =
-        new HubSetting(from.ifGiven(SettingKey.HTTP_LINKS), from.choose(SettingKey.HTTP_INSECURE));
+        new HubSetting(
+            choices.chooseOptional(SettingKey.HTTP_LINKS),
+            choices.choose(SettingKey.HTTP_INSECURE));
     if (hub.insecure()) {
       hub.address()
           .filter(at -> !HostPort.isLoopback(at.host()))
           .ifPresent(
               at ->
-                  from.notices.add(
+                  choices.warnings.add(
                       "the hub listens on "
                           + at.text()
                           + " without TLS: everybody on that network can read messages"));
@@ -68,22 +70,24 @@ final class NetworkResolver {
   }
 
   ProxySetting proxy() {
-    Optional<String> server = from.ifGiven(SettingKey.PROXY);
-    Optional<Path> password = from.ifGiven(SettingKey.PROXY_PASSWORD);
+    Optional<String> server = choices.chooseOptional(SettingKey.PROXY);
+    Optional<Path> password = choices.chooseOptional(SettingKey.PROXY_PASSWORD);
     if (password.isPresent() && !server.orElse("").contains("@")) {
-      from.refuse(
+      choices.refuse(
           SettingKey.PROXY_PASSWORD,
           "a password needs a user name; write proxy: http://USER@HOST:PORT");
     }
     if (server.isEmpty()) {
       List<String> names =
           Stream.of("https", "http").flatMap(scheme -> Proxies.names(scheme).stream()).toList();
-      noteVariable(SettingKey.PROXY, names, ProxySetting.NONE, this::proxyOfVariable);
+      recordEnvironmentValue(SettingKey.PROXY, names, ProxySetting.NONE, this::proxyOfVariable);
     }
-    Optional<SourcedValue<String>> exceptions = from.given(SettingKey.NO_PROXY);
+    Optional<SourcedValue<String>> exceptions = choices.find(SettingKey.NO_PROXY);
     exceptions.ifPresentOrElse(
-        hosts -> from.note(SettingKey.NO_PROXY.name(), hosts.value(), hosts.origin()),
-        () -> noteVariable(SettingKey.NO_PROXY, Proxies.EXCEPTIONS, "", (name, hosts) -> hosts));
+        hosts -> choices.recordValue(SettingKey.NO_PROXY.name(), hosts.value(), hosts.origin()),
+        () ->
+            recordEnvironmentValue(
+                SettingKey.NO_PROXY, Proxies.EXCEPTIONS, "", (name, hosts) -> hosts));
     return new ProxySetting(server, password, exceptions.map(SourcedValue::value));
   }
 
@@ -91,16 +95,16 @@ final class NetworkResolver {
    * Records the value of the first of the given environment variables that is set, for a key that
    * is not configured.
    */
-  private void noteVariable(
+  private void recordEnvironmentValue(
       SettingKey<?> setting,
       List<String> names,
-      String usual,
+      String defaultValue,
       BiFunction<String, String, String> text) {
     Optional<String> name =
         names.stream().filter(each -> surroundings.variable(each).isPresent()).findFirst();
-    from.note(
+    choices.recordValue(
         setting.name(),
-        name.map(each -> text.apply(each, surroundings.variable(each).get())).orElse(usual),
+        name.map(each -> text.apply(each, surroundings.variable(each).get())).orElse(defaultValue),
         name.map(Origin::environment).orElse(Origin.DEFAULT));
   }
 
@@ -109,36 +113,36 @@ final class NetworkResolver {
         .fold(
             ProxyServer::toString,
             reason -> {
-              from.notices.add("$" + name + " " + reason);
+              choices.warnings.add("$" + name + " " + reason);
               return "unusable";
             });
   }
 
   List<LinkSetting> links() {
-    Optional<SourcedValue<List<SourcedValue<LinkSetting>>>> typed =
-        from.flags.get(SettingKey.LINKS);
-    Optional<SourcedValue<List<SourcedValue<LinkSetting>>>> written =
-        from.file.get(SettingKey.LINKS);
-    if (typed.isPresent() && written.isPresent() && !written.get().value().isEmpty()) {
-      from.notices.add(
-          typed.get().origin().text()
+    Optional<SourcedValue<List<SourcedValue<LinkSetting>>>> fromOptions =
+        choices.flags.get(SettingKey.LINKS);
+    Optional<SourcedValue<List<SourcedValue<LinkSetting>>>> fromFile =
+        choices.file.get(SettingKey.LINKS);
+    if (fromOptions.isPresent() && fromFile.isPresent() && !fromFile.get().value().isEmpty()) {
+      choices.warnings.add(
+          fromOptions.get().origin().text()
               + ": the links of "
-              + written.get().origin().source()
+              + fromFile.get().origin().source()
               + " are overridden by options; add them with --link to keep them");
     }
     List<LinkSetting> links = new ArrayList<>();
     for (SourcedValue<LinkSetting> link :
-        typed.or(() -> written).map(SourcedValue::value).orElse(List.of())) {
+        fromOptions.or(() -> fromFile).map(SourcedValue::value).orElse(List.of())) {
       links.add(link.value());
-      from.note("links." + link.value().name(), text(link.value()), link.origin());
-      tight(link.value())
-          .ifPresent(budget -> from.notices.add(link.origin().text() + ": " + budget));
+      choices.recordValue("links." + link.value().name(), text(link.value()), link.origin());
+      budgetWarning(link.value())
+          .ifPresent(budget -> choices.warnings.add(link.origin().text() + ": " + budget));
     }
     return links;
   }
 
   /** Returns a warning if a link's monthly budget does not cover its keep-alive traffic. */
-  private static Optional<String> tight(LinkSetting link) {
+  private static Optional<String> budgetWarning(LinkSetting link) {
     return link.tariff()
         .filter(tariff -> tariff.hasBudget() && tariff.monthBytesMax() < Tariff.ALIVE_MONTH_BYTES)
         .map(
@@ -150,10 +154,11 @@ final class NetworkResolver {
   }
 
   private static String text(LinkSetting link) {
-    return place(link) + link.tariff().map(tariff -> " metered: " + tariff.text()).orElse("");
+    return describeTarget(link)
+        + link.tariff().map(tariff -> " metered: " + tariff.text()).orElse("");
   }
 
-  private static String place(LinkSetting link) {
+  private static String describeTarget(LinkSetting link) {
     return link.fold(
         mqtt ->
             mqtt.address()

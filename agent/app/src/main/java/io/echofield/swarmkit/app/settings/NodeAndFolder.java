@@ -36,13 +36,13 @@ final class NodeAndFolder {
   }
 
   /** The node's name and data folder, each with its origin. */
-  record Found(SourcedValue<NodeId> node, SourcedValue<Path> folder) {}
+  record Result(SourcedValue<NodeId> node, SourcedValue<Path> folder) {}
 
   /**
    * Resolves the name and folder from, in order of precedence: options, file, environment, and this
    * machine's defaults.
    */
-  static Found find(
+  static Result find(
       Layer flags, Layer file, Surroundings surroundings, Faults faults, List<String> notices) {
     NodeAndFolder finder = new NodeAndFolder(surroundings, faults, notices);
     // The first source that names the folder, in any form, overrides all later sources.
@@ -52,27 +52,27 @@ final class NodeAndFolder {
         flags
             .get(SettingKey.NODE_ID)
             .or(() -> file.get(SettingKey.NODE_ID))
-            .orElseGet(() -> finder.unnamed(folder));
-    return new Found(
+            .orElseGet(() -> finder.defaultNodeId(folder));
+    return new Result(
         node,
         folder.orElseGet(
-            () -> new SourcedValue<>(finder.usualFolder(node.value()), Origin.DEFAULT)));
+            () -> new SourcedValue<>(finder.defaultFolder(node.value()), Origin.DEFAULT)));
   }
 
   /** Returns the node name to use if none is configured. */
-  private SourcedValue<NodeId> unnamed(Optional<SourcedValue<Path>> folder) {
+  private SourcedValue<NodeId> defaultNodeId(Optional<SourcedValue<Path>> folder) {
     NodeId host = NodeId.nearest(surroundings.hostName());
-    SourcedValue<NodeId> usual = new SourcedValue<>(host, Origin.HOST_NAME);
+    SourcedValue<NodeId> fromHostName = new SourcedValue<>(host, Origin.HOST_NAME);
     if (folder.isPresent()) {
-      return nodeIn(folder.get().value()).orElse(usual);
+      return nodeIn(folder.get().value()).orElse(fromHostName);
     }
-    return Files.exists(usualFolder(host)) ? usual : hostNode(host);
+    return Files.exists(defaultFolder(host)) ? fromHostName : hostNode(host);
   }
 
   /** Returns the node name recorded in a data folder, which does not depend on the host name. */
   private static Optional<SourcedValue<NodeId>> nodeIn(Path folder) {
     Origin record = Origin.file(new NodeFolders(folder).continuity().toString());
-    return HostNodes.nameIn(folder, MachineIdentity.ofThisMachine())
+    return HostNodes.lastNodeName(folder, MachineIdentity.ofThisMachine())
         .map(node -> new SourcedValue<>(node, record));
   }
 
@@ -81,27 +81,27 @@ final class NodeAndFolder {
    * with the host's name.
    */
   private SourcedValue<NodeId> hostNode(NodeId host) {
-    Path parent = usualFolder(host).getParent();
-    HostNodes nodes = HostNodes.in(parent, MachineIdentity.ofThisMachine());
-    if (nodes.own().isPresent()) {
-      Path own = nodes.own().get();
+    Path parent = defaultFolder(host).getParent();
+    HostNodes nodes = HostNodes.scan(parent, MachineIdentity.ofThisMachine());
+    if (nodes.ownFolder().isPresent()) {
+      Path own = nodes.ownFolder().get();
       NodeId node = new NodeId(own.getFileName().toString());
       notices.add("this host was renamed; its node is still " + node + ", with its data in " + own);
       return new SourcedValue<>(node, Origin.EARLIER_HOST_NAME);
     }
-    if (!nodes.others().isEmpty()) {
+    if (!nodes.candidateNames().isEmpty()) {
       notices.add(
           host
               + " is a new node; if this host was renamed, continue its earlier node with "
               + "--node-id: "
-              + String.join(", ", nodes.others())
+              + String.join(", ", nodes.candidateNames())
               + " in "
               + parent);
     }
     return new SourcedValue<>(host, Origin.HOST_NAME);
   }
 
-  private Path usualFolder(NodeId node) {
+  private Path defaultFolder(NodeId node) {
     Path parent = surroundings.homeFolder().resolve(".local/share/echofield");
     return StoredSettings.folderOf(node, parent.resolve(node.text()));
   }

@@ -27,36 +27,41 @@ final class OwnOrders {
   private static final String SERVICE = "service";
   private static final int NAME_BYTES_MAX = 128;
 
-  private final Layer own;
+  private final Layer localLayer;
 
-  private OwnOrders(Layer own) {
-    this.own = own;
+  private OwnOrders(Layer localLayer) {
+    this.localLayer = localLayer;
   }
 
   /**
    * Adds {@link SettingKey#ORDERS} to the settings read from the configuration file and the {@link
    * ConsentFile}.
    */
-  static void addTo(Layer own, Optional<Path> file) {
-    boolean accepted = own.orElse(SettingKey.ACCEPT_ORDERS, false);
-    List<Action> actions = new ArrayList<>(accepted ? new OwnOrders(own).orders() : List.of());
+  static void addTo(Layer localLayer, Optional<Path> file) {
+    boolean accepted = localLayer.orElse(SettingKey.ACCEPT_ORDERS, false);
+    List<Action> actions =
+        new ArrayList<>(accepted ? new OwnOrders(localLayer).orders() : List.of());
     boolean installed =
         file.map(path -> path.normalize().getParent())
             .equals(Optional.of(Path.of(Orders.FOLDER).getParent()));
     if (installed) {
-      own.get(SettingKey.ACCEPT_UPGRADES)
+      localLayer
+          .get(SettingKey.ACCEPT_UPGRADES)
           .filter(keys -> !keys.value().isEmpty())
           .ifPresent(keys -> actions.add(UpgradeOrder.of(keys.value())));
     }
-    own.put(SettingKey.ORDERS, new OrderSetting(accepted, actions, installed), Origin.DEFAULT);
+    localLayer.put(
+        SettingKey.ORDERS, new OrderSetting(accepted, actions, installed), Origin.DEFAULT);
   }
 
   private List<Action> orders() {
     List<Action> orders = new ArrayList<>();
-    order(Orders.REBOOT, List.of()).map(OwnOrders::confirmable).ifPresent(orders::add);
+    order(Orders.REBOOT, List.of()).map(OwnOrders::withConfirmParameter).ifPresent(orders::add);
     Set<String> services =
         OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList());
-    own.get(SettingKey.ACCEPT_REPAIRS).ifPresent(repairs -> services.addAll(repairs.value()));
+    localLayer
+        .get(SettingKey.ACCEPT_REPAIRS)
+        .ifPresent(repairs -> services.addAll(repairs.value()));
     if (!services.isEmpty()) {
       Parameter.Kind names =
           services.contains(OwnServices.ALL)
@@ -67,7 +72,7 @@ final class OwnOrders {
     return orders;
   }
 
-  private static Action confirmable(Action reboot) {
+  private static Action withConfirmParameter(Action reboot) {
     Parameter confirm =
         Parameter.optional(Orders.CONFIRM, new Parameter.Truth(), "false")
             .withHelp("also report when the machine is back");
@@ -98,6 +103,6 @@ final class OwnOrders {
   }
 
   private <T> Stream<T> values(SettingKey<List<SourcedValue<T>>> key) {
-    return own.orElse(key, List.of()).stream().map(SourcedValue::value);
+    return localLayer.orElse(key, List.of()).stream().map(SourcedValue::value);
   }
 }

@@ -20,8 +20,8 @@ final class ProxyReader {
    * Reads {@code no_proxy}, which is either a list or one string in the format of the environment
    * variable.
    */
-  static void exceptions(Section root, Layer layer) {
-    root.texts(SettingKey.NO_PROXY.name(), Bounds.DIRECT_HOSTS_MAX, ProxyReader::hosts)
+  static void readNoProxy(Section root, Layer layer) {
+    root.valueList(SettingKey.NO_PROXY.name(), Bounds.DIRECT_HOSTS_MAX, ProxyReader::hosts)
         .ifPresent(
             all -> layer.put(SettingKey.NO_PROXY, String.join(",", all.value()), all.origin()));
   }

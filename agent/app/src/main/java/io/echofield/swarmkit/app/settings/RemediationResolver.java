@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Resolves what a node may do: its actions, rules and limits, and what it accepts from others. */
 final class RemediationResolver {
   /** The default rule: if the disk is nearly full, clean this node's temporary folder. */
-  static final Rule RULE =
+  static final Rule DEFAULT_RULE =
       new Rule(
           ActionCatalog.CLEAN_OWN_TEMP,
           "disk_free_pct",
@@ -40,34 +40,36 @@ final class RemediationResolver {
           Hold.USUAL.cycles(),
           new ActionName(ActionCatalog.CLEAN_OWN_TEMP));
 
-  private final SettingChoices from;
+  private final SettingChoices choices;
 
-  RemediationResolver(SettingChoices from) {
-    this.from = from;
+  RemediationResolver(SettingChoices choices) {
+    this.choices = choices;
   }
 
   RemediationSetting remediation(Path dataDir, String topicRoot) {
-    FromMembers fromMembers = from.choose(SettingKey.FROM_MEMBERS);
-    from.choose(SettingKey.ACCEPT_ORDERS); // Records the value for `config show` only.
-    RemedyMode mode = from.choose(SettingKey.REMEDY_MODE);
+    FromMembers fromMembers = choices.choose(SettingKey.FROM_MEMBERS);
+    choices.choose(SettingKey.ACCEPT_ORDERS); // Records the value for `config show` only.
+    RemedyMode mode = choices.choose(SettingKey.REMEDY_MODE);
     SortedMap<ActionName, SourcedValue<Action>> actions = new TreeMap<>();
     ActionCatalog.builtIn(Settings.ownTemp(dataDir).toString())
         .forEach(action -> actions.put(action.name(), new SourcedValue<>(action, Origin.DEFAULT)));
     Stream.concat(
-            from.listed(SettingKey.ACTIONS).stream(), from.listed(SettingKey.RULE_ACTIONS).stream())
+            choices.listFromFile(SettingKey.ACTIONS).stream(),
+            choices.listFromFile(SettingKey.RULE_ACTIONS).stream())
         .forEach(action -> actions.put(action.value().name(), action));
     actions.forEach(
         (name, action) ->
-            from.note(
+            choices.recordValue(
                 "remediation.actions." + name,
                 SettingsResolver.text(action.value()),
                 action.origin()));
-    actions.values().forEach(action -> refuseTopicsOfSwarm(action, topicRoot));
+    actions.values().forEach(action -> rejectSwarmTopics(action, topicRoot));
     List<SourcedValue<Rule>> rules =
-        from.file.orElse(SettingKey.RULES, List.of(new SourcedValue<>(RULE, Origin.DEFAULT)));
+        choices.file.orElse(
+            SettingKey.RULES, List.of(new SourcedValue<>(DEFAULT_RULE, Origin.DEFAULT)));
     rules.forEach(
         rule ->
-            from.note(
+            choices.recordValue(
                 "remediation.rules." + rule.value().name(), rule.value().text(), rule.origin()));
     return new RemediationSetting(
         mode,
@@ -75,19 +77,19 @@ final class RemediationResolver {
         rules.stream().map(SourcedValue::value).toList(),
         fromMembers,
         repairs(),
-        from.file.orElse(SettingKey.ORDERS, OrderSetting.USUAL),
+        choices.file.orElse(SettingKey.ORDERS, OrderSetting.USUAL),
         sharing());
   }
 
   private SharingSetting sharing() {
-    boolean programs = from.choose(SettingKey.SHARED_PROGRAMS);
-    List<String> keep = new ArrayList<>(from.names(SettingKey.KEEP));
+    boolean programs = choices.choose(SettingKey.SHARED_PROGRAMS);
+    List<String> keep = new ArrayList<>(choices.chooseNames(SettingKey.KEEP));
     // Command-line options also override shared settings.
-    if (from.flags.get(SettingKey.HEALTH_INTERVAL).isPresent()) {
+    if (choices.flags.get(SettingKey.HEALTH_INTERVAL).isPresent()) {
       keep.add(SettingKey.HEALTH_INTERVAL.name());
     }
-    boolean scripts = from.choose(SettingKey.ACCEPT_SCRIPTS);
-    List<String> repairs = from.names(SettingKey.ACCEPT_REPAIRS);
+    boolean scripts = choices.choose(SettingKey.ACCEPT_SCRIPTS);
+    List<String> repairs = choices.chooseNames(SettingKey.ACCEPT_REPAIRS);
     return new SharingSetting(programs, keep, Optional.empty(), scripts, repairs);
   }
 
@@ -95,7 +97,7 @@ final class RemediationResolver {
    * Rejects notification topics that the swarm itself uses. Checked here because the swarm's name
    * may come from an option.
    */
-  private void refuseTopicsOfSwarm(SourcedValue<Action> action, String topicRoot) {
+  private void rejectSwarmTopics(SourcedValue<Action> action, String topicRoot) {
     List<String> topics = new ArrayList<>();
     Optional.ofNullable(action.value().fixed().get("topic")).ifPresent(topics::add);
     for (Parameter parameter : action.value().variable()) {
@@ -108,18 +110,18 @@ final class RemediationResolver {
       AlertTopic.fault(topic, topicRoot)
           .ifPresent(
               fault ->
-                  from.faults.add(
+                  choices.faults.add(
                       action.origin(),
                       "topic: " + fault + ", not " + Wording.shown(topic) + "; correct it"));
     }
   }
 
   private RepairSetting repairs() {
-    RepairSetting usual = RepairSetting.USUAL;
+    RepairSetting defaults = RepairSetting.USUAL;
     return new RepairSetting(
-        from.choose(SettingKey.VERIFY),
-        from.choose(SettingKey.LIMITS, usual.limits(), SettingsResolver::text),
-        from.choose(SettingKey.HOLD, usual.hold(), List::toString),
-        from.file.orElse(SettingKey.RULE_MODES, usual.modes()));
+        choices.choose(SettingKey.VERIFY),
+        choices.choose(SettingKey.LIMITS, defaults.limits(), SettingsResolver::text),
+        choices.choose(SettingKey.HOLD, defaults.hold(), List::toString),
+        choices.file.orElse(SettingKey.RULE_MODES, defaults.modes()));
   }
 }

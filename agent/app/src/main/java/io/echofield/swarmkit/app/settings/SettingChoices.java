@@ -21,60 +21,61 @@ final class SettingChoices {
   final Faults faults;
 
   /** Collects warnings that do not prevent the node from starting. */
-  final List<String> notices;
+  final List<String> warnings;
 
   /** The settings resolved so far, in the order in which {@code config show} lists them. */
-  final Map<String, EffectiveSetting> chosen = new LinkedHashMap<>();
+  final Map<String, EffectiveSetting> effectiveByKey = new LinkedHashMap<>();
 
-  SettingChoices(Layer flags, Layer file, Faults faults, List<String> notices) {
+  SettingChoices(Layer flags, Layer file, Faults faults, List<String> warnings) {
     this.flags = flags;
     this.file = file;
     this.faults = faults;
-    this.notices = notices;
+    this.warnings = warnings;
   }
 
   /** Reports an error at the origin of a resolved setting. */
   void refuse(SettingKey<?> key, String reason) {
-    faults.add(chosen.get(key.name()).origin(), key.name() + ": " + reason);
+    faults.add(effectiveByKey.get(key.name()).origin(), key.name() + ": " + reason);
   }
 
   <T> T choose(SettingKey.Value<T> setting) {
     return choose(setting, setting.defaultValue());
   }
 
-  <T> T choose(SettingKey.Value<T> setting, T usual) {
-    return noted(setting, given(setting).orElse(new SourcedValue<>(usual, Origin.DEFAULT)));
+  <T> T choose(SettingKey.Value<T> setting, T defaultValue) {
+    return recordAndGet(
+        setting, find(setting).orElse(new SourcedValue<>(defaultValue, Origin.DEFAULT)));
   }
 
-  <T> T choose(SettingKey<T> setting, T usual, Function<T, String> text) {
-    SourcedValue<T> value = given(setting).orElse(new SourcedValue<>(usual, Origin.DEFAULT));
-    note(setting.name(), text.apply(value.value()), value.origin());
+  <T> T choose(SettingKey<T> setting, T defaultValue, Function<T, String> text) {
+    SourcedValue<T> value = find(setting).orElse(new SourcedValue<>(defaultValue, Origin.DEFAULT));
+    recordValue(setting.name(), text.apply(value.value()), value.origin());
     return value.value();
   }
 
   /** Resolves a setting that has no default; empty if no source sets it. */
-  <T> Optional<T> ifGiven(SettingKey.Value<T> setting) {
-    return given(setting).map(value -> noted(setting, value));
+  <T> Optional<T> chooseOptional(SettingKey.Value<T> setting) {
+    return find(setting).map(value -> recordAndGet(setting, value));
   }
 
-  <T> Optional<SourcedValue<T>> given(SettingKey<T> setting) {
+  <T> Optional<SourcedValue<T>> find(SettingKey<T> setting) {
     return flags.get(setting).or(() -> file.get(setting));
   }
 
-  <T> T noted(SettingKey.Value<T> setting, SourcedValue<T> value) {
-    note(setting.name(), setting.text(value.value()), value.origin());
+  <T> T recordAndGet(SettingKey.Value<T> setting, SourcedValue<T> value) {
+    recordValue(setting.name(), setting.text(value.value()), value.origin());
     return value.value();
   }
 
-  void note(String key, String value, Origin origin) {
-    chosen.put(key, new EffectiveSetting(value, origin));
+  void recordValue(String key, String value, Origin origin) {
+    effectiveByKey.put(key, new EffectiveSetting(value, origin));
   }
 
-  <T> List<T> listed(SettingKey<List<T>> setting) {
+  <T> List<T> listFromFile(SettingKey<List<T>> setting) {
     return file.orElse(setting, List.of());
   }
 
-  List<String> names(SettingKey<List<String>> key) {
+  List<String> chooseNames(SettingKey<List<String>> key) {
     return choose(key, List.<String>of(), names -> String.join(", ", names));
   }
 }

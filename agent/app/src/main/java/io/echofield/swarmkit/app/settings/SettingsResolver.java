@@ -46,61 +46,64 @@ import java.util.stream.Collectors;
 
 /** Builds the settings from all sources, and validates constraints that span several of them. */
 public final class SettingsResolver {
-  private final SettingChoices from;
+  private final SettingChoices choices;
   private final Surroundings surroundings;
 
   public SettingsResolver(
       Layer flags, Layer file, Surroundings surroundings, Faults faults, List<String> notices) {
-    this.from = new SettingChoices(flags, file, faults, notices);
+    this.choices = new SettingChoices(flags, file, faults, notices);
     this.surroundings = surroundings;
   }
 
   /** Where each setting came from; filled by {@link #settings}. */
-  public Map<String, EffectiveSetting> chosen() {
-    return from.chosen;
+  public Map<String, EffectiveSetting> effectiveSettings() {
+    return choices.effectiveByKey;
   }
 
   /** Resolves all settings. {@code config} is the configuration file that was read, if any. */
   public Settings settings(Optional<Path> config) {
-    Settings settings = resolved(config);
-    ScheduleCheck.refuseOverLimit(settings, from.listed(SettingKey.SCHEDULES), from.faults);
+    Settings settings = resolve(config);
+    ScheduleCheck.refuseOverLimit(
+        settings, choices.listFromFile(SettingKey.SCHEDULES), choices.faults);
     return settings;
   }
 
-  private Settings resolved(Optional<Path> config) {
-    NodeAndFolder.Found place =
-        NodeAndFolder.find(from.flags, from.file, surroundings, from.faults, from.notices);
-    NodeId node = from.noted(SettingKey.NODE_ID, place.node());
-    Path dataDir = from.noted(SettingKey.DATA_DIR, place.folder());
-    ConsentFile.of(config, dataDir).addTo(from.file, from.notices);
-    OwnOrders.addTo(from.file, config);
-    boolean unprotected = from.choose(SettingKey.UNPROTECTED_DATA);
+  private Settings resolve(Optional<Path> config) {
+    NodeAndFolder.Result nodeAndFolder =
+        NodeAndFolder.find(
+            choices.flags, choices.file, surroundings, choices.faults, choices.warnings);
+    NodeId node = choices.recordAndGet(SettingKey.NODE_ID, nodeAndFolder.node());
+    Path dataDir = choices.recordAndGet(SettingKey.DATA_DIR, nodeAndFolder.folder());
+    ConsentFile.of(config, dataDir).addTo(choices.file, choices.warnings);
+    OwnOrders.addTo(choices.file, config);
+    boolean unprotected = choices.choose(SettingKey.UNPROTECTED_DATA);
     SortedMap<String, String> labels = labels();
-    String topicRoot = from.choose(SettingKey.TOPIC_ROOT);
-    String cell = from.choose(SettingKey.CELL);
-    NetworkResolver network = new NetworkResolver(from, surroundings);
+    String topicRoot = choices.choose(SettingKey.TOPIC_ROOT);
+    String cell = choices.choose(SettingKey.CELL);
+    NetworkResolver network = new NetworkResolver(choices, surroundings);
     BrokerSetting broker = network.broker();
     List<LinkSetting> links = network.links();
-    boolean mdns = from.choose(SettingKey.MDNS);
-    long health = from.choose(SettingKey.HEALTH_INTERVAL);
+    boolean mdns = choices.choose(SettingKey.MDNS);
+    long health = choices.choose(SettingKey.HEALTH_INTERVAL);
     CheckSettings checks = checks(health);
-    long sync = from.choose(SettingKey.SYNC_INTERVAL);
-    long maxAge = from.choose(SettingKey.MAX_AGE);
+    long sync = choices.choose(SettingKey.SYNC_INTERVAL);
+    long maxAge = choices.choose(SettingKey.MAX_AGE);
     warnOfShortAge(health, maxAge);
     long lease = lease(sync);
     List<NodeId> peers =
-        from.choose(SettingKey.PEERS, List.<NodeId>of(), SettingsResolver::text).stream()
+        choices.choose(SettingKey.PEERS, List.<NodeId>of(), SettingsResolver::text).stream()
             .filter(peer -> !peer.equals(node))
             .distinct()
             .toList();
-    RemediationSetting remediation = new RemediationResolver(from).remediation(dataDir, topicRoot);
+    RemediationSetting remediation =
+        new RemediationResolver(choices).remediation(dataDir, topicRoot);
     HostPort http =
-        new HostPort(from.choose(SettingKey.HTTP_BIND), from.choose(SettingKey.HTTP_PORT));
+        new HostPort(choices.choose(SettingKey.HTTP_BIND), choices.choose(SettingKey.HTTP_PORT));
     HubSetting hub = network.hub();
     ToolSetting tools = tools(topicRoot);
-    NoticeSetting told = notices(topicRoot);
+    NoticeSetting alerts = notices(topicRoot);
     ProxySetting proxy = network.proxy();
-    LogLevel level = from.choose(SettingKey.LOG_LEVEL);
+    LogLevel level = choices.choose(SettingKey.LOG_LEVEL);
     return new Settings(
         node,
         dataDir,
@@ -121,16 +124,16 @@ public final class SettingsResolver {
         http,
         hub,
         tools,
-        told,
+        alerts,
         proxy,
         level,
         withTransfers(features(), config)
-            .with(Consent.ACCEPTS_NEARBY, from.choose(SettingKey.ACCEPT_NEARBY)));
+            .with(Consent.ACCEPTS_NEARBY, choices.choose(SettingKey.ACCEPT_NEARBY)));
   }
 
   private SettingValues features() {
     SettingValues values = SettingValues.DEFAULTS;
-    for (SettingKey.Declared<?> declared : SettingKey.ofFeatures()) {
+    for (SettingKey.FeatureSetting<?> declared : SettingKey.featureSettings()) {
       values = withChosen(values, declared);
     }
     for (SettingKey.Items<?> key : SettingKey.structured()) {
@@ -141,18 +144,18 @@ public final class SettingsResolver {
 
   private <E> SettingValues withItems(SettingValues values, SettingKey.Items<E> key) {
     Setting.Structured<E> setting = key.setting();
-    List<SourcedValue<E>> items = from.listed(key);
+    List<SourcedValue<E>> items = choices.listFromFile(key);
     items.forEach(
         each ->
-            from.note(
+            choices.recordValue(
                 setting.key(each.value()), setting.formatter().apply(each.value()), each.origin()));
     return values.with(setting, items.stream().map(SourcedValue::value).toList());
   }
 
   private SettingValues withTransfers(SettingValues values, Optional<Path> config) {
-    List<String> logs = from.names(SettingKey.ACCEPT_LOGS);
-    List<String> folders = new ArrayList<>(from.names(SettingKey.ACCEPT_FILES));
-    if (!from.names(SettingKey.ACCEPT_UPGRADES).isEmpty()) {
+    List<String> logs = choices.chooseNames(SettingKey.ACCEPT_LOGS);
+    List<String> folders = new ArrayList<>(choices.chooseNames(SettingKey.ACCEPT_FILES));
+    if (!choices.chooseNames(SettingKey.ACCEPT_UPGRADES).isEmpty()) {
       folders.add(UpgradeConsent.FOLDER);
     }
     boolean needed = !logs.isEmpty() || !folders.isEmpty();
@@ -162,29 +165,31 @@ public final class SettingsResolver {
         .with(TransferModule.CONFIGURATION, needed ? config.stream().toList() : List.of());
   }
 
-  private <T> SettingValues withChosen(SettingValues values, SettingKey.Declared<T> declared) {
-    return values.with(declared.setting(), from.choose(declared.key()));
+  private <T> SettingValues withChosen(
+      SettingValues values, SettingKey.FeatureSetting<T> declared) {
+    return values.with(declared.setting(), choices.choose(declared.key()));
   }
 
   private SortedMap<String, String> labels() {
     SortedMap<String, String> labels = new TreeMap<>();
-    from.file
+    choices
+        .file
         .orElse(SettingKey.LABELS, new TreeMap<>())
         .forEach(
             (name, value) -> {
               labels.put(name, value.value());
-              from.note("labels." + name, value.value(), value.origin());
+              choices.recordValue("labels." + name, value.value(), value.origin());
             });
     return labels;
   }
 
   private ToolSetting tools(String topicRoot) {
-    Optional<HostPort> page = from.ifGiven(SettingKey.HTTP_PAGE);
-    boolean metrics = from.choose(SettingKey.HTTP_METRICS);
-    boolean discovery = from.choose(SettingKey.HA_DISCOVERY);
-    String prefix = from.choose(SettingKey.HA_PREFIX);
+    Optional<HostPort> page = choices.chooseOptional(SettingKey.HTTP_PAGE);
+    boolean metrics = choices.choose(SettingKey.HTTP_METRICS);
+    boolean discovery = choices.choose(SettingKey.HA_DISCOVERY);
+    String prefix = choices.choose(SettingKey.HA_PREFIX);
     if (prefix.equals(topicRoot) || prefix.startsWith(topicRoot + "/")) {
-      from.refuse(
+      choices.refuse(
           SettingKey.HA_PREFIX,
           "must not be below "
               + topicRoot
@@ -194,13 +199,13 @@ public final class SettingsResolver {
         page,
         metrics,
         discovery ? Optional.of(prefix) : Optional.empty(),
-        from.choose(SettingKey.TASK_EVENTS),
-        from.choose(SettingKey.HEALTH_PUBLISH) == SettingKey.Publishing.ALWAYS);
+        choices.choose(SettingKey.TASK_EVENTS),
+        choices.choose(SettingKey.HEALTH_PUBLISH) == SettingKey.Publishing.ALWAYS);
   }
 
   private NoticeSetting notices(String topicRoot) {
     List<Destination> to =
-        from.choose(
+        choices.choose(
             SettingKey.NOTICES_TO,
             NoticeSetting.USUAL.to(),
             all -> all.stream().map(Destination::name).collect(Collectors.joining(", ")));
@@ -210,7 +215,7 @@ public final class SettingsResolver {
         AlertTopic.fault(one.address(), topicRoot)
             .ifPresent(
                 fault ->
-                    from.refuse(
+                    choices.refuse(
                         SettingKey.NOTICES_TO,
                         "the topic "
                             + fault
@@ -221,34 +226,34 @@ public final class SettingsResolver {
     }
     return new NoticeSetting(
         to,
-        from.choose(SettingKey.SILENT_AFTER),
-        from.ifGiven(SettingKey.ALIVE),
-        from.choose(SettingKey.PRESENCE) == SettingKey.Presence.SOMETIMES,
-        from.choose(SettingKey.NOTICES_SHUTDOWNS),
-        from.choose(SettingKey.NOTICES_RULES),
-        from.choose(SettingKey.NOTICES_REPAIRS));
+        choices.choose(SettingKey.SILENT_AFTER),
+        choices.chooseOptional(SettingKey.NOTICES_ALIVE),
+        choices.choose(SettingKey.PRESENCE) == SettingKey.Presence.SOMETIMES,
+        choices.choose(SettingKey.NOTICES_SHUTDOWNS),
+        choices.choose(SettingKey.NOTICES_RULES),
+        choices.choose(SettingKey.NOTICES_REPAIRS));
   }
 
   private CheckSettings checks(long cycleMillis) {
-    HostThresholds usual = HostThresholds.DEFAULT;
+    HostThresholds defaults = HostThresholds.DEFAULT;
     HostThresholds thresholds =
         new HostThresholds(
-            limit(SettingKey.CHECK_DISK, usual.diskFreePct()),
-            limit(SettingKey.CHECK_MEMORY, usual.memoryPct()),
-            limit(SettingKey.CHECK_LOAD, usual.loadPerCore()),
-            limit(SettingKey.CHECK_TEMPERATURE, usual.temperatureC()),
-            limit(SettingKey.CHECK_BATTERY, usual.batteryPct()));
-    List<String> ignored = from.names(SettingKey.CHECK_SENSORS_IGNORED);
+            limit(SettingKey.CHECK_DISK, defaults.diskFreePct()),
+            limit(SettingKey.CHECK_MEMORY, defaults.memoryPct()),
+            limit(SettingKey.CHECK_LOAD, defaults.loadPerCore()),
+            limit(SettingKey.CHECK_TEMPERATURE, defaults.temperatureC()),
+            limit(SettingKey.CHECK_BATTERY, defaults.batteryPct()));
+    List<String> ignored = choices.chooseNames(SettingKey.CHECK_SENSORS_IGNORED);
     List<NamedCheck> named = new ArrayList<>();
-    for (SourcedValue<NamedCheck> check : from.listed(SettingKey.CHECKS_NAMED)) {
+    for (SourcedValue<NamedCheck> check : choices.listFromFile(SettingKey.CHECKS_NAMED)) {
       named.add(check.value());
-      from.note(HostChecks.keyOf(check.value()), check.value().text(), check.origin());
+      choices.recordValue(HostChecks.keyOf(check.value()), check.value().text(), check.origin());
     }
     return new CheckSettings(thresholds, ignored, named, cycleMillis);
   }
 
-  private Limit limit(SettingKey<Limit> key, Limit usual) {
-    return from.choose(key, usual, SettingsResolver::text);
+  private Limit limit(SettingKey<Limit> key, Limit defaults) {
+    return choices.choose(key, defaults, SettingsResolver::text);
   }
 
   /** Returns a limit as {@code config show} prints it. */
@@ -261,10 +266,10 @@ public final class SettingsResolver {
 
   /** Resolves the lease duration, which must outlast a few lost beacons. */
   private long lease(long syncMillis) {
-    long lease = from.choose(SettingKey.LEASE, NodeSettings.usualLeaseMillis(syncMillis));
+    long lease = choices.choose(SettingKey.LEASE, NodeSettings.usualLeaseMillis(syncMillis));
     long min = NodeSettings.BEACONS_A_LEASE * syncMillis;
     if (lease < min) {
-      from.refuse(
+      choices.refuse(
           SettingKey.LEASE,
           "must be "
               + NodeSettings.BEACONS_A_LEASE
@@ -285,8 +290,8 @@ public final class SettingsResolver {
    */
   private void warnOfShortAge(long healthMillis, long maxAgeMillis) {
     if (maxAgeMillis <= healthMillis) {
-      from.notices.add(
-          from.chosen.get(SettingKey.MAX_AGE.name()).origin().text()
+      choices.warnings.add(
+          choices.effectiveByKey.get(SettingKey.MAX_AGE.name()).origin().text()
               + ": peers show as silent between two reports, because sync.max_age ("
               + Spans.text(maxAgeMillis)
               + ") is not above health.interval ("

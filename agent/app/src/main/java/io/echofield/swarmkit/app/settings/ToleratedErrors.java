@@ -30,13 +30,13 @@ public final class ToleratedErrors {
   }
 
   /** Returns a result that treats tolerated errors as fatal. */
-  public static SettingsResult refused(SettingsResult read) {
+  public static SettingsResult strict(SettingsResult read) {
     List<Fault> errors = read.fold(loaded -> of(loaded.settings()), faulty -> List.of());
     return errors.isEmpty() ? read : new SettingsResult.Faulty(errors);
   }
 
   /** Returns the errors that the earlier settings did not have, ignoring line numbers. */
-  public static List<Fault> added(Settings before, Settings after) {
+  public static List<Fault> newErrors(Settings before, Settings after) {
     List<String> known = new ArrayList<>(of(before).stream().map(Fault::message).toList());
     List<Fault> added = new ArrayList<>(of(after));
     added.removeIf(error -> known.remove(error.message()));

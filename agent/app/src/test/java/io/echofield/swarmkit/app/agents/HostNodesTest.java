@@ -38,32 +38,32 @@ class HostNodesTest {
   void theNodeNamedAfterItsHostIsFound() throws IOException {
     start("test", "Rover", HERE);
     Files.createDirectory(nodes.resolve("empty"));
-    assertThat(HostNodes.in(nodes, HERE))
+    assertThat(HostNodes.scan(nodes, HERE))
         .isEqualTo(new HostNodes(Optional.of(nodes.resolve("rover")), List.of()));
   }
 
   @Test
   void theNodeIsFoundAgainAfterAStartUnderANewName() throws IOException {
     start("rover", "dhcp-7", HERE);
-    assertThat(HostNodes.in(nodes, HERE).own()).contains(nodes.resolve("rover"));
+    assertThat(HostNodes.scan(nodes, HERE).ownFolder()).contains(nodes.resolve("rover"));
   }
 
   @Test
   void aCloneListsButDoesNotAdoptTheNodeOfItsOriginal() {
-    assertThat(HostNodes.in(nodes, CLONE))
+    assertThat(HostNodes.scan(nodes, CLONE))
         .isEqualTo(new HostNodes(Optional.empty(), List.of("rover")));
   }
 
   @Test
   void neitherOfTwoNodesIsChosen() throws IOException {
     start("mast", "mast", HERE);
-    assertThat(HostNodes.in(nodes, HERE))
+    assertThat(HostNodes.scan(nodes, HERE))
         .isEqualTo(new HostNodes(Optional.empty(), List.of("mast", "rover")));
   }
 
   @Test
   void noNodeIsFoundIfThereAreNone() {
-    assertThat(HostNodes.in(nodes.resolve("none"), HERE))
+    assertThat(HostNodes.scan(nodes.resolve("none"), HERE))
         .isEqualTo(new HostNodes(Optional.empty(), List.of()));
   }
 
@@ -99,20 +99,20 @@ class HostNodesTest {
 
   @Test
   void aCloneDoesNotTakeTheNameOfItsOriginal() throws IOException {
-    assertThat(HostNodes.nameIn(nodes.resolve("rover"), HERE)).contains(new NodeId("rover"));
-    assertThat(HostNodes.nameIn(nodes.resolve("rover"), CLONE)).isEmpty();
+    assertThat(HostNodes.lastNodeName(nodes.resolve("rover"), HERE)).contains(new NodeId("rover"));
+    assertThat(HostNodes.lastNodeName(nodes.resolve("rover"), CLONE)).isEmpty();
     keep("given", "Rover", "van-2", HERE, true);
-    assertThat(HostNodes.nameIn(nodes.resolve("given"), CLONE)).contains(new NodeId("van-2"));
+    assertThat(HostNodes.lastNodeName(nodes.resolve("given"), CLONE)).contains(new NodeId("van-2"));
   }
 
   @Test
   void onlyRunningANodeRenamesIt() throws IOException {
     keep("rover", "Rover", "looked-at", HERE, false);
-    assertThat(HostNodes.nameIn(nodes.resolve("rover"), HERE)).contains(new NodeId("rover"));
+    assertThat(HostNodes.lastNodeName(nodes.resolve("rover"), HERE)).contains(new NodeId("rover"));
     keep("new", "Rover", "added-to", HERE, false);
-    assertThat(HostNodes.nameIn(nodes.resolve("new"), HERE)).contains(new NodeId("added-to"));
+    assertThat(HostNodes.lastNodeName(nodes.resolve("new"), HERE)).contains(new NodeId("added-to"));
     keep("rover", "Rover", "van-2", HERE, true);
-    assertThat(HostNodes.nameIn(nodes.resolve("rover"), HERE)).contains(new NodeId("van-2"));
+    assertThat(HostNodes.lastNodeName(nodes.resolve("rover"), HERE)).contains(new NodeId("van-2"));
   }
 
   private void start(String folder, String host, MachineIdentity machine) throws IOException {

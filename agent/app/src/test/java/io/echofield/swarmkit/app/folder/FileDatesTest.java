@@ -19,7 +19,7 @@ class FileDatesTest {
     Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2040-01-01T00:00:00Z")));
     // The clock of files lags behind by a tick of the kernel.
     Instant before = Instant.now().minusSeconds(1);
-    FileDates.mend(folder, 8);
+    FileDates.repair(folder, 8);
     assertThat(Files.getLastModifiedTime(file).toInstant()).isBetween(before, Instant.now());
     assertThat(Files.getLastModifiedTime(old)).isEqualTo(of2026);
   }

@@ -24,28 +24,28 @@ class MachineIdentityTest {
   void aClonedCardIsDetectedByItsBoard() throws IOException {
     MachineIdentity one = machine("board-1\0", "", "system-1");
     MachineIdentity clone = machine("board-2\0", "", "system-1");
-    assertThat(one.differ(clone)).isTrue();
-    assertThat(one.differ(machine("board-1\0", "", "system-1"))).isFalse();
+    assertThat(one.differsFrom(clone)).isTrue();
+    assertThat(one.differsFrom(machine("board-1\0", "", "system-1"))).isFalse();
   }
 
   @Test
   void aSystemReinstalledOnTheSameBoardIsTheSameMachine() throws IOException {
-    assertThat(machine("board-1", "", "system-1").differ(machine("board-1", "", "system-2")))
+    assertThat(machine("board-1", "", "system-1").differsFrom(machine("board-1", "", "system-2")))
         .isFalse();
   }
 
   @Test
   void withoutHardwareIdsTheSystemIdDecides() throws IOException {
-    assertThat(machine("", "", "system-1").differ(machine("", "", "system-2"))).isTrue();
+    assertThat(machine("", "", "system-1").differsFrom(machine("", "", "system-2"))).isTrue();
   }
 
   @Test
   void anIdThatOnlyRootCanReadDoesNotCountAsAChange() throws IOException {
     MachineIdentity asRoot = machine("", "product-1", "system-1");
     MachineIdentity asUser = machine("", "", "system-1");
-    assertThat(asRoot.differ(asUser)).isFalse();
-    assertThat(asUser.differ(asRoot)).isFalse();
-    assertThat(machine("", "", "").differ(asRoot)).isFalse();
+    assertThat(asRoot.differsFrom(asUser)).isFalse();
+    assertThat(asUser.differsFrom(asRoot)).isFalse();
+    assertThat(machine("", "", "").differsFrom(asRoot)).isFalse();
   }
 
   @Test
@@ -56,7 +56,7 @@ class MachineIdentityTest {
     assertThat(one.isSameHardware(withCard("52:54:00:00:00:01", "0"))).isTrue();
     assertThat(one.isSameHardware(other)).isFalse();
     assertThat(one.isSameHardware(random)).isFalse();
-    assertThat(one.differ(other)).isFalse();
+    assertThat(one.differsFrom(other)).isFalse();
   }
 
   @Test

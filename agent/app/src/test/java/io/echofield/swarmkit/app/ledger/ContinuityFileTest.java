@@ -105,7 +105,7 @@ class ContinuityFileTest {
     sameInodes = true;
     kept.keep(RECORD);
     assertThat(kept.look().place()).isEqualTo(Place.SAME);
-    changedLaterMillis = ContinuityFile.LATE_MILLIS + 1_000;
+    changedLaterMillis = ContinuityFile.CHANGE_TOLERANCE_MILLIS + 1_000;
     assertThat(kept.look().place()).isEqualTo(Place.PUT_BACK);
   }
 

@@ -15,7 +15,8 @@ class AddressWatchTest {
   @TempDir private Path folder;
 
   private Optional<String> look(long day, String... addresses) throws IOException {
-    return AddressWatch.look(folder.resolve("addresses"), List.of(addresses), day * DAY_MILLIS);
+    return AddressWatch.detectChange(
+        folder.resolve("addresses"), List.of(addresses), day * DAY_MILLIS);
   }
 
   @Test

@@ -28,7 +28,7 @@ class BrokerFaultTest {
   }
 
   private static String command(PortUser user) {
-    return MessageCatalog.of(BrokerFault.taken(8883, user), "command");
+    return MessageCatalog.of(BrokerFault.portInUse(8883, user), "command");
   }
 
   @Test

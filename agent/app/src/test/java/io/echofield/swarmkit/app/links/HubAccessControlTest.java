@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.app.links.HubAccessControl.Fellows;
+import io.echofield.swarmkit.app.links.HubAccessControl.MemberSets;
 import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
@@ -21,7 +21,7 @@ class HubAccessControlTest {
   private static final Bytes EARLIER_KEY = Bytes.ofHex("02".repeat(32));
   private static final Bytes INVITATION = Bytes.ofHex("03".repeat(32));
   private static final Bytes STATEMENT = Bytes.ofHex("c0ffee");
-  private static final Fellows NOBODY = new Fellows(Set.of(), Set.of());
+  private static final MemberSets NOBODY = new MemberSets(Set.of(), Set.of());
 
   private final Ed25519Signer caller = Ed25519Signer.generate(new Random(1));
   private final HubAccessControl guard =
@@ -29,7 +29,7 @@ class HubAccessControlTest {
           SWARM, () -> KEY, () -> List.of(INVITATION), NOBODY, (entry, key) -> false);
 
   private Proof proof(Bytes swarm, Bytes secret) {
-    Bytes covered = HubLogin.covered(swarm, STATEMENT);
+    Bytes covered = HubLogin.signedBytes(swarm, STATEMENT);
     return new Proof(HubLogin.mac(secret, covered), caller.sign(covered), Bytes.EMPTY);
   }
 
@@ -42,13 +42,13 @@ class HubAccessControlTest {
   void aMemberKnowsTheSwarmsKeyOrIsListedWithItsOwn() {
     assertThat(admit(proof(SWARM, KEY))).contains(Rank.MEMBER);
     assertThat(admit(proof(SWARM, EARLIER_KEY))).isEmpty();
-    guard.rosterIs(new Fellows(Set.of(caller.author()), Set.of()));
+    guard.setMemberSets(new MemberSets(Set.of(caller.author()), Set.of()));
     assertThat(admit(proof(SWARM, EARLIER_KEY))).contains(Rank.MEMBER);
   }
 
   @Test
   void aRemovedMemberStaysOutThoughItKnowsTheKey() {
-    guard.rosterIs(new Fellows(Set.of(), Set.of(caller.author())));
+    guard.setMemberSets(new MemberSets(Set.of(), Set.of(caller.author())));
     assertThat(admit(proof(SWARM, KEY))).isEmpty();
     assertThat(guard.mayStay(caller.publicKey(), Rank.MEMBER)).isFalse();
   }
@@ -56,18 +56,18 @@ class HubAccessControlTest {
   @Test
   @Shows("K-22")
   void duringATakeoverAnUnknownKeyPassesButOnlyAMemberStays() {
-    guard.takesOver(true);
+    guard.setTakingOver(true);
     assertThat(admit(proof(Bytes.ofHex("bb".repeat(16)), EARLIER_KEY)))
         .as("another swarm")
         .isEmpty();
     assertThat(admit(proof(SWARM, EARLIER_KEY))).contains(Rank.MEMBER);
-    guard.rosterIs(new Fellows(Set.of(), Set.of(caller.author())));
+    guard.setMemberSets(new MemberSets(Set.of(), Set.of(caller.author())));
     assertThat(admit(proof(SWARM, EARLIER_KEY))).as("removed").isEmpty();
 
-    guard.takesOver(false);
-    guard.rosterIs(NOBODY);
+    guard.setTakingOver(false);
+    guard.setMemberSets(NOBODY);
     assertThat(guard.mayStay(caller.publicKey(), Rank.MEMBER)).isFalse();
-    guard.rosterIs(new Fellows(Set.of(caller.author()), Set.of()));
+    guard.setMemberSets(new MemberSets(Set.of(caller.author()), Set.of()));
     assertThat(guard.mayStay(caller.publicKey(), Rank.MEMBER)).isTrue();
   }
 

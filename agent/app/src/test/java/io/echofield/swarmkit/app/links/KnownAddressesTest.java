@@ -26,34 +26,34 @@ class KnownAddressesTest {
 
     KnownAddresses known = new KnownAddresses(keys);
     known.update(NEW, List.of(), List.of());
-    assertThat(known.kept()).isEqualTo(OLD);
+    assertThat(known.keptUrls()).isEqualTo(OLD);
     known.update(NEW, NEW, List.of());
-    assertThat(known.kept()).as("no operator is behind the new one").containsAll(OLD);
+    assertThat(known.keptUrls()).as("no operator is behind the new one").containsAll(OLD);
     known.update(NEW, NEW, NEW);
-    assertThat(known.kept()).isEqualTo(NEW);
+    assertThat(known.keptUrls()).isEqualTo(NEW);
   }
 
   @Test
   void aStopAppliesOnceEvenIfTheNextListArrivesWithIt() {
     KnownAddresses before = new KnownAddresses(keys);
-    before.follow(List.of(list(2, OLD), list(1, List.of())));
+    before.applyLists(List.of(list(2, OLD), list(1, List.of())));
     before.update(OLD, OLD, OLD);
     before.save();
 
     KnownAddresses known = new KnownAddresses(keys);
-    known.follow(List.of(list(3, NEW), list(2, OLD), list(1, List.of())));
-    assertThat(known.kept()).isEqualTo(OLD);
-    known.follow(List.of(list(5, NEW), list(4, List.of())));
-    assertThat(known.kept()).isEmpty();
+    known.applyLists(List.of(list(3, NEW), list(2, OLD), list(1, List.of())));
+    assertThat(known.keptUrls()).isEqualTo(OLD);
+    known.applyLists(List.of(list(5, NEW), list(4, List.of())));
+    assertThat(known.keptUrls()).isEmpty();
   }
 
   @Test
   void damagedLinesAreIgnored() throws IOException {
     Files.writeString(
-        keys.resolve(KnownAddresses.NAME),
+        keys.resolve(KnownAddresses.FILE_NAME),
         "list x\nkeep\nmember \nkeep file:/tmp\nkeep " + OLD.get(0));
 
-    assertThat(new KnownAddresses(keys).kept()).isEqualTo(OLD);
+    assertThat(new KnownAddresses(keys).keptUrls()).isEqualTo(OLD);
   }
 
   private static StoredRecord<SharedAddresses> list(long number, List<String> urls) {

@@ -18,7 +18,7 @@ class HubAnnouncementTest {
   private static final HubAnnouncement NOTICE =
       new HubAnnouncement(
           VAN.author(), 70_000, 48_480, 8883, Bytes.ofHex("ab".repeat(32)), true, false);
-  private static final Bytes DATAGRAM = NOTICE.signed(VAN, SWARM, ADDRESS);
+  private static final Bytes DATAGRAM = NOTICE.toSignedDatagram(VAN, SWARM, ADDRESS);
 
   @Test
   @Shows("N-8")

@@ -73,10 +73,10 @@ class MembershipTest {
             swarm.bytes(),
             () -> Secrets.random(random, 32),
             List::of,
-            new HubAccessControl.Fellows(Set.of(), removed),
+            new HubAccessControl.MemberSets(Set.of(), removed),
             (shown, key) -> Membership.enrols(shown, key, hash, authority.publicKey()));
     Bytes statement = Secrets.random(random, 32);
-    Bytes signature = caller.sign(HubLogin.covered(swarm.bytes(), statement));
+    Bytes signature = caller.sign(HubLogin.signedBytes(swarm.bytes(), statement));
     return guard.admit(
         caller.publicKey(), statement, new Proof(Secrets.random(random, 32), signature, entry));
   }

@@ -47,11 +47,11 @@ class NeighboursTest {
       Author member, String network, long roster, int brokerPort, boolean served, long now) {
     HubAnnouncement notice =
         new HubAnnouncement(member, roster, 8480, brokerPort, Bytes.EMPTY, false, served);
-    neighbours.heard(notice, new Neighbours.Place(network, "192.0.2.7"), now);
+    neighbours.onAnnouncement(notice, new Neighbours.HubAddress(network, "192.0.2.7"), now);
   }
 
-  private List<Neighbours.Call> begun(long now) {
-    return neighbours.look(van.core(), false, now).begin();
+  private List<Neighbours.Connection> begun(long now) {
+    return neighbours.poll(van.core(), false, now).linksToOpen();
   }
 
   @Test
@@ -72,7 +72,7 @@ class NeighboursTest {
   void aBrokerWithAnOlderRosterIsCalledAtItsHub() {
     hear(stations.get(0), "eth0", 0, 8883, false, 0);
 
-    assertThat(begun(0)).extracting(Neighbours.Call::broker).containsExactly(false);
+    assertThat(begun(0)).extracting(Neighbours.Connection::broker).containsExactly(false);
   }
 
   @Test
@@ -80,20 +80,20 @@ class NeighboursTest {
     stations.forEach(station -> hear(station, "eth0", 1, 0, false, 0));
     assertThat(begun(0)).hasSize(2);
 
-    Neighbours.Step step = neighbours.look(van.core(), false, 12_000);
+    Neighbours.Step step = neighbours.poll(van.core(), false, 12_000);
 
-    assertThat(step.end()).hasSize(2);
-    assertThat(step.begin())
+    assertThat(step.linksToClose()).hasSize(2);
+    assertThat(step.linksToOpen())
         .extracting(call -> call.hub().member())
         .isEqualTo(stations.subList(2, 4));
-    assertThat(step.open()).isFalse();
+    assertThat(step.hubOpen()).isFalse();
   }
 
   @Test
   @Shows("N-10")
   void aMeteredVanCallsOnlyAHubThatNobodyServes() {
     neighbours = neighbours(true);
-    for (long now = 0; now <= 60_000; now += Neighbours.NOTICE_MILLIS) {
+    for (long now = 0; now <= 60_000; now += Neighbours.ANNOUNCE_INTERVAL_MILLIS) {
       hear(stations.get(0), "eth0", 1, 0, true, now);
       assertThat(begun(now)).isEmpty();
     }
@@ -107,34 +107,37 @@ class NeighboursTest {
   @Needs.Time
   @Gate
   void aQuietVanCountsFromTheLossOfContactAndNotFromItsNextLook() {
-    long steady = Contact.REGAINED_MILLIS;
+    long steady = Contact.RECOVERED_AFTER_MILLIS;
     assertThat(begun(0)).isEmpty();
-    assertThat(neighbours.isQuiet(steady - 1)).isFalse();
-    neighbours.watch(van.core(), steady);
-    assertThat(neighbours.isQuiet(steady)).isTrue();
+    assertThat(neighbours.isIdle(steady - 1)).isFalse();
+    neighbours.trackContact(van.core(), steady);
+    assertThat(neighbours.isIdle(steady)).isTrue();
 
     swarm.run(1_000);
     van.cut(uplink);
     swarm.run(1_000);
     long lost = steady + 2_000;
-    neighbours.watch(van.core(), lost);
+    neighbours.trackContact(van.core(), lost);
 
-    assertThat(neighbours.isQuiet(lost)).isFalse();
-    assertThat(neighbours.look(van.core(), false, lost + Contact.LOST_MILLIS - 1).open()).isFalse();
-    assertThat(neighbours.look(van.core(), false, lost + Contact.LOST_MILLIS).open()).isTrue();
+    assertThat(neighbours.isIdle(lost)).isFalse();
+    assertThat(
+            neighbours.poll(van.core(), false, lost + Contact.CUT_OFF_AFTER_MILLIS - 1).hubOpen())
+        .isFalse();
+    assertThat(neighbours.poll(van.core(), false, lost + Contact.CUT_OFF_AFTER_MILLIS).hubOpen())
+        .isTrue();
   }
 
   @Test
   void aVanThatHearsAHubIsNotQuiet() {
     assertThat(begun(0)).isEmpty();
-    hear(stations.get(0), "eth0", 1, 0, false, Contact.REGAINED_MILLIS);
+    hear(stations.get(0), "eth0", 1, 0, false, Contact.RECOVERED_AFTER_MILLIS);
 
-    assertThat(neighbours.isQuiet(Contact.REGAINED_MILLIS)).isFalse();
+    assertThat(neighbours.isIdle(Contact.RECOVERED_AFTER_MILLIS)).isFalse();
   }
 
   @Test
   void aHubThatIsHeardButNeverAnswersIsNamedUntilItLeaves() {
-    for (long now = 0; now <= 300_000; now += Neighbours.LOOK_MILLIS) {
+    for (long now = 0; now <= 300_000; now += Neighbours.POLL_MILLIS) {
       hear(stations.get(0), "eth0", 1, 0, false, now);
       begun(now);
       assertThat(neighbours.unreachable(van.core(), now)).hasSize(now < 12_000 ? 0 : 1);

@@ -29,17 +29,17 @@ class RootResultsTest {
   @Test
   void theLatestOrderAndTheLatestOtherActionKeepTheirResults() throws Exception {
     RootResults results = new RootResults(root);
-    assertThat(results.latest()).isEmpty();
-    end(1, true, RootAnswer.End.DONE, "earlier");
-    Job.RunRemedy earlier = results.latest().get(0);
-    end(2, true, RootAnswer.End.DONE, "upgraded\nKüste");
-    end(3, false, RootAnswer.End.FAILED, "exit code 3\nno disk");
+    assertThat(results.latestJobs()).isEmpty();
+    end(1, true, RootAnswer.Outcome.DONE, "earlier");
+    Job.RunRemedy earlier = results.latestJobs().get(0);
+    end(2, true, RootAnswer.Outcome.DONE, "upgraded\nKüste");
+    end(3, false, RootAnswer.Outcome.FAILED, "exit code 3\nno disk");
 
-    assertThat(results.latest())
+    assertThat(results.latestJobs())
         .extracting(job -> job.term() + " " + job.order() + " " + job.resumed())
         .containsExactly("2 true true", "3 false true");
-    assertThat(results.await(results.latest().get(0))).isEqualTo("upgraded\nKüste");
-    assertThatThrownBy(() -> results.await(results.latest().get(1)))
+    assertThat(results.await(results.latestJobs().get(0))).isEqualTo("upgraded\nKüste");
+    assertThatThrownBy(() -> results.await(results.latestJobs().get(1)))
         .hasMessage("exit code 3\nno disk");
     assertThatThrownBy(() -> results.await(earlier)).hasMessageEndingWith("outcome unknown");
   }
@@ -51,16 +51,16 @@ class RootResultsTest {
       assertThat(pending.file().write(half)).isPositive();
     }
     RootResults results = new RootResults(root);
-    assertThatThrownBy(() -> results.await(results.latest().get(0)))
+    assertThatThrownBy(() -> results.await(results.latestJobs().get(0)))
         .hasMessageEndingWith("outcome unknown");
   }
 
   @Test
   void aResultIsKeptInMemoryIfTheDiskTakesNone() throws Exception {
     Files.createFile(root.resolve("var"));
-    end(1, true, RootAnswer.End.DONE, "cleaned");
+    end(1, true, RootAnswer.Outcome.DONE, "cleaned");
     RootResults results = new RootResults(root);
-    assertThat(results.await(results.latest().get(0))).isEqualTo("cleaned");
+    assertThat(results.await(results.latestJobs().get(0))).isEqualTo("cleaned");
   }
 
   @Test
@@ -70,13 +70,13 @@ class RootResultsTest {
     guard("result", "failed went back to 1: 2 ended 3 times\n[...] last line");
     guard("output", "all lines");
     begin(1, true).close(); // as after a power cut
-    Job.RunRemedy job = results.latest().get(0);
+    Job.RunRemedy job = results.latestJobs().get(0);
     assertThatThrownBy(() -> results.await(job))
         .hasMessage("went back to 1: 2 ended 3 times\n[...] last line");
     assertThat(results.output(job)).contains("all lines");
 
     guard("result", "done EchoField 2 is installed and runs");
-    end(1, true, RootAnswer.End.FAILED, "the script was stopped");
+    end(1, true, RootAnswer.Outcome.FAILED, "the script was stopped");
     assertThat(results.await(job)).isEqualTo("EchoField 2 is installed and runs");
   }
 
@@ -87,7 +87,7 @@ class RootResultsTest {
     guard("result", "done EchoField 2 is installed and runs");
     guard("output", "all lines");
     begin(2, true).close();
-    Job.RunRemedy retry = results.latest().get(0);
+    Job.RunRemedy retry = results.latestJobs().get(0);
     assertThatThrownBy(() -> results.await(retry)).hasMessageEndingWith("outcome unknown");
     assertThat(results.output(retry)).isEmpty();
   }
@@ -97,9 +97,10 @@ class RootResultsTest {
     Files.writeString(folder.resolve(file), text + "\n");
   }
 
-  private void end(int term, boolean order, RootAnswer.End end, String text) throws IOException {
+  private void end(int term, boolean order, RootAnswer.Outcome end, String text)
+      throws IOException {
     try (RootResults.Pending pending = begin(term, order)) {
-      pending.end(new RootAnswer(end, text));
+      pending.complete(new RootAnswer(end, text));
     }
   }
 

@@ -39,24 +39,26 @@ class RootStopTest {
             throw new RemedyException("stopped", e);
           }
         };
-    return stop.around(Optional.of(ATTEMPT), script).run(new TreeMap<>(), false, 0);
+    return stop.stoppable(Optional.of(ATTEMPT), script).run(new TreeMap<>(), false, 0);
   }
 
   @Test
   void aStopAppliesToItsOwnAttemptEvenIfItCameFirst() throws Exception {
-    assertThat(stop.take("stop " + new Attempt(ATTEMPT.task(), 0, 1).text() + "\n")).isTrue();
+    assertThat(stop.tryHandle("stop " + new Attempt(ATTEMPT.task(), 0, 1).text() + "\n")).isTrue();
     assertThat(runFor(50)).isEqualTo("ended");
 
-    assertThat(stop.take("stop " + ATTEMPT.text() + "\n")).isTrue();
+    assertThat(stop.tryHandle("stop " + ATTEMPT.text() + "\n")).isTrue();
     assertThatThrownBy(() -> runFor(3_600_000)).hasMessage("stopped");
   }
 
   @Test
   void rootStoresOnlyAttemptsAndFewOfThem() throws IOException {
-    assertThat(stop.take("stop\n" + ATTEMPT.text() + "\n")).as("an action of that name").isFalse();
-    assertThat(stop.take("stop anything\n")).isFalse();
+    assertThat(stop.tryHandle("stop\n" + ATTEMPT.text() + "\n"))
+        .as("an action of that name")
+        .isFalse();
+    assertThat(stop.tryHandle("stop anything\n")).isFalse();
     for (int i = 0; i < 500; i++) {
-      assertThat(stop.take("stop " + ATTEMPT.text())).isTrue();
+      assertThat(stop.tryHandle("stop " + ATTEMPT.text())).isTrue();
     }
 
     assertThat(Files.size(root.resolve("run/echofield-root-stopped"))).isLessThan(5_000);

@@ -43,7 +43,7 @@ class ConsentFileTest {
   void manageIsStoredAsItsWordsSoThatEachCanBeTakenBack() throws IOException {
     store(List.of("manage"));
 
-    Consent stored = ConsentFile.in(folder).read(new ArrayList<>()).consent();
+    Consent stored = ConsentFile.inDataDir(folder).read(new ArrayList<>()).consent();
     assertThat(stored.words())
         .containsExactly(
             "orders", "scripts", "nearby", "repairs=*", "logs=*", "files=/srv/echofield");
@@ -51,7 +51,7 @@ class ConsentFileTest {
     assertThat(stored.minus(List.of("scripts", "repairs")).words())
         .containsExactly("orders", "nearby", "logs=*", "files=/srv/echofield");
     assertThat(stored.minus(List.of("manage"))).isEqualTo(Consent.NONE);
-    assertThat(stored.lacking(List.of("scripts", "repairs=gpsd", "logs", "upgrades")))
+    assertThat(stored.notGranted(List.of("scripts", "repairs=gpsd", "logs", "upgrades")))
         .containsExactly("repairs=gpsd", "upgrades");
     assertThat(Consent.parse(List.of("repairs=web,manage")).words())
         .containsExactly("repairs=manage,web");
@@ -61,7 +61,7 @@ class ConsentFileTest {
   void aProfileTellsLongListsOnlyInPart() throws IOException {
     store(List.of("orders", "files=/" + "a".repeat(300)));
 
-    assertThat(Consent.told(load("").settings()).accepts())
+    assertThat(Consent.forProfile(load("").settings()).accepts())
         .containsExactly("orders", "files=/" + "a".repeat(93) + "...");
   }
 
@@ -108,7 +108,7 @@ class ConsentFileTest {
     store(List.of("orders"));
     store(List.of());
 
-    assertThat(ConsentFile.in(folder).path()).doesNotExist();
+    assertThat(ConsentFile.inDataDir(folder).path()).doesNotExist();
     assertThat(Consent.of(load("").settings())).isEqualTo(Consent.NONE);
   }
 
@@ -122,7 +122,7 @@ class ConsentFileTest {
       })
   void aDamagedFileOrAnotherKeyGivesNothingAndTheNodeStarts(String text) throws IOException {
     Settings without = load("").settings();
-    Files.writeString(ConsentFile.in(folder).path(), text);
+    Files.writeString(ConsentFile.inDataDir(folder).path(), text);
 
     SettingsResult.Loaded loaded = load("");
 
@@ -136,7 +136,7 @@ class ConsentFileTest {
         .isEqualTo(new ConsentFile(Path.of("/etc/echofield/accept.yaml"), true));
 
     store(List.of("scripts"));
-    Path file = ConsentFile.in(folder).path();
+    Path file = ConsentFile.inDataDir(folder).path();
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
     List<String> notices = new ArrayList<>();
 
@@ -145,7 +145,7 @@ class ConsentFileTest {
   }
 
   private void store(List<String> words, String... labels) throws IOException {
-    ConsentFile.in(folder)
+    ConsentFile.inDataDir(folder)
         .write(
             new ConsentFile.Content(Consent.parse(words), new TreeMap<>())
                 .withLabels(List.of(labels)));

@@ -68,7 +68,7 @@ class ManualExamplesTest {
 
   record Example(String page, int number, String yaml) {
     boolean isOnlyShared() {
-      return page.equals("docs/shared-settings.md") || ScriptList.isIn(yaml);
+      return page.equals("docs/shared-settings.md") || ScriptList.hasScriptsKey(yaml);
     }
 
     boolean isShared() {
@@ -120,12 +120,12 @@ class ManualExamplesTest {
   @MethodSource("shared")
   void aSharedExampleAppliesCompletelyWithTheConsentOfItsPage(Example example) throws IOException {
     SortedMap<String, String> scripts = new TreeMap<>();
-    for (ScriptList.Listed script : ScriptList.in(example.page(), example.yaml())) {
+    for (ScriptList.Script script : ScriptList.parse(example.page(), example.yaml())) {
       scripts.put(script.name().text(), "#!/bin/sh\ntrue\n");
     }
     Settings base = new SettingsFixture(folder).settings(installed());
     Faults faults = new Faults();
-    SharedReader.Read unused =
+    SharedReader.Result unused =
         SharedReader.check(
             example.page(),
             new SharedContent(example.yaml(), scripts),
@@ -136,7 +136,7 @@ class ManualExamplesTest {
     assertThat(faults.inOrder()).as("faults of config share").extracting(Fault::line).isEmpty();
 
     Consent consent = Consent.parse(find(CONSENT, read(example.page())));
-    ConsentFile.in(SettingsFixture.make(base.dataDir()))
+    ConsentFile.inDataDir(SettingsFixture.make(base.dataDir()))
         .write(new ConsentFile.Content(consent, new TreeMap<>()));
     Settings member = new SettingsFixture(folder).settings(installed());
     SharedText text =
@@ -144,7 +144,7 @@ class ManualExamplesTest {
     SharedLayers applied = new SharedLayers(member, Map.of(), List.of(text));
 
     assertThat(applied.remarks(text)).as("remarks of config shared").isEmpty();
-    assertThat(applied.repairs(text))
+    assertThat(applied.actsByRepairConsent(text))
         .as("its rule restarts the service in the default mode")
         .isEqualTo(RESTART_RULE.matcher(example.yaml()).find());
   }

@@ -84,7 +84,7 @@ public final class AgentChoice {
     if (globals.nodeId().isEmpty() || globals.config().or(globals::dataDir).isPresent()) {
       return Optional.empty();
     } else if (!hasDefaultFolder(loaded)) {
-      return HostNodes.nameIn(folder, MachineIdentity.ofThisMachine())
+      return HostNodes.lastNodeName(folder, MachineIdentity.ofThisMachine())
           .filter(owner -> isAnother(globals, owner))
           .map(owner -> noSuchNode(globals, List.of(owner.text())));
     } else if (!Files.notExists(folder)) {

@@ -119,7 +119,7 @@ public final class SecretText {
               ? open(globals, word, "code", MEMBERSHIP_BYTES_MAX)
               : new Secret(word);
     }
-    if (MembershipText.isOne(secret.text)) {
+    if (MembershipText.isMembership(secret.text)) {
       return secret;
     }
     secret.close();

@@ -38,7 +38,8 @@ public final class StoredConsent {
         AgentChoice.running(globals)
             .map(RunningAgent::dataDir)
             .orElseGet(() -> AgentChoice.chosen(globals).settings().dataDir());
-    this.file = ServiceNode.owns(dataDir) ? ConsentFile.ofService() : ConsentFile.in(dataDir);
+    this.file =
+        ServiceNode.owns(dataDir) ? ConsentFile.ofService() : ConsentFile.inDataDir(dataDir);
     this.before = file.read(notices);
   }
 
@@ -65,7 +66,7 @@ public final class StoredConsent {
     List<String> faults = new ArrayList<>();
     if (!file.read(faults).equals(content) || !faults.isEmpty()) {
       write(content);
-      content.consent().items(Consent.Listed.FILES).forEach(folder -> provide(Path.of(folder)));
+      content.consent().items(Consent.ListKind.FILES).forEach(folder -> provide(Path.of(folder)));
     }
     // Reload even if the file is unchanged: an earlier command may have been interrupted after
     // writing it.
@@ -81,7 +82,7 @@ public final class StoredConsent {
   }
 
   private void requireRight() {
-    if (file.ofRoot() && !ThisUser.isRoot()) {
+    if (file.rootOwned() && !ThisUser.isRoot()) {
       throw new Failure(
           Exit.DENIED,
           "only root may change the consent and labels of the service",
@@ -106,7 +107,7 @@ public final class StoredConsent {
     }
     try {
       Files.createDirectories(folder);
-      if (file.ofRoot()) {
+      if (file.rootOwned()) {
         Files.getFileAttributeView(folder, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
             .setOwner(
                 FileSystems.getDefault()

@@ -131,7 +131,8 @@ final class DemoSwarm implements AutoCloseable {
       }
       SwarmGenesis ceremony =
           new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
-      NewSwarm swarm = ceremony.make(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
+      NewSwarm swarm =
+          ceremony.create(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
       for (DemoNode node : nodes) {
         swarm.install(keys(node));
       }

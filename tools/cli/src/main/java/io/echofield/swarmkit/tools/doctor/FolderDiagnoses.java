@@ -178,7 +178,7 @@ public final class FolderDiagnoses {
 
   private static Diagnosis keys(NodeFolders folders) {
     try {
-      LostKeys.refuse(folders, Optional.empty());
+      LostKeys.requireKeys(folders, Optional.empty());
     } catch (AgentException e) {
       return Diagnosis.fix(KEYS, e.getMessage(), e.next(), "");
     }

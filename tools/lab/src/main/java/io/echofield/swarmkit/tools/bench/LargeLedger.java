@@ -178,9 +178,9 @@ final class LargeLedger implements Benchmark {
       throws IOException, InterruptedException {
     List<Measurement> results = new ArrayList<>();
     Path data = agents.swarm.dataDir(agents.name);
-    Path index = new NodeFolders(data).foldedTasks();
+    Path index = new NodeFolders(data).taskStateCache();
     Files.deleteIfExists(index);
-    FolderRemoval.remove(TaskIndexFile.folderBeside(index));
+    FolderRemoval.remove(TaskIndexFile.taskFolderOf(index));
     try (FieldNode node = agents.start(WITHOUT_INDEX, results)) {
       awaitIndex(node);
       results.add(new Measurement(INDEXING, node.cpuNanos() / GIGA));

@@ -100,13 +100,14 @@ public final class FieldSwarm {
       }
       SwarmGenesis ceremony =
           new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
-      NewSwarm made = ceremony.make(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
+      NewSwarm made =
+          ceremony.create(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
       all.add(BROKER);
       for (String name : all) {
         made.install(swarm.keys(name));
       }
       if (withAuthority) {
-        made.keepAuthority(swarm.keys(names.get(0)));
+        made.saveAuthorityKey(swarm.keys(names.get(0)));
       }
       return swarm;
     } catch (KeyException e) {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Describes the node's own broker for answers. */
 final class BrokerAnswer {
-  private static final long BROKER_MILLIS_MAX = 30_000;
+  private static final long START_TIMEOUT_MILLIS = 30_000;
 
   private BrokerAnswer() {}
 
@@ -29,14 +29,14 @@ final class BrokerAnswer {
       return BrokerStart.NONE;
     }
     try {
-      node.broker().get().firstStart().get(BROKER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      node.broker().get().firstStart().get(START_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       BrokerStart.Endpoint endpoint =
           new BrokerStart.Endpoint(
               OwnAddresses.all().stream().findFirst().orElse("127.0.0.1"),
               node.settings().broker().tls().map(HostPort::port));
       return new BrokerStart(Optional.of(endpoint), Optional.empty());
     } catch (ExecutionException | CompletionException e) {
-      return BrokerStart.failed(reason(e.getCause()));
+      return BrokerStart.failed(describeFailure(e.getCause()));
     } catch (TimeoutException e) {
       return BrokerStart.failed("the broker is still starting; see: echofield status");
     } catch (InterruptedException e) {
@@ -52,10 +52,10 @@ final class BrokerAnswer {
         .filter(problem -> problem.code() != ProblemCode.BROKER_MISSING)
         .map(MessageCatalog::of)
         // If the broker package is missing, this message also suggests other kinds of link.
-        .or(() -> broker.failure().map(BrokerAnswer::reason));
+        .or(() -> broker.failure().map(BrokerAnswer::describeFailure));
   }
 
-  private static String reason(Throwable failure) {
+  private static String describeFailure(Throwable failure) {
     if (!(failure instanceof BrokerException broker)) {
       return String.valueOf(failure);
     }

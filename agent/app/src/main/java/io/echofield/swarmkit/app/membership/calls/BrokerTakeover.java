@@ -27,18 +27,20 @@ import java.util.stream.Stream;
 final class BrokerTakeover {
   private BrokerTakeover() {}
 
-  private static Path keys(AgentNode node) {
+  private static Path keysFolder(AgentNode node) {
     return new NodeFolders(node.settings().dataDir()).keys();
   }
 
   /** Whether the recovery file has a broker key that this node lacks. */
   static boolean lacksKeys(AgentNode node, TakeoverText file) throws KeyException {
     return !file.brokerKeys().isEmpty()
-        && !BrokerCertificate.loadOrCreate(keys(node)).exportAll().containsAll(file.brokerKeys());
+        && !BrokerCertificate.loadOrCreate(keysFolder(node))
+            .exportAll()
+            .containsAll(file.brokerKeys());
   }
 
   /** Whether members may have pinned this node's own key. */
-  static boolean isKnownByOwnKey(AgentNode node) {
+  static boolean mayHavePinnedKey(AgentNode node) {
     return node.settings().broker().tls().isPresent()
         || node.settings().hub().address().isPresent();
   }
@@ -48,15 +50,17 @@ final class BrokerTakeover {
    *
    * @param links known addresses with their pins
    */
-  static void inherit(Path keys, TakeoverText file, List<StoredLink> links) throws KeyException {
+  static void inheritKeys(Path keys, TakeoverText file, List<StoredLink> links)
+      throws KeyException {
     for (String key : file.brokerKeys()) {
       List<String> addresses = key.equals(file.brokerKeys().get(0)) ? file.addresses() : List.of();
       BrokerCertificate.loadOrCreate(keys)
-          .inherit(key, pin -> Stream.concat(addresses.stream(), hosts(links, pin)).toList());
+          .inherit(
+              key, pin -> Stream.concat(addresses.stream(), hostsWithPin(links, pin)).toList());
     }
   }
 
-  private static Stream<String> hosts(List<StoredLink> links, Bytes pin) {
+  private static Stream<String> hostsWithPin(List<StoredLink> links, Bytes pin) {
     return links.stream()
         .filter(link -> link.pin().equals(Optional.of(pin.base64Url())))
         .flatMap(link -> link.hosts().stream());
@@ -64,21 +68,22 @@ final class BrokerTakeover {
 
   /** Returns where members reconnect, or why they cannot. */
   static Optional<Reconnection> reconnection(
-      AgentNode node, Optional<TakeoverText> file, List<String> absent) throws KeyException {
+      AgentNode node, Optional<TakeoverText> file, List<String> unreachable) throws KeyException {
     Optional<HostPort> listener = node.settings().broker().tls();
     if (file.isEmpty()) {
-      LockedOut lockedOut = new LockedOut(Cause.KEY, absent, Optional.empty(), Optional.empty());
+      LockedOut lockedOut =
+          new LockedOut(Cause.KEY, unreachable, Optional.empty(), Optional.empty());
       return Optional.of(
           new Reconnection(
               Optional.empty(), Optional.of(lockedOut), Optional.empty(), Optional.empty()));
     } else if (listener.isPresent() && file.get().brokerPort() > 0) {
-      return Optional.of(reconnection(node, file.get(), listener.get(), absent));
+      return Optional.of(reconnection(node, file.get(), listener.get(), unreachable));
     }
     return Optional.empty();
   }
 
   private static Reconnection reconnection(
-      AgentNode node, TakeoverText file, HostPort listener, List<String> absent)
+      AgentNode node, TakeoverText file, HostPort listener, List<String> unreachable)
       throws KeyException {
     int port = file.brokerPort();
     boolean listensThere =
@@ -94,12 +99,13 @@ final class BrokerTakeover {
       Cause cause = listener.port() == port ? Cause.BIND : Cause.PORT;
       lockedOut =
           Optional.of(
-              new LockedOut(cause, absent, Optional.of(port), Optional.of(listener.text())));
+              new LockedOut(cause, unreachable, Optional.of(port), Optional.of(listener.text())));
     }
     boolean keepsOwnKey =
-        !file.brokerKeys().containsAll(BrokerCertificate.loadOrCreate(keys(node)).exportAll());
+        !file.brokerKeys()
+            .containsAll(BrokerCertificate.loadOrCreate(keysFolder(node)).exportAll());
     boolean admitsUnknown =
-        TakeoverWindow.read(keys(node)).isOpen(node.driver(), System.currentTimeMillis());
+        TakeoverWindow.read(keysFolder(node)).isOpen(node.driver(), System.currentTimeMillis());
     return new Reconnection(
         addresses, lockedOut, Optional.of(keepsOwnKey), Optional.of(admitsUnknown));
   }
@@ -108,10 +114,11 @@ final class BrokerTakeover {
    * Returns the names of unreachable members, except holders of the authority key such as this
    * node.
    */
-  static List<String> absent(SwarmNode node) {
+  static List<String> unreachableMembers(SwarmNode node) {
     return node.roster().members().stream()
         .filter(
-            member -> !member.hasAuthority() && Contact.present(node, member.author()).isEmpty())
+            member ->
+                !member.hasAuthority() && Contact.viewIfReachable(node, member.author()).isEmpty())
         .map(member -> member.name().text())
         .sorted(NaturalOrder.NAMES)
         .toList();

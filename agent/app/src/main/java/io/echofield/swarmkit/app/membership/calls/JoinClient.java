@@ -50,24 +50,24 @@ import java.util.function.Supplier;
  * calling thread.
  */
 final class JoinClient {
-  private static final long ASK_MILLIS = 1_000;
+  private static final long RETRY_MILLIS = 1_000;
 
   /** Prefix of the temporary name that a machine uses while joining. */
-  private static final String GUEST = "join-";
+  private static final String GUEST_PREFIX = "join-";
 
   /** Timeout for reaching any node. Waiting longer would not help. */
-  private static final long REACH_MILLIS_MAX = 30_000;
+  private static final long CONNECT_TIMEOUT_MILLIS = 30_000;
 
   /**
    * Timeout that replaces the connect and answer timeouts once a server responds over a slow
    * connection.
    */
-  private static final long SLOW_MILLIS_MAX = 420_000;
+  private static final long SLOW_LINK_TIMEOUT_MILLIS = 420_000;
 
   /** Approximate number of round trips that a request and its answer take on a slow connection. */
-  private static final int ASK_ROUND_TRIPS = 8;
+  private static final int ROUND_TRIPS_PER_REQUEST = 8;
 
-  private static final long ASK_MILLIS_MAX = 60_000;
+  private static final long RETRY_MILLIS_MAX = 60_000;
 
   private static final long STOP_GRACE_MILLIS = 500;
 
@@ -75,19 +75,19 @@ final class JoinClient {
   private static final long SETTLE_MILLIS_MAX = 3_000;
 
   /** Longest wait after the answer for the same answer on a preferred link, which may be slow. */
-  private static final long PREFERRED_MILLIS_MAX = 8_000;
+  private static final long PREFERRED_LINK_WAIT_MILLIS = 8_000;
 
-  private static final long SETTLE_LOOK_MILLIS = 50;
+  private static final long SETTLE_POLL_MILLIS = 50;
 
   private final Invitation invitation;
-  private final Signer self;
+  private final Signer signer;
   private final List<Link> links;
-  private final Set<LinkName> preferred;
-  private final Predicate<Link> foreign;
-  private final Supplier<List<Link>> more;
-  private final Predicate<Map<LinkName, LinkStatus>> settled;
-  private final Set<LinkName> met = ConcurrentHashMap.newKeySet();
-  private final Map<LinkName, Long> askedMillis = new HashMap<>();
+  private final Set<LinkName> preferredLinks;
+  private final Predicate<Link> usesExternalLogin;
+  private final Supplier<List<Link>> extraLinks;
+  private final Predicate<Map<LinkName, LinkStatus>> areLinksSettled;
+  private final Set<LinkName> reachedLinks = ConcurrentHashMap.newKeySet();
+  private final Map<LinkName, Long> lastRequestMillisByLink = new HashMap<>();
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 
   /**
@@ -95,49 +95,52 @@ final class JoinClient {
    *
    * @param link the link that received the answer
    * @param links the states of all attempted links at that time
-   * @param met the links whose server responded at any time. The states do not show this, because
-   *     the broker disconnects guests once an invitation is used up.
+   * @param reachedLinks the links whose server responded at any time. The states do not show this,
+   *     because the broker disconnects guests once an invitation is used up.
    */
   record Answer(
       LinkName link,
       EnrolMessage.Grant grant,
       Map<LinkName, LinkStatus> links,
-      Set<LinkName> met) {}
+      Set<LinkName> reachedLinks) {}
 
   /**
    * Creates a client. The links must not have been started.
    *
-   * @param preferred links whose answer is used even if another link receives it slightly earlier
-   * @param foreign returns whether a link logs in without the invitation or the swarm's key
-   * @param more supplies additional links; called while no link is up
-   * @param settled tests whether the link states are final enough to stop waiting after the answer
+   * @param preferredLinks links whose answer is used even if another link receives it slightly
+   *     earlier
+   * @param usesExternalLogin returns whether a link logs in without the invitation or the swarm's
+   *     key
+   * @param extraLinks supplies additional links; called while no link is up
+   * @param areLinksSettled tests whether the link states are final enough to stop waiting after the
+   *     answer
    */
   JoinClient(
       Invitation invitation,
-      Signer self,
+      Signer signer,
       List<Link> links,
-      Set<LinkName> preferred,
-      Predicate<Link> foreign,
-      Supplier<List<Link>> more,
-      Predicate<Map<LinkName, LinkStatus>> settled) {
+      Set<LinkName> preferredLinks,
+      Predicate<Link> usesExternalLogin,
+      Supplier<List<Link>> extraLinks,
+      Predicate<Map<LinkName, LinkStatus>> areLinksSettled) {
     this.invitation = invitation;
-    this.self = self;
+    this.signer = signer;
     this.links = new CopyOnWriteArrayList<>(links);
-    this.preferred = Set.copyOf(preferred);
-    this.foreign = foreign;
-    this.more = more;
-    this.settled = settled;
+    this.preferredLinks = Set.copyOf(preferredLinks);
+    this.usesExternalLogin = usesExternalLogin;
+    this.extraLinks = extraLinks;
+    this.areLinksSettled = areLinksSettled;
   }
 
   /** Returns the states of all links being tried. Thread-safe. */
-  List<LinkStatus> tried() {
+  List<LinkStatus> linkStatuses() {
     return links.stream().map(Link::status).toList();
   }
 
   /** Returns the name that a machine uses before it has one in the swarm. */
-  static NodeId guestName(Invitation invitation, Signer self) {
-    String mark = self.author().toString().substring(0, 8);
-    return new NodeId(GUEST + invitation.id().hex().substring(0, 8) + "-" + mark);
+  static NodeId guestName(Invitation invitation, Signer signer) {
+    String keyPrefix = signer.author().toString().substring(0, 8);
+    return new NodeId(GUEST_PREFIX + invitation.id().hex().substring(0, 8) + "-" + keyPrefix);
   }
 
   /**
@@ -146,52 +149,57 @@ final class JoinClient {
    * @param name the requested node name
    * @param swarm the swarm that the machine already belongs to, if any
    * @param session the session of the machine's agent; 0 if none is running
-   * @param over returns whether the caller has given up; called every second
+   * @param cancelled returns whether the caller has given up; called every second
    * @throws AgentException if the request times out; the message explains which machine needs
    *     attention
    */
-  Answer ask(
-      NodeId name, Optional<SwarmId> swarm, long session, long timeoutMillis, BooleanSupplier over)
+  Answer requestJoin(
+      NodeId name,
+      Optional<SwarmId> swarm,
+      long session,
+      long timeoutMillis,
+      BooleanSupplier cancelled)
       throws AgentException {
-    NodeId guest = guestName(invitation, self);
+    NodeId guest = guestName(invitation, signer);
     LinkHello hello =
         new LinkHello(guest, 1, HealthJson.offline(guest, 1, System.currentTimeMillis()));
     EnrolMessage.JoinRequest request =
-        JoinMessages.request(invitation, name, swarm, session, self, new SecureRandom());
+        JoinMessages.createRequest(invitation, name, swarm, session, signer, new SecureRandom());
     Bytes message = EnrolWire.encode(request);
     Consumer<Link> starter = link -> link.start(hello, new Listener(link.name(), request));
     links.forEach(starter);
     try {
       long begin = System.nanoTime();
-      long limitMillis = Math.min(timeoutMillis, REACH_MILLIS_MAX);
+      long limitMillis = Math.min(timeoutMillis, CONNECT_TIMEOUT_MILLIS);
       while (System.nanoTime() - begin < TimeUnit.MILLISECONDS.toNanos(limitMillis)
-          && !over.getAsBoolean()) {
+          && !cancelled.getAsBoolean()) {
         for (Link link : links) {
           // A refused message is sent again in the next round.
-          if (offer(link, message)) {
+          if (trySend(link, message)) {
             limitMillis = Math.max(limitMillis, timeoutMillis);
           }
           if (roundTripMillis(link) >= LineSpeed.LATE_MILLIS) {
-            limitMillis = SLOW_MILLIS_MAX;
+            limitMillis = SLOW_LINK_TIMEOUT_MILLIS;
           }
         }
-        Answer answer = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
+        Answer answer = answers.poll(RETRY_MILLIS, TimeUnit.MILLISECONDS);
         if (answer != null) {
-          return settle(prefer(answer, message));
+          return awaitConnectingLinks(awaitPreferredAnswer(answer, message));
         }
         boolean denied =
             !denials().isEmpty()
                 && System.nanoTime() - begin > TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        if (denied || end(denials()).isPresent()) {
+        if (denied || invitationEnd(denials()).isPresent()) {
           break;
         }
         if (links.stream().noneMatch(link -> link.status().state() == LinkStatus.State.UP)) {
-          List<Link> found = more.get();
+          List<Link> found = extraLinks.get();
           found.forEach(starter);
           links.addAll(found);
         }
       }
-      throw silence(tried(), denials(), links.stream().allMatch(foreign), limitMillis);
+      throw noAnswerError(
+          linkStatuses(), denials(), links.stream().allMatch(usesExternalLogin), limitMillis);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AgentException(Exit.UNAVAILABLE, "interrupted while joining", "join again", e);
@@ -203,15 +211,15 @@ final class JoinClient {
   /**
    * Sends the request unless the previous one may still be in flight. Returns whether it was sent.
    */
-  private boolean offer(Link link, Bytes request) {
+  private boolean trySend(Link link, Bytes request) {
     long now = LinkThread.monoMillis();
-    long pauseMillis = Math.min(ASK_MILLIS_MAX, ASK_ROUND_TRIPS * roundTripMillis(link));
-    Long last = askedMillis.get(link.name());
+    long pauseMillis = Math.min(RETRY_MILLIS_MAX, ROUND_TRIPS_PER_REQUEST * roundTripMillis(link));
+    Long last = lastRequestMillisByLink.get(link.name());
     if ((last != null && now - last < pauseMillis)
         || !link.offer(new Outgoing(Channel.SYNC, 0, request))) {
       return false;
     }
-    askedMillis.put(link.name(), now);
+    lastRequestMillisByLink.put(link.name(), now);
     return true;
   }
 
@@ -220,25 +228,25 @@ final class JoinClient {
   }
 
   /** Returns the answer on a preferred link if one comes soon, otherwise the first one. */
-  private Answer prefer(Answer first, Bytes request) throws InterruptedException {
+  private Answer awaitPreferredAnswer(Answer first, Bytes request) throws InterruptedException {
     long begin = System.nanoTime();
     Answer last = first;
-    while (first.grant().error().isEmpty() && !preferred.contains(last.link())) {
-      List<Link> hopeful =
+    while (first.grant().error().isEmpty() && !preferredLinks.contains(last.link())) {
+      List<Link> candidates =
           links.stream()
-              .filter(link -> preferred.contains(link.name()))
+              .filter(link -> preferredLinks.contains(link.name()))
               .filter(link -> link.status().state() != LinkStatus.State.DOWN)
               .toList();
-      boolean slow = hopeful.stream().anyMatch(link -> link.status().isSlow());
-      if (hopeful.isEmpty()
+      boolean slow = candidates.stream().anyMatch(link -> link.status().isSlow());
+      if (candidates.isEmpty()
           || System.nanoTime() - begin
               > TimeUnit.MILLISECONDS.toNanos(
-                  slow ? LineSpeed.LOGIN_MILLIS_MAX : PREFERRED_MILLIS_MAX)) {
+                  slow ? LineSpeed.LOGIN_MILLIS_MAX : PREFERRED_LINK_WAIT_MILLIS)) {
         return first;
       }
-      Answer next = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
+      Answer next = answers.poll(RETRY_MILLIS, TimeUnit.MILLISECONDS);
       if (next == null) {
-        hopeful.forEach(link -> offer(link, request));
+        candidates.forEach(link -> trySend(link, request));
       } else if (next.grant().error().isEmpty()) {
         last = next;
       }
@@ -247,13 +255,13 @@ final class JoinClient {
   }
 
   /** Waits a moment for links that are still connecting. */
-  private Answer settle(Answer answer) throws InterruptedException {
+  private Answer awaitConnectingLinks(Answer answer) throws InterruptedException {
     long begin = System.nanoTime();
     Answer now = withStates(answer);
     while (answer.grant().error().isEmpty()
-        && !settled.test(now.links())
+        && !areLinksSettled.test(now.links())
         && System.nanoTime() - begin < TimeUnit.MILLISECONDS.toNanos(SETTLE_MILLIS_MAX)) {
-      TimeUnit.MILLISECONDS.sleep(SETTLE_LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(SETTLE_POLL_MILLIS);
       now = withStates(answer);
     }
     return now;
@@ -262,25 +270,27 @@ final class JoinClient {
   private Answer withStates(Answer answer) {
     Map<LinkName, LinkStatus> states = new TreeMap<>();
     links.forEach(link -> states.put(link.name(), link.status()));
-    links.stream().filter(link -> link.denial().isPresent()).forEach(link -> met.add(link.name()));
-    return new Answer(answer.link(), answer.grant(), states, Set.copyOf(met));
+    links.stream()
+        .filter(link -> link.denial().isPresent())
+        .forEach(link -> reachedLinks.add(link.name()));
+    return new Answer(answer.link(), answer.grant(), states, Set.copyOf(reachedLinks));
   }
 
   /** Returns the reasons given by servers that rejected the invitation, by address. */
   private Map<String, String> denials() {
     Map<String, String> denials = new LinkedHashMap<>();
     for (Link link : links) {
-      if (!foreign.test(link)) {
-        link.denial().ifPresent(words -> denials.put(link.status().address(), words));
+      if (!usesExternalLogin.test(link)) {
+        link.denial().ifPresent(denial -> denials.put(link.status().address(), denial));
       }
     }
     return denials;
   }
 
   /** Returns why the invitation is no longer valid, if the inviting node's broker gave a reason. */
-  private static Optional<Invitation.End> end(Map<String, String> denials) {
+  private static Optional<Invitation.EndReason> invitationEnd(Map<String, String> denials) {
     return denials.values().stream()
-        .flatMap(words -> Invitation.End.in(words).stream())
+        .flatMap(denial -> Invitation.EndReason.parse(denial).stream())
         .findFirst();
   }
 
@@ -289,19 +299,19 @@ final class JoinClient {
    *
    * @param allForeign whether no link leads to a broker or hub of the swarm itself
    */
-  static AgentException silence(
+  static AgentException noAnswerError(
       List<LinkStatus> links, Map<String, String> denials, boolean allForeign, long timeoutMillis) {
-    String ask = "ask for a new one; on the inviting machine: echofield swarm invite";
-    Optional<Invitation.End> end = end(denials);
+    String advice = "ask for a new one; on the inviting machine: echofield swarm invite";
+    Optional<Invitation.EndReason> end = invitationEnd(denials);
     if (end.isPresent()) {
-      return new AgentException(Exit.DENIED, end.get().text(), ask);
+      return new AgentException(Exit.DENIED, end.get().text(), advice);
     }
     if (!denials.isEmpty()) {
       return new AgentException(
           Exit.DENIED,
           "%s does not accept this code: it was withdrawn, has been used or has expired"
               .formatted(denials.keySet().iterator().next()),
-          ask);
+          advice);
     }
     List<String> reached = new ArrayList<>();
     List<String> failed = new ArrayList<>();
@@ -323,7 +333,7 @@ final class JoinClient {
               + " Without a common link, use a file: echofield swarm invite NODE --file FILE"
               + " --offline");
     }
-    Optional<String> ofLink =
+    Optional<String> linkAdvice =
         links.stream()
             .map(LinkStatus::next)
             .filter(next -> allForeign && !next.isEmpty())
@@ -331,7 +341,7 @@ final class JoinClient {
     return new AgentException(
         Exit.UNAVAILABLE,
         "cannot reach the inviting node: " + String.join(", ", failed),
-        ofLink.orElse(
+        linkAdvice.orElse(
             "check that the agent runs on the inviting machine and that both are on the same"
                 + " network, or specify another link with --link or --sync-path"));
   }
@@ -348,7 +358,7 @@ final class JoinClient {
 
     @Override
     public void up() {
-      met.add(link);
+      reachedLinks.add(link);
     }
 
     @Override
@@ -361,7 +371,8 @@ final class JoinClient {
       if (EnrolWire.isEnrolment(incoming.payload())
           && EnrolWire.decode(incoming.payload()) instanceof Decoded.Accepted<EnrolMessage> message
           && message.value() instanceof EnrolMessage.JoinAnswer answer) {
-        Optional<EnrolMessage.Grant> grant = JoinMessages.grant(invitation, request, self, answer);
+        Optional<EnrolMessage.Grant> grant =
+            JoinMessages.openAnswer(invitation, request, signer, answer);
         grant.ifPresent(given -> answers.add(new Answer(link, given, Map.of(), Set.of())));
       }
       return true;

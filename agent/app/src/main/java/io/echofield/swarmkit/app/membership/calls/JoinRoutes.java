@@ -47,59 +47,62 @@ import java.util.function.Function;
  * brokers in the invitation code, links from the command line, and the machine's existing links.
  */
 final class JoinRoutes {
-  private static final String INVITER = "inviter";
+  private static final String INVITER_LINK_NAME = "inviter";
 
   /** Maximum number of addresses to try for the inviting node's broker. */
   private static final int INVITER_ADDRESSES_MAX = 16;
 
   // Set at construction.
   private final Bytes pin;
-  private final Function<MqttLinkSetting, Link> inviter;
-  private final List<String> typed;
+  private final Function<MqttLinkSetting, Link> inviterLinkFactory;
+  private final List<String> explicitLinks;
   private final NodeId self;
 
   private final Map<LinkName, Link> links = new LinkedHashMap<>();
 
   /** The URI to store for each new link if the answer arrives on it. */
-  private final Map<LinkName, String> keep = new LinkedHashMap<>();
+  private final Map<LinkName, String> uriToStoreByLink = new LinkedHashMap<>();
 
   /** The address of each link. */
-  private final Map<LinkName, String> addresses = new HashMap<>();
+  private final Map<LinkName, String> addressByLink = new HashMap<>();
 
   /** Addresses of the links that the machine already has. */
-  private final Set<String> alreadyConfigured = new HashSet<>();
+  private final Set<String> configuredAddresses = new HashSet<>();
 
   /**
    * Addresses of existing links that pin the inviting node's key. A command-line link to the same
    * address must keep that pin.
    */
-  private final Set<String> alreadyPinned = new HashSet<>();
+  private final Set<String> pinnedAddresses = new HashSet<>();
 
   /** Links to the inviting node's broker. */
-  private final Set<LinkName> inviters = new HashSet<>();
+  private final Set<LinkName> inviterLinks = new HashSet<>();
 
   /** Links to external brokers, which have their own accounts and do not know the invitation. */
-  private final Set<Link> foreign = new HashSet<>();
+  private final Set<Link> externalLinks = new HashSet<>();
 
-  private final Set<LinkName> preferred = new HashSet<>();
-  private final List<Runnable> tidying = new ArrayList<>();
+  private final Set<LinkName> preferredLinks = new HashSet<>();
+  private final List<Runnable> cleanups = new ArrayList<>();
 
-  private Optional<Mdns> search = Optional.empty();
+  private Optional<Mdns> discovery = Optional.empty();
 
   /** Addresses of the inviting node's broker. */
   private final Set<HostPort> inviterAddresses = new LinkedHashSet<>();
 
   /**
    * @param pin the key pin of the inviting node's broker, or a prefix of it; empty if there is none
-   * @param inviter creates a link to the inviting node's broker
-   * @param typed the links given with {@code --link}
+   * @param inviterLinkFactory creates a link to the inviting node's broker
+   * @param explicitLinks the links given with {@code --link}
    * @param self the name that this machine uses on the local network
    */
   private JoinRoutes(
-      Bytes pin, Function<MqttLinkSetting, Link> inviter, List<String> typed, NodeId self) {
+      Bytes pin,
+      Function<MqttLinkSetting, Link> inviterLinkFactory,
+      List<String> explicitLinks,
+      NodeId self) {
     this.pin = pin;
-    this.inviter = inviter;
-    this.typed = List.copyOf(typed);
+    this.inviterLinkFactory = inviterLinkFactory;
+    this.explicitLinks = List.copyOf(explicitLinks);
     this.self = self;
   }
 
@@ -108,7 +111,7 @@ final class JoinRoutes {
    *
    * @param key the key with which the machine requests membership
    * @param configured the node's settings without those stored in its data folder
-   * @param typed the links given with {@code --link}
+   * @param explicitLinks the links given with {@code --link}
    */
   static JoinRoutes of(
       InviteCode code,
@@ -116,11 +119,11 @@ final class JoinRoutes {
       Ed25519Signer key,
       AgentNode node,
       Settings configured,
-      List<String> typed)
+      List<String> explicitLinks)
       throws AgentException {
-    refuseOther(
+    requireCompatible(
         "topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, code.topicRoot());
-    refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, code.cell());
+    requireCompatible("cell", configured.cell(), Settings.CELL_DEFAULT, code.cell());
     Settings current = node.settings();
     Settings settings =
         current.with(
@@ -128,46 +131,48 @@ final class JoinRoutes {
     NodeId guest = JoinClient.guestName(invitation, key);
     String password = BrokerAccounts.password(invitation.accountKey(), guest);
     LinkModule module =
-        LinkModule.guest(settings, node.identity(), HubLogin.guest(key, invitation.accountKey()));
+        LinkModule.forGuest(
+            settings, node.identity(), HubLogin.guest(key, invitation.accountKey()));
     JoinRoutes routes =
         new JoinRoutes(
             code.pin(),
             setting ->
-                LinkModule.invited(
+                LinkModule.invitedLink(
                     setting,
                     guest,
                     password,
                     settings.topicRoot(),
                     settings.cell(),
                     LinkModule.proxies(settings.proxy())),
-            typed,
+            explicitLinks,
             current.nodeId());
-    List<String> others = new ArrayList<>(typed);
-    others.addAll(code.others());
+    List<String> others = new ArrayList<>(explicitLinks);
+    others.addAll(code.otherLinks());
     for (String text : others) {
       Path base = settings.dataDir();
-      LinkDraft draft = StoredSettings.draft(routes.sparing(text), Origin.flag("--link"), base);
-      LinkSetting link = draft.make().apply(routes.unusedName(draft.proposal()));
+      LinkDraft draft =
+          StoredSettings.parseLink(routes.inheritTariff(text), Origin.flag("--link"), base);
+      LinkSetting link = draft.factory().apply(routes.unusedName(draft.proposal()));
       if (link instanceof MeshtasticLinkSetting) {
         throw new AgentException(
             Exit.USAGE,
             "cannot join over a radio link",
             "join over another link, then add the radio to the configuration");
       }
-      boolean there = settings.links().stream().anyMatch(l -> l.address().equals(link.address()));
-      if (!there) {
+      boolean exists = settings.links().stream().anyMatch(l -> l.address().equals(link.address()));
+      if (!exists) {
         routes.addNew(text, draft, link, module::link);
-        routes.tidying.add(() -> module.tidy(link, guest));
+        routes.cleanups.add(() -> module.removeGuestData(link, guest));
       }
     }
     for (LinkSetting link : settings.links()) {
       if (link instanceof MeshtasticLinkSetting) {
         continue; // The radio channel needs a swarm key, which this machine does not have yet.
       }
-      routes.addOwn(link, module.link(link), routes.unusedName(link.name().text()));
-      routes.tidying.add(() -> module.tidy(link, guest));
+      routes.addExisting(link, module.link(link), routes.unusedName(link.name().text()));
+      routes.cleanups.add(() -> module.removeGuestData(link, guest));
     }
-    elsewhere(code.own()).stream()
+    withoutLocalAddresses(code.brokerEndpoints()).stream()
         .map(each -> new HostPort(each.address(), each.port()))
         .filter(address -> !routes.inviterAddresses.contains(address))
         .forEach(routes::addInviter);
@@ -186,7 +191,7 @@ final class JoinRoutes {
    * Removes this machine's own addresses, such as that of Docker's bridge, where no other machine
    * can answer. If all addresses are local, both nodes share a machine and all are kept.
    */
-  private static List<InviteCode.Endpoint> elsewhere(List<InviteCode.Endpoint> all) {
+  private static List<InviteCode.Endpoint> withoutLocalAddresses(List<InviteCode.Endpoint> all) {
     List<InviteCode.Endpoint> others =
         all.stream().filter(each -> !OwnAddresses.isOwn(each.address())).toList();
     return others.isEmpty() ? all : others;
@@ -196,62 +201,65 @@ final class JoinRoutes {
    * Marks a link from the invitation code as metered if a command-line link is. It may use the same
    * connection, and would otherwise download all retained messages.
    */
-  private String sparing(String text) {
-    return typed.contains(text)
+  private String inheritTariff(String text) {
+    return explicitLinks.contains(text)
         ? text
-        : metered().map(same -> new StoredLink(text).withTariffOf(same).text()).orElse(text);
+        : firstMeteredLink()
+            .map(same -> new StoredLink(text).withTariffOf(same).text())
+            .orElse(text);
   }
 
-  private Optional<StoredLink> metered() {
-    return typed.stream().map(StoredLink::new).filter(StoredLink::isMetered).findFirst();
+  private Optional<StoredLink> firstMeteredLink() {
+    return explicitLinks.stream().map(StoredLink::new).filter(StoredLink::isMetered).findFirst();
   }
 
   /** Adds a link that the machine does not have yet. */
   private void addNew(
-      String text, LinkDraft draft, LinkSetting link, Function<LinkSetting, Link> maker) {
+      String text, LinkDraft draft, LinkSetting link, Function<LinkSetting, Link> factory) {
     List<LinkName> names = new ArrayList<>();
-    if (typed.contains(text)) {
+    if (explicitLinks.contains(text)) {
       tryAsInviter(link).ifPresent(names::add);
     }
     if (names.isEmpty() || !hasInvitersKey(link)) {
       LinkName name = unusedName(draft.proposal());
-      add(name, link, maker.apply(draft.make().apply(name)));
+      add(name, link, factory.apply(draft.factory().apply(name)));
       names.add(name);
     }
-    names.forEach(name -> keep.put(name, text));
-    if (typed.contains(text) && link.tariff().isPresent()) {
-      preferred.addAll(names);
+    names.forEach(name -> uriToStoreByLink.put(name, text));
+    if (explicitLinks.contains(text) && link.tariff().isPresent()) {
+      preferredLinks.addAll(names);
     }
   }
 
-  private void add(LinkName name, LinkSetting link, Link made) {
-    links.put(name, made);
-    addresses.put(name, link.address());
+  private void add(LinkName name, LinkSetting link, Link instance) {
+    links.put(name, instance);
+    addressByLink.put(name, link.address());
     if (link instanceof MqttLinkSetting mqtt && !mqtt.swarm()) {
-      foreign.add(made);
+      externalLinks.add(instance);
     }
   }
 
   /** Adds a link that the machine already has. */
-  private void addOwn(LinkSetting link, Link made, LinkName name) {
-    add(name, link, made);
-    alreadyConfigured.add(link.address());
+  private void addExisting(LinkSetting link, Link instance, LinkName name) {
+    add(name, link, instance);
+    configuredAddresses.add(link.address());
     if (!pin.isEmpty() && hasInvitersKey(link)) {
-      alreadyPinned.add(link.address());
+      pinnedAddresses.add(link.address());
     }
     if (link.tariff().isPresent()) {
-      preferred.add(name);
+      preferredLinks.add(name);
       if (hasInvitersKey(link)) {
         Optional<LinkName> invited = tryAsInviter(link);
-        invited.ifPresent(keep::remove);
-        invited.ifPresent(preferred::add);
+        invited.ifPresent(uriToStoreByLink::remove);
+        invited.ifPresent(preferredLinks::add);
       }
     } else if (hasInvitersKey(link)) {
       // A removed machine can log in at the given address only with the invitation.
-      typed.stream()
-          .filter(text -> new StoredLink(text).place().equals(link.address()))
+      explicitLinks.stream()
+          .filter(text -> new StoredLink(text).address().equals(link.address()))
           .findFirst()
-          .ifPresent(text -> tryAsInviter(link).ifPresent(invited -> keep.put(invited, text)));
+          .ifPresent(
+              text -> tryAsInviter(link).ifPresent(invited -> uriToStoreByLink.put(invited, text)));
     }
   }
 
@@ -278,7 +286,7 @@ final class JoinRoutes {
   }
 
   private Link addInviter(HostPort address) {
-    LinkName name = unusedName(INVITER);
+    LinkName name = unusedName(INVITER_LINK_NAME);
     MqttLinkSetting setting =
         new MqttLinkSetting(
             name,
@@ -288,13 +296,13 @@ final class JoinRoutes {
             new MqttLinkSetting.Login(Optional.empty(), Optional.empty(), true, Optional.empty()),
             "",
             Optional.empty(),
-            !preferred.isEmpty() || metered().isPresent()
+            !preferredLinks.isEmpty() || firstMeteredLink().isPresent()
                 ? Optional.of(Tariff.OPEN)
                 : Optional.empty());
-    Link link = inviter.apply(setting);
+    Link link = inviterLinkFactory.apply(setting);
     add(name, setting, link);
-    keep.put(name, setting.address());
-    inviters.add(name);
+    uriToStoreByLink.put(name, setting.address());
+    inviterLinks.add(name);
     inviterAddresses.add(address);
     return link;
   }
@@ -305,11 +313,13 @@ final class JoinRoutes {
    *
    * @param node the local node, whose broker discovery is reused if it is running
    */
-  List<Link> announced(AgentNode node) {
+  List<Link> discoverLinks(AgentNode node) {
     List<Link> more = new ArrayList<>();
     if (!pin.isEmpty() && node.settings().mdns()) {
       List<HostPort> found =
-          node.nearby().map(nearby -> nearby.placesOf(pin)).orElseGet(this::searched);
+          node.nearbyBrokers()
+              .map(nearby -> nearby.addressesOf(pin))
+              .orElseGet(this::discoverBrokers);
       for (HostPort address : found) {
         if (!inviterAddresses.contains(address)
             && inviterAddresses.size() < INVITER_ADDRESSES_MAX) {
@@ -321,23 +331,23 @@ final class JoinRoutes {
   }
 
   /** Discovers brokers through mDNS. Needed only if no running agent already does so. */
-  private List<HostPort> searched() {
-    if (search.isEmpty()) {
-      search = Optional.of(new Mdns(self, (claim, port) -> claim.pin().startsWith(pin)));
+  private List<HostPort> discoverBrokers() {
+    if (discovery.isEmpty()) {
+      discovery = Optional.of(new Mdns(self, (claim, port) -> claim.pin().startsWith(pin)));
     }
-    search.get().look(Optional.empty());
-    return NearbyBrokers.placesOf(pin, search.get().sightings());
+    discovery.get().look(Optional.empty());
+    return NearbyBrokers.addressesOf(pin, discovery.get().sightings());
   }
 
   /** Refuses a setting that conflicts with the swarm's: the configuration would override it. */
-  static void refuseOther(String key, String configured, String usual, String needed)
+  static void requireCompatible(String key, String configured, String defaultValue, String required)
       throws AgentException {
-    if (!configured.equals(usual) && !configured.equals(needed)) {
+    if (!configured.equals(defaultValue) && !configured.equals(required)) {
       throw new AgentException(
           Exit.CONFIG,
           "the swarm uses %s %s, but this machine is configured for %s"
-              .formatted(key, needed, configured),
-          "set \"%s: %s\" in its configuration and restart the agent".formatted(key, needed));
+              .formatted(key, required, configured),
+          "set \"%s: %s\" in its configuration and restart the agent".formatted(key, required));
     }
   }
 
@@ -346,9 +356,9 @@ final class JoinRoutes {
   }
 
   /** Removes the data that the join attempt left on the links. They must have been stopped. */
-  void tidy() {
-    tidying.forEach(Runnable::run);
-    search.ifPresent(Mdns::close);
+  void cleanUp() {
+    cleanups.forEach(Runnable::run);
+    discovery.ifPresent(Mdns::close);
   }
 
   List<Link> links() {
@@ -356,58 +366,61 @@ final class JoinRoutes {
   }
 
   /** Returns whether a link logs in without the invitation or the swarm's key. */
-  boolean isForeign(Link link) {
-    return foreign.contains(link);
+  boolean usesExternalLogin(Link link) {
+    return externalLinks.contains(link);
   }
 
   /**
    * Returns the metered links from the command line or configuration. If one of them works, no
    * other link is needed.
    */
-  Set<LinkName> preferred() {
-    return Set.copyOf(preferred);
+  Set<LinkName> preferredLinks() {
+    return Set.copyOf(preferredLinks);
   }
 
   /** Returns the address of a link. */
   String addressOf(LinkName link) {
-    return addresses.get(link);
+    return addressByLink.get(link);
   }
 
   /**
    * Returns the URI of the link that received the answer; empty if the machine already had that
    * link.
    */
-  Optional<String> fresh(LinkName answered) {
-    return Optional.ofNullable(keep.get(answered));
+  Optional<String> newLinkUri(LinkName answered) {
+    return Optional.ofNullable(uriToStoreByLink.get(answered));
   }
 
   /**
    * Returns the selector for the links to store after joining.
    *
    * @param states the current link states
-   * @param met the links whose server has answered earlier
+   * @param reachedLinks the links whose server has answered earlier
    */
-  LinkRetention toKeep(Map<LinkName, LinkStatus> states, Set<LinkName> met, boolean member) {
+  LinkRetention linkRetention(
+      Map<LinkName, LinkStatus> states, Set<LinkName> reachedLinks, boolean member) {
     Map<String, LinkStatus> byAddress = new HashMap<>();
-    Set<String> reached = new HashSet<>(alreadyPinned);
+    Set<String> reached = new HashSet<>(pinnedAddresses);
     states.forEach(
         (name, state) -> {
-          byAddress.merge(addresses.get(name), state, this::moreTelling);
-          if (inviters.contains(name) && (isUp(state) || met.contains(name))) {
-            reached.add(addresses.get(name));
+          byAddress.merge(addressByLink.get(name), state, this::moreInformative);
+          if (inviterLinks.contains(name) && (isUp(state) || reachedLinks.contains(name))) {
+            reached.add(addressByLink.get(name));
           }
         });
-    List<String> offered = keep.values().stream().filter(text -> !typed.contains(text)).toList();
-    return new LinkRetention(member, typed, offered, alreadyConfigured, byAddress, reached);
+    List<String> offered =
+        uriToStoreByLink.values().stream().filter(text -> !explicitLinks.contains(text)).toList();
+    return new LinkRetention(
+        member, explicitLinks, offered, configuredAddresses, byAddress, reached);
   }
 
   /** Returns the more informative state of two links to the same address. */
-  private LinkStatus moreTelling(LinkStatus one, LinkStatus other) {
+  private LinkStatus moreInformative(LinkStatus one, LinkStatus other) {
     for (LinkStatus.State state : List.of(LinkStatus.State.UP, LinkStatus.State.CONNECTING)) {
       if (one.state() == state || other.state() == state) {
         return one.state() == state ? one : other;
       }
     }
-    return inviters.contains(one.name()) ? other : one;
+    return inviterLinks.contains(one.name()) ? other : one;
   }
 }

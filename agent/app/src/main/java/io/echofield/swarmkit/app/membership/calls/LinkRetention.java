@@ -20,28 +20,28 @@ import java.util.TreeMap;
 /**
  * Chooses the links that a machine stores once the inviting node has answered.
  *
- * @param member whether the machine was already a member and only needs another link to the
+ * @param wasMember whether the machine was already a member and only needs another link to the
  *     inviting node
- * @param typed the links given with {@code --link}
- * @param offered the links in the invitation code that the machine did not have
- * @param own the addresses of the machine's existing links
- * @param states the states of all attempted links, by address
- * @param inviters addresses at which the inviting node's own broker has presented its key
+ * @param explicitLinks the links given with {@code --link}
+ * @param offeredLinks the links in the invitation code that the machine did not have
+ * @param existingAddresses the addresses of the machine's existing links
+ * @param statusByAddress the states of all attempted links, by address
+ * @param inviterAddresses addresses at which the inviting node's own broker has presented its key
  */
 record LinkRetention(
-    boolean member,
-    List<String> typed,
-    List<String> offered,
-    Set<String> own,
-    Map<String, LinkStatus> states,
-    Set<String> inviters) {
+    boolean wasMember,
+    List<String> explicitLinks,
+    List<String> offeredLinks,
+    Set<String> existingAddresses,
+    Map<String, LinkStatus> statusByAddress,
+    Set<String> inviterAddresses) {
 
   /** Returns whether the states of all links that matter are known. */
   boolean isSettled() {
-    return typed.stream().noneMatch(this::isConnecting)
-        && (!member
-            || offered.stream().anyMatch(this::isUp)
-            || offered.stream().noneMatch(this::isConnecting));
+    return explicitLinks.stream().noneMatch(this::isConnecting)
+        && (!wasMember
+            || offeredLinks.stream().anyMatch(this::isUp)
+            || offeredLinks.stream().noneMatch(this::isConnecting));
   }
 
   /**
@@ -52,16 +52,16 @@ record LinkRetention(
    * metering.
    *
    * @param answered the new link that received the answer
-   * @param before the settings that the machine has stored
+   * @param stored the settings that the machine has stored
    */
-  List<String> choose(Optional<String> answered, EnrolMessage.Grant grant, StoredSettings before) {
-    List<String> kept = new ArrayList<>();
-    typed.forEach(text -> kept.add(completed(text, grant)));
+  List<String> choose(Optional<String> answered, EnrolMessage.Grant grant, StoredSettings stored) {
+    List<String> selected = new ArrayList<>();
+    explicitLinks.forEach(text -> selected.add(withPin(text, grant)));
     if (answered
-        .filter(typed::contains)
+        .filter(explicitLinks::contains)
         .filter(text -> new StoredLink(text).isMetered())
         .isPresent()) {
-      return kept;
+      return selected;
     }
     LinkName inviter = new LinkName(grant.invitedBy());
     answered
@@ -69,25 +69,25 @@ record LinkRetention(
         .map(
             text ->
                 grant.links().stream()
-                    .filter(link -> place(link).equals(place(text)))
+                    .filter(link -> addressOf(link).equals(addressOf(text)))
                     .findFirst()
-                    .map(link -> named(link, inviter, before))
+                    .map(link -> withName(link, inviter, stored))
                     .orElse(text))
-        .ifPresent(link -> kept.add(withTariff(link, kept)));
-    if (member) {
+        .ifPresent(link -> selected.add(withTariff(link, selected)));
+    if (wasMember) {
       Map<String, List<String>> kinds =
           grant.links().stream()
-              .collect(groupingBy(link -> new StoredLink(link).kind(), TreeMap::new, toList()));
-      for (List<String> ways : kinds.values()) {
-        List<String> places = ways.stream().map(LinkRetention::place).toList();
-        if (kept.stream().noneMatch(link -> places.contains(place(link)))
-            && ways.stream().noneMatch(this::isReplaced)) {
-          String best = ways.stream().min(Comparator.comparing(this::rank)).orElseThrow();
-          kept.add(withTariff(named(best, inviter, before), kept));
+              .collect(groupingBy(link -> new StoredLink(link).scheme(), TreeMap::new, toList()));
+      for (List<String> candidates : kinds.values()) {
+        List<String> addresses = candidates.stream().map(LinkRetention::addressOf).toList();
+        if (selected.stream().noneMatch(link -> addresses.contains(addressOf(link)))
+            && candidates.stream().noneMatch(this::isReplaced)) {
+          String best = candidates.stream().min(Comparator.comparing(this::rank)).orElseThrow();
+          selected.add(withTariff(withName(best, inviter, stored), selected));
         }
       }
     }
-    return kept;
+    return selected;
   }
 
   /**
@@ -96,24 +96,27 @@ record LinkRetention(
    */
   private boolean isReplaced(String text) {
     StoredLink link = new StoredLink(text);
-    return typed.stream()
+    return explicitLinks.stream()
         .map(StoredLink::new)
         .anyMatch(
             given ->
-                given.place().equals(link.place())
-                    || (inviters.contains(given.place()) && given.kind().equals(link.kind())));
+                given.address().equals(link.address())
+                    || (inviterAddresses.contains(given.address())
+                        && given.scheme().equals(link.scheme())));
   }
 
   /**
    * Adds the key pin to a command-line link to the inviting node, since users give only the
    * address.
    */
-  private String completed(String text, EnrolMessage.Grant grant) {
+  private String withPin(String text, EnrolMessage.Grant grant) {
     StoredLink link = new StoredLink(text);
     return grant.links().stream()
         .map(StoredLink::new)
-        .filter(known -> known.kind().equals(link.kind()))
-        .filter(known -> known.place().equals(link.place()) || inviters.contains(link.place()))
+        .filter(known -> known.scheme().equals(link.scheme()))
+        .filter(
+            known ->
+                known.address().equals(link.address()) || inviterAddresses.contains(link.address()))
         .findFirst()
         .map(known -> link.withKeyOf(known).text())
         .orElse(text);
@@ -123,9 +126,9 @@ record LinkRetention(
    * Copies the tariff from a selected link with the same key, so that every address of a metered
    * broker or hub is metered.
    */
-  private static String withTariff(String text, List<String> kept) {
+  private static String withTariff(String text, List<String> selected) {
     StoredLink link = new StoredLink(text);
-    return kept.stream()
+    return selected.stream()
         .map(StoredLink::new)
         .filter(link::hasKeyOf)
         .findFirst()
@@ -135,24 +138,24 @@ record LinkRetention(
 
   /** Ranks a link; a lower rank is more likely to work. Ties keep the inviting node's order. */
   private int rank(String link) {
-    String host = host(place(link));
+    String host = host(addressOf(link));
     boolean hostAnswers =
-        states.entrySet().stream()
+        statusByAddress.entrySet().stream()
             .anyMatch(tried -> isUp(tried.getValue()) && host(tried.getKey()).equals(host));
     int rankIfDown = hostAnswers ? 2 : 4;
-    int works = isUp(link) ? 0 : rankIfDown;
-    return own.contains(place(link)) ? works : works + 1;
+    int baseRank = isUp(link) ? 0 : rankIfDown;
+    return existingAddresses.contains(addressOf(link)) ? baseRank : baseRank + 1;
   }
 
-  private static String host(String place) {
-    return place.replaceFirst(".*://", "").replaceFirst(":[0-9]+(/.*)?$", "");
+  private static String host(String address) {
+    return address.replaceFirst(".*://", "").replaceFirst(":[0-9]+(/.*)?$", "");
   }
 
   /** Gives a link this name, unless it replaces a stored link and so inherits that link's name. */
-  private static String named(String link, LinkName name, StoredSettings before) {
+  private static String withName(String link, LinkName name, StoredSettings stored) {
     StoredLink newer = new StoredLink(link);
-    boolean replaces = before.links().stream().map(StoredLink::new).anyMatch(newer::replaces);
-    return replaces ? link : newer.named(name).text();
+    boolean replaces = stored.links().stream().map(StoredLink::new).anyMatch(newer::replaces);
+    return replaces ? link : newer.withName(name).text();
   }
 
   /** Reports for each link whether it was reached, and if not, why. */
@@ -179,10 +182,10 @@ record LinkRetention(
   }
 
   private Optional<LinkStatus> state(String link) {
-    return Optional.ofNullable(states.get(place(link)));
+    return Optional.ofNullable(statusByAddress.get(addressOf(link)));
   }
 
-  private static String place(String link) {
-    return new StoredLink(link).place();
+  private static String addressOf(String link) {
+    return new StoredLink(link).address();
   }
 }

@@ -63,18 +63,18 @@ public final class MembershipFile {
    * Generates a key, durably adds it as a member with this name, and returns the membership text
    * that contains it.
    */
-  Invited.Offline make(NodeId name) throws AgentException, KeyException {
+  Invited.Offline create(NodeId name) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Preconditions.closed(node);
+    ClosedSwarm swarm = Preconditions.requireClosedSwarm(node);
     Ed25519Signer unused = node.authority().signer();
-    if (node.authority().named(name).isPresent()) {
+    if (node.authority().findByName(name).isPresent()) {
       throw new IllegalArgumentException(
           "%s is already a member; remove it first: echofield swarm remove %s"
               .formatted(name, name));
     }
     Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
     node.authority().admit(name, key.publicKey());
-    List<Entry> roster = shortRoster(node);
+    List<Entry> roster = rosterIfShort(node);
     MembershipText text =
         new MembershipText(
             name, key, swarm.withKey(node.identity().keys()), node.settings().cell(), roster);
@@ -86,7 +86,7 @@ public final class MembershipFile {
    * Returns the whole roster and the head of the newest retention floor, or nothing if that is too
    * long or cannot be read now.
    */
-  private static List<Entry> shortRoster(AgentNode node) {
+  private static List<Entry> rosterIfShort(AgentNode node) {
     return node.driver()
         .query(
             n ->
@@ -98,14 +98,15 @@ public final class MembershipFile {
                         .toList())
         // The machine is a member already, so it must get its key.
         .handle(
-            (all, failure) -> failure == null && MembershipText.holds(all) ? all : List.<Entry>of())
+            (all, failure) ->
+                failure == null && MembershipText.canInclude(all) ? all : List.<Entry>of())
         .join();
   }
 
   /** Answers {@code roster.read}: the next page of the roster, and none after the last. */
   public RosterPage readPage(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm unused = Preconditions.closed(node);
+    ClosedSwarm unused = Preconditions.requireClosedSwarm(node);
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
     List<StoredEntry> page =
         NodeAnswers.await(
@@ -127,9 +128,9 @@ public final class MembershipFile {
   /**
    * Answers {@code roster.take}: stores a page, and reports whether the roster includes this node.
    */
-  public RosterCopy takePage(Arguments arguments) throws AgentException, KeyException {
+  public RosterCopy importPage(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm unused = Preconditions.closed(node);
+    ClosedSwarm unused = Preconditions.requireClosedSwarm(node);
     EntryWire codec = new EntryWire(node.identity().hash());
     List<Entry> page =
         RosterFile.parse(MembershipText.SOURCE, arguments.text("page"), codec).stream()
@@ -161,48 +162,54 @@ public final class MembershipFile {
     MembershipText membership = MembershipText.parse(text);
     Settings configured = agent.configured();
     for (String link : links) {
-      LinkDraft unused = StoredSettings.draft(link, Origin.flag("--link"), configured.dataDir());
+      LinkDraft unused =
+          StoredSettings.parseLink(link, Origin.flag("--link"), configured.dataDir());
     }
     AgentNode before = agent.node();
-    boolean belongs = before.closed().isPresent() && !before.authority().hasLeft();
+    boolean isMember = before.closedSwarm().isPresent() && !before.authority().wasRemoved();
     if (before.identity().signer().author().equals(membership.signer().author())) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "this machine is already %s".formatted(membership.node()),
           "delete the file; see: echofield swarm members");
-    } else if (belongs && !leave) {
+    } else if (isMember && !leave) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "%s belongs to the closed swarm \"%s\""
-              .formatted(before.settings().nodeId(), before.closed().orElseThrow().title()),
+              .formatted(before.settings().nodeId(), before.closedSwarm().orElseThrow().title()),
           "to leave it, add --leave");
     }
-    Optional<FormerSwarm> left = belongs ? SwarmLeave.farewell(before) : Optional.empty();
+    Optional<FormerSwarm> left = isMember ? SwarmLeave.describeDeparture(before) : Optional.empty();
     if (!rename) {
-      refuseOther(
+      requireMatchingNode(
           before.settings().nodeId(),
           membership.node(),
           NodeId.nearest(Surroundings.ofThisProcess().hostName()));
     }
     String root = membership.swarm().credentials().name();
-    JoinRoutes.refuseOther("topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, root);
-    JoinRoutes.refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, membership.cell());
-    StoredSettings past =
+    JoinRoutes.requireCompatible(
+        "topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, root);
+    JoinRoutes.requireCompatible(
+        "cell", configured.cell(), Settings.CELL_DEFAULT, membership.cell());
+    StoredSettings oldSettings =
         StoredSettings.read(new NodeFolders(configured.dataDir())).withNames(configured);
-    if (SwarmLeave.isOther(before, membership.swarm().credentials().swarmId())) {
-      past = SwarmLeave.withoutLinks(past, link -> false);
+    if (SwarmLeave.isInOtherSwarm(before, membership.swarm().credentials().swarmId())) {
+      oldSettings = SwarmLeave.withoutLinks(oldSettings, link -> false);
     }
-    StoredSettings kept =
-        past.withName(membership.node()).withTopics(root, membership.cell()).withLinks(links);
+    StoredSettings newSettings =
+        oldSettings
+            .withName(membership.node())
+            .withTopics(root, membership.cell())
+            .withLinks(links);
     // Validate the settings now rather than at the next start.
-    Settings unused = kept.over(configured);
+    Settings unused = newSettings.applyTo(configured);
     MovedTasks moved =
-        SwarmMove.enter(
+        SwarmMove.moveNode(
             agent,
             before,
-            fresh -> {
-              membership.install(fresh.keys());
-              kept.write(fresh);
+            newFolders -> {
+              membership.install(newFolders.keys());
+              newSettings.write(newFolders);
             });
     return new SwarmJoined.ByFile(
         membership.swarm().title(),
@@ -223,14 +230,14 @@ public final class MembershipFile {
    * Refuses a file for another node: with two files mixed up, two machines would become one node. A
    * node that is only named after its host accepts any file.
    */
-  static void refuseOther(NodeId present, NodeId given, NodeId host) throws AgentException {
-    if (!present.equals(given) && !present.equals(host)) {
+  static void requireMatchingNode(NodeId current, NodeId given, NodeId host) throws AgentException {
+    if (!current.equals(given) && !current.equals(host)) {
       throw new AgentException(
           Exit.USAGE,
           "this file is for %s, but this node is called %s; nothing was changed"
-              .formatted(given, present),
+              .formatted(given, current),
           "use the file for %s; or, to make this machine %s, repeat the command with --yes"
-              .formatted(present, given));
+              .formatted(current, given));
     }
   }
 }

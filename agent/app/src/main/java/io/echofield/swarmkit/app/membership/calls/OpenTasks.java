@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 
 /** Finds unfinished tasks and recreates them in another swarm or for another node. */
 final class OpenTasks {
-  private static final int PAGE_MAX = 512;
+  private static final int PAGE_SIZE = 512;
 
   private OpenTasks() {}
 
@@ -33,7 +33,7 @@ final class OpenTasks {
    * Returns the unfinished tasks that this node created, oldest first and each after its
    * prerequisite. Omits those that wait for another node's task. Call on the driver thread.
    */
-  static List<TaskView> own(SwarmNode node) {
+  static List<TaskView> createdBy(SwarmNode node) {
     Set<TaskId> ids = new TreeSet<>();
     List<TaskView> own = find(node, task -> task.creator().equals(node.self()));
     own.removeIf(
@@ -52,7 +52,7 @@ final class OpenTasks {
    * Returns the unfinished tasks for a member, oldest first, including those added before it
    * joined. Omits those that a replacement machine cannot take over. Call on the driver thread.
    */
-  static List<TaskView> of(SwarmNode node, Member target) {
+  static List<TaskView> targetedAt(SwarmNode node, Member target) {
     String label = labelOf(target.name());
     List<TaskView> found =
         find(
@@ -60,17 +60,17 @@ final class OpenTasks {
             task ->
                 task.target().equals(Optional.of(target.author()))
                     || task.body().labels().contains(label));
-    Set<TaskId> staying = new TreeSet<>();
+    Set<TaskId> unmovable = new TreeSet<>();
     for (TaskView task : found) {
       Optional<TaskView> earlier = task.after().flatMap(id -> node.ledger().task(id.key()));
-      if (stays(node, task, target)
+      if (isUnmovableTransfer(node, task, target)
           || earlier
-              .filter(one -> staying.contains(one.id()) || stays(node, one, target))
+              .filter(one -> unmovable.contains(one.id()) || isUnmovableTransfer(node, one, target))
               .isPresent()) {
-        staying.add(task.id());
+        unmovable.add(task.id());
       }
     }
-    found.removeIf(task -> staying.contains(task.id()));
+    found.removeIf(task -> unmovable.contains(task.id()));
     return found;
   }
 
@@ -79,7 +79,7 @@ final class OpenTasks {
    * has different logs and files, and an upload's content is held only by its sender, and only
    * until the upload ends.
    */
-  private static boolean stays(SwarmNode node, TaskView task, Member old) {
+  private static boolean isUnmovableTransfer(SwarmNode node, TaskView task, Member old) {
     return task.target().equals(Optional.of(old.author()))
         && TransferKind.of(task)
             .filter(
@@ -96,11 +96,11 @@ final class OpenTasks {
 
   /** Returns whether a task may move. An exclusive one that may have started must stay. */
   private static boolean canMove(TaskView task) {
-    boolean begun = task.attempts() > 0 || task.holder().isPresent();
-    return task.counts() && !task.settled() && !(task.body().exclusive() && begun);
+    boolean started = task.attempts() > 0 || task.holder().isPresent();
+    return task.counts() && !task.settled() && !(task.body().exclusive() && started);
   }
 
-  static List<TaskView> find(SwarmNode node, Predicate<TaskView> which) {
+  static List<TaskView> find(SwarmNode node, Predicate<TaskView> filter) {
     List<TaskView> open = new ArrayList<>();
     Optional<TaskKey> after = Optional.empty();
     List<TaskKey> page;
@@ -108,12 +108,12 @@ final class OpenTasks {
       // Repeat until all task states are computed.
     }
     do {
-      page = node.ledger().index().mayBeUnsettled(after, PAGE_MAX);
+      page = node.ledger().index().mayBeUnsettled(after, PAGE_SIZE);
       for (TaskKey key : page) {
         after = Optional.of(key);
-        node.ledger().task(key).filter(OpenTasks::canMove).filter(which).ifPresent(open::add);
+        node.ledger().task(key).filter(OpenTasks::canMove).filter(filter).ifPresent(open::add);
       }
-    } while (page.size() == PAGE_MAX);
+    } while (page.size() == PAGE_SIZE);
     open.sort((a, b) -> a.create().hlc().compareTo(b.create().hlc()));
     return open;
   }
@@ -151,7 +151,7 @@ final class OpenTasks {
                       Optional.ofNullable(added.get(old))
                           .or(() -> node.isPresent() ? Optional.of(old) : Optional.empty()));
       try {
-        Reply.Result result = driver.command(again(task, after, node, target)).join();
+        Reply.Result result = driver.command(recreateCommand(task, after, node, target)).join();
         if (result instanceof Reply.Accepted accepted) {
           accepted.task().ifPresent(id -> added.put(task.id(), id));
         }
@@ -162,7 +162,7 @@ final class OpenTasks {
     return added;
   }
 
-  private static Command.AddTask again(
+  private static Command.AddTask recreateCommand(
       TaskView task, Optional<TaskId> after, Optional<NodeId> node, UnaryOperator<Author> target) {
     return Command.AddTask.again(
         task,

@@ -12,7 +12,7 @@ public final class OwnerAdvice {
 
   /** Returns the suggestions about a node's membership. */
   public static List<Suggestion> of(AgentNode node) {
-    if (node.closed().isPresent() && node.authority().hasLeft()) {
+    if (node.closedSwarm().isPresent() && node.authority().wasRemoved()) {
       return List.of(
           new Suggestion(
               "this node was removed from the swarm; it can join again with a new invitation",

@@ -11,8 +11,8 @@ import java.util.Locale;
 final class Preconditions {
   private Preconditions() {}
 
-  static ClosedSwarm closed(AgentNode node) throws AgentException {
-    return node.closed()
+  static ClosedSwarm requireClosedSwarm(AgentNode node) throws AgentException {
+    return node.closedSwarm()
         .orElseThrow(
             () ->
                 new AgentException(
@@ -22,7 +22,7 @@ final class Preconditions {
                     "close it: echofield swarm create NAME, or join another: echofield join CODE"));
   }
 
-  static NodeId name(String text) {
+  static NodeId parseNodeName(String text) {
     try {
       return new NodeId(text.toLowerCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {

@@ -45,7 +45,7 @@ public final class SwarmCreation {
   /** Returns {@link SwarmCreated}, or only its plan for a dry run. */
   public Record create(Arguments arguments) throws AgentException, KeyException {
     String title = arguments.text("title").strip();
-    if (!ClosedSwarm.isTitle(title)) {
+    if (!ClosedSwarm.isValidTitle(title)) {
       throw new IllegalArgumentException(
           Texts.format(
               "a swarm name must have 1 to %d characters", ClosedSwarm.TITLE_CHARACTERS_MAX));
@@ -58,7 +58,7 @@ public final class SwarmCreation {
       throw new IllegalArgumentException("cannot set a port for a node without a broker");
     }
     AgentNode before = agent.node();
-    Optional<ClosedSwarm> closed = before.closed();
+    Optional<ClosedSwarm> closed = before.closedSwarm();
     if (closed.isPresent()) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
@@ -75,30 +75,33 @@ public final class SwarmCreation {
             settings.nodeId().text(),
             new NodeFolders(settings.dataDir()).keys().toString(),
             arguments.flag("encrypt"),
-            before.driver().query(SwarmCreation::cutOff).join());
+            before.driver().query(SwarmCreation::peersToBeDisconnected).join());
     if (arguments.flag("dry_run")) {
       return plan;
     }
     int port =
         (int) arguments.number("port", MqttLinkSetting.TLS_PORT_DEFAULT, 1, HostPort.PORT_MAX);
     boolean keepAuthority = !arguments.flag("no_authority");
-    StoredSettings kept = StoredSettings.read(new NodeFolders(settings.dataDir()));
-    StoredSettings known =
-        topicRoot.equals(settings.topicRoot()) ? kept : kept.withTopics(topicRoot, settings.cell());
-    boolean opens =
+    StoredSettings stored = StoredSettings.read(new NodeFolders(settings.dataDir()));
+    StoredSettings withTopics =
+        topicRoot.equals(settings.topicRoot())
+            ? stored
+            : stored.withTopics(topicRoot, settings.cell());
+    boolean startsBroker =
         !arguments.flag("no_broker") && (agent.brokers().isPresent() || !agent.isLive());
-    StoredSettings next = opens ? known.withBroker(BrokerSetting.everywhere(port)) : known;
-    NewSwarm made = make(before, topicRoot, arguments.flag("encrypt"));
+    StoredSettings next =
+        startsBroker ? withTopics.withBroker(BrokerSetting.everywhere(port)) : withTopics;
+    NewSwarm newSwarm = generateSwarm(before, topicRoot, arguments.flag("encrypt"));
     MovedTasks moved =
-        SwarmMove.enter(
+        SwarmMove.moveNode(
             agent,
             before,
-            fresh -> {
+            newFolders -> {
               if (keepAuthority) {
-                made.keepAuthority(fresh.keys());
+                newSwarm.saveAuthorityKey(newFolders.keys());
               }
-              made.install(fresh.keys(), title);
-              next.write(fresh);
+              newSwarm.install(newFolders.keys(), title);
+              next.write(newFolders);
             });
     AgentNode now = agent.node();
     if (keep != KeepPoll.ALL) {
@@ -122,20 +125,20 @@ public final class SwarmCreation {
    * Returns the topic root of the new swarm. A configured one stays, since the configuration
    * overrides stored settings.
    */
-  private static String topicRoot(Arguments arguments, String present) {
-    String wanted = arguments.optionalText("topic_root").orElse(present);
+  private static String topicRoot(Arguments arguments, String current) {
+    String wanted = arguments.optionalText("topic_root").orElse(current);
     if (!SwarmCredentials.isLegalName(wanted)) {
       throw new IllegalArgumentException(
           "a topic root must be 1 to 8 letters a-z, digits and hyphens, not \"%s\""
               .formatted(wanted));
-    } else if (!wanted.equals(present) && !present.equals(Settings.TOPIC_ROOT_DEFAULT)) {
+    } else if (!wanted.equals(current) && !current.equals(Settings.TOPIC_ROOT_DEFAULT)) {
       throw new IllegalArgumentException(
-          "the configuration sets the topic root \"%s\"; change it there".formatted(present));
+          "the configuration sets the topic root \"%s\"; change it there".formatted(current));
     }
     return wanted;
   }
 
-  private static List<CutOff> cutOff(SwarmNode node) {
+  private static List<CutOff> peersToBeDisconnected(SwarmNode node) {
     List<CutOff> rows = new ArrayList<>();
     for (PeerView view : node.board().views(System.currentTimeMillis())) {
       if (view.peer().isPresent()) {
@@ -145,7 +148,7 @@ public final class SwarmCreation {
     return rows;
   }
 
-  private static NewSwarm make(AgentNode node, String topicRoot, boolean encrypted)
+  private static NewSwarm generateSwarm(AgentNode node, String topicRoot, boolean encrypted)
       throws KeyException {
     Body.RosterItem.Member first =
         new Body.RosterItem.Member(
@@ -155,6 +158,7 @@ public final class SwarmCreation {
             List.of(),
             0);
     return new SwarmGenesis(new SecureRandom(), id -> new EntryWire(new SwarmHash(id)))
-        .make(topicRoot, List.of(first), HybridTime.ofWall(System.currentTimeMillis()), encrypted);
+        .create(
+            topicRoot, List.of(first), HybridTime.ofWall(System.currentTimeMillis()), encrypted);
   }
 }

@@ -46,10 +46,10 @@ public final class SwarmInvite {
   /** Returns {@link Invited} or {@link Invited.Offline}. */
   public Record invite(Arguments arguments) throws AgentException, KeyException {
     if (arguments.flag("offline")) {
-      return new MembershipFile(agent).make(Preconditions.name(arguments.text("node")));
+      return new MembershipFile(agent).create(Preconditions.parseNodeName(arguments.text("node")));
     }
     int uses = (int) arguments.number("uses", 1, 1, Invitation.USES_MAX);
-    Optional<NodeId> name = arguments.optionalText("node").map(Preconditions::name);
+    Optional<NodeId> name = arguments.optionalText("node").map(Preconditions::parseNodeName);
     return invite(name, uses, Optional.empty());
   }
 
@@ -57,7 +57,7 @@ public final class SwarmInvite {
   Invited invite(Optional<NodeId> name, int uses, Optional<Invited.Replacement> replacement)
       throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Preconditions.closed(node);
+    ClosedSwarm swarm = Preconditions.requireClosedSwarm(node);
     Ed25519Signer unused = node.authority().signer();
     if (!agent.isLive()) {
       throw new AgentException(
@@ -74,30 +74,31 @@ public final class SwarmInvite {
           name.get() + " is this machine; specify the machine to invite");
     }
     Invitation invitation =
-        node.admissions().invitations().make(name, uses, System.currentTimeMillis());
-    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
-    InviteCode code = code(node, swarm, invitation);
-    List<String> reach = new ArrayList<>();
-    code.own().forEach(each -> reach.add(new HostPort(each.address(), each.port()).text()));
-    reach.addAll(code.others());
+        node.admissions().invitations().create(name, uses, System.currentTimeMillis());
+    node.broker().ifPresent(BrokerHost::refreshAccess);
+    InviteCode code = createCode(node, swarm, invitation);
+    List<String> addresses = new ArrayList<>();
+    code.brokerEndpoints()
+        .forEach(each -> addresses.add(new HostPort(each.address(), each.port()).text()));
+    addresses.addAll(code.otherLinks());
     return new Invited(
         code.text(),
         "echofield join " + code.text(),
         name.map(NodeId::text),
-        name.flatMap(node.authority()::named).isPresent(),
+        name.flatMap(node.authority()::findByName).isPresent(),
         uses,
         Documents.time(invitation.expiresWallMillis()),
-        reach,
-        node.broker().filter(BrokerHost::welcomesOthers).isPresent(),
+        addresses,
+        node.broker().filter(BrokerHost::acceptsRemoteClients).isPresent(),
         node.broker().flatMap(BrokerAnswer::problem),
         replacement);
   }
 
-  private static InviteCode code(AgentNode node, ClosedSwarm swarm, Invitation invitation)
+  private static InviteCode createCode(AgentNode node, ClosedSwarm swarm, Invitation invitation)
       throws KeyException {
     List<InviteCode.Endpoint> own = new ArrayList<>();
     Bytes pin = Bytes.EMPTY;
-    Optional<BrokerHost> broker = node.broker().filter(BrokerHost::welcomesOthers);
+    Optional<BrokerHost> broker = node.broker().filter(BrokerHost::acceptsRemoteClients);
     if (broker.isPresent()) {
       pin = broker.get().certificate().orElseThrow().pin();
       int port = node.settings().broker().tls().orElseThrow().port();
@@ -108,7 +109,7 @@ public final class SwarmInvite {
     node.hub().ifPresent(hub -> hub.links().stream().limit(HUB_ADDRESSES_MAX).forEach(others::add));
     others.addAll(LinkSecrets.withoutAccount(node.settings().links()));
     return new InviteCode(
-        InviteCode.wordOf(swarm.title()),
+        InviteCode.prefixOf(swarm.title()),
         invitation.secret(),
         own.isEmpty() ? Bytes.EMPTY : pin,
         own,
@@ -121,29 +122,32 @@ public final class SwarmInvite {
    */
   public InvitationsWithdrawn withdraw(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm unused = Preconditions.closed(node);
+    ClosedSwarm unused = Preconditions.requireClosedSwarm(node);
     Ed25519Signer unusedKey = node.authority().signer();
     long now = System.currentTimeMillis();
-    Optional<String> which = arguments.optionalText("which");
+    Optional<String> selector = arguments.optionalText("which");
     Invitations all = node.admissions().invitations();
-    Predicate<Invitation> unwanted = which.map(SwarmInvite::isMeant).orElse(each -> true);
-    List<Invitation> gone = all.withdraw(unwanted, now);
-    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
-    if (gone.isEmpty() && which.isPresent()) {
+    Predicate<Invitation> unwanted = selector.map(SwarmInvite::matcherFor).orElse(each -> true);
+    List<Invitation> withdrawn = all.withdraw(unwanted, now);
+    node.broker().ifPresent(BrokerHost::refreshAccess);
+    if (withdrawn.isEmpty() && selector.isPresent()) {
       throw new AgentException(
-          Exit.USAGE, "there is no open invitation " + which.get(), "see: echofield swarm members");
+          Exit.USAGE,
+          "there is no open invitation " + selector.get(),
+          "see: echofield swarm members");
     }
-    return new InvitationsWithdrawn(rows(gone));
+    return new InvitationsWithdrawn(rows(withdrawn));
   }
 
-  private static Predicate<Invitation> isMeant(String typed) {
-    String word = typed.toLowerCase(Locale.ROOT);
+  private static Predicate<Invitation> matcherFor(String selector) {
+    String word = selector.toLowerCase(Locale.ROOT);
     if (word.length() > NodeId.CHARACTERS_MAX) {
-      Bytes secret = InviteCode.parse(typed).secret();
+      Bytes secret = InviteCode.parse(selector).secret();
       return each -> each.secret().equals(secret);
     }
     return each ->
-        id(each).equals(word) || each.node().map(NodeId::text).filter(word::equals).isPresent();
+        shortId(each).equals(word)
+            || each.node().map(NodeId::text).filter(word::equals).isPresent();
   }
 
   /** Describes open invitations. */
@@ -152,14 +156,14 @@ public final class SwarmInvite {
         .map(
             each ->
                 new InvitationRow(
-                    id(each),
+                    shortId(each),
                     each.node().map(NodeId::text),
-                    each.uses() - each.joined().size(),
+                    each.uses() - each.joinedNodes().size(),
                     Documents.time(each.expiresWallMillis())))
         .toList();
   }
 
-  private static String id(Invitation invitation) {
+  private static String shortId(Invitation invitation) {
     return invitation.id().hex().substring(0, ID_DIGITS);
   }
 }

@@ -51,14 +51,14 @@ import java.util.stream.Stream;
  * or the name in the invitation.
  */
 public final class SwarmJoin {
-  private static final long ANSWER_MILLIS_MAX = 90_000;
-  private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
-  private static final long CONNECT_LOOK_MILLIS = 50;
+  private static final long ANSWER_TIMEOUT_MILLIS = 90_000;
+  private static final long CONNECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long CONNECT_POLL_MILLIS = 50;
 
   private final NodeHost agent;
 
   /** The client of the join in progress, if any. */
-  private volatile Optional<JoinClient> asking = Optional.empty();
+  private volatile Optional<JoinClient> activeClient = Optional.empty();
 
   public SwarmJoin(NodeHost agent) {
     this.agent = agent;
@@ -67,7 +67,7 @@ public final class SwarmJoin {
   /** Reports the links that a running {@link #join} is trying. */
   public JoinProgress progress(Arguments unused) {
     List<JoinProgress.Attempt> links = new ArrayList<>();
-    for (LinkStatus status : asking.map(JoinClient::tried).orElse(List.of())) {
+    for (LinkStatus status : activeClient.map(JoinClient::linkStatuses).orElse(List.of())) {
       links.add(
           new JoinProgress.Attempt(
               status.address(),
@@ -90,100 +90,104 @@ public final class SwarmJoin {
       hold.begin();
     }
     try {
-      return enter(arguments);
+      return joinSwarm(arguments);
     } catch (AgentException | KeyException | RuntimeException e) {
       hold.end();
       throw e;
     }
   }
 
-  private Record enter(Arguments arguments) throws AgentException, KeyException {
+  private Record joinSwarm(Arguments arguments) throws AgentException, KeyException {
     Optional<String> membership = arguments.optionalText("membership");
-    List<String> typed = arguments.list("links");
+    List<String> explicitLinks = arguments.list("links");
     if (membership.isPresent()) {
       return new MembershipFile(agent)
           .join(
               membership.get(),
-              typed,
+              explicitLinks,
               arguments.flag("leave"),
               arguments.flag("rename"),
-              () -> tried(typed).report(typed));
+              () -> awaitLinks(explicitLinks).report(explicitLinks));
     }
     InviteCode code = InviteCode.parse(arguments.text("code"));
     Invitation invitation =
         new Invitation(code.secret(), Optional.empty(), 1, Long.MAX_VALUE, List.of());
     AgentNode before = agent.node();
-    if (before.admissions().invitations().named(invitation.id()).isPresent()) {
+    if (before.admissions().invitations().findById(invitation.id()).isPresent()) {
       throw new IllegalArgumentException(
           "this machine issued the code itself; run the command on the machine that should join");
     }
-    boolean belongs = before.closed().isPresent() && !before.authority().hasLeft();
+    boolean isMember = before.closedSwarm().isPresent() && !before.authority().wasRemoved();
     Optional<FormerSwarm> left = Optional.empty();
-    if (belongs && arguments.flag("leave")) {
-      left = SwarmLeave.farewell(before);
-      belongs = false;
+    if (isMember && arguments.flag("leave")) {
+      left = SwarmLeave.describeDeparture(before);
+      isMember = false;
     }
-    Optional<SwarmId> member =
-        belongs ? Optional.of(before.identity().swarm().swarmId()) : Optional.empty();
+    Optional<SwarmId> currentSwarm =
+        isMember ? Optional.of(before.identity().swarm().swarmId()) : Optional.empty();
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
-    Ed25519Signer key = belongs ? before.identity().signer() : applicantKey(before, folders);
-    JoinRoutes routes = JoinRoutes.of(code, invitation, key, before, agent.configured(), typed);
-    JoinClient.Answer answer = ask(before, key, member, invitation, routes);
+    Ed25519Signer key = isMember ? before.identity().signer() : applicantKey(before, folders);
+    JoinRoutes routes =
+        JoinRoutes.of(code, invitation, key, before, agent.configured(), explicitLinks);
+    JoinClient.Answer answer = requestJoin(before, key, currentSwarm, invitation, routes);
     if (answer.grant().needsNewKey()) {
-      if (belongs) {
-        before.authority().toldRemoved();
+      if (isMember) {
+        before.authority().markRemoved();
       }
-      member = Optional.empty();
+      currentSwarm = Optional.empty();
       key = NodeKeyFile.createPending(folders.keys(), new SecureRandom());
-      routes = JoinRoutes.of(code, invitation, key, before, agent.configured(), typed);
-      answer = ask(before, key, member, invitation, routes);
+      routes = JoinRoutes.of(code, invitation, key, before, agent.configured(), explicitLinks);
+      answer = requestJoin(before, key, currentSwarm, invitation, routes);
     }
     Optional<Ed25519Signer> newKey =
-        Optional.of(key).filter(its -> !its.author().equals(before.identity().signer().author()));
+        Optional.of(key)
+            .filter(candidate -> !candidate.author().equals(before.identity().signer().author()));
     EnrolMessage.Grant grant = answer.grant();
     if (!grant.error().isEmpty()) {
       throw new AgentException(Exit.DENIED, grant.error(), grant.next());
     }
-    StoredSettings past = StoredSettings.read(folders).withNames(agent.configured());
-    boolean elsewhere = SwarmLeave.isOther(before, new SwarmId(grant.swarmId()));
-    if (elsewhere) {
-      past = SwarmLeave.withoutLinks(past, routes.addressOf(answer.link())::equals);
+    StoredSettings oldSettings = StoredSettings.read(folders).withNames(agent.configured());
+    boolean changesSwarm = SwarmLeave.isInOtherSwarm(before, new SwarmId(grant.swarmId()));
+    if (changesSwarm) {
+      oldSettings = SwarmLeave.withoutLinks(oldSettings, routes.addressOf(answer.link())::equals);
     }
-    LinkRetention choice = routes.toKeep(answer.links(), answer.met(), member.isPresent());
-    List<String> links = choice.choose(routes.fresh(answer.link()), grant, past);
-    StoredSettings kept =
-        past.withName(new NodeId(grant.node()))
+    LinkRetention choice =
+        routes.linkRetention(answer.links(), answer.reachedLinks(), currentSwarm.isPresent());
+    List<String> links = choice.choose(routes.newLinkUri(answer.link()), grant, oldSettings);
+    StoredSettings newSettings =
+        oldSettings
+            .withName(new NodeId(grant.node()))
             .withTopics(grant.topicRoot(), code.cell())
             .withLinks(links);
     // Validate the settings now rather than at the next start.
-    Settings unused = kept.over(agent.configured());
+    Settings unused = newSettings.applyTo(agent.configured());
     List<TriedLink> linkStates = choice.report(links);
     Optional<MovedTasks> moved = Optional.empty();
-    if (member.isPresent()) {
+    if (currentSwarm.isPresent()) {
       agent.change(
           before,
           () -> {
-            kept.write(folders);
+            newSettings.write(folders);
             return null;
           });
       if (agent.isLive()) {
-        linkStates = tried(links).report(links);
+        linkStates = awaitLinks(links).report(links);
       }
     } else {
-      SwarmMove.Entry files =
-          fresh -> {
+      SwarmMove.FileInstaller files =
+          newFolders -> {
             if (newKey.isPresent()) {
-              NodeKeyFile.write(fresh.keys(), newKey.get());
+              NodeKeyFile.write(newFolders.keys(), newKey.get());
             }
-            SwarmKeyFile.write(fresh.keys(), swarm(grant));
+            SwarmKeyFile.write(newFolders.keys(), swarm(grant));
             if (!grant.roster().isEmpty()) {
-              RosterFile.write(fresh.keys(), firstEntries(grant));
+              RosterFile.write(newFolders.keys(), initialRosterEntries(grant));
             }
-            kept.write(fresh);
+            newSettings.write(newFolders);
           };
-      moved = Optional.of(SwarmMove.enter(agent, before, files));
+      moved = Optional.of(SwarmMove.moveNode(agent, before, files));
     }
-    boolean wasCopy = newKey.isPresent() && left.isPresent() && !elsewhere;
+    boolean wasCopy = newKey.isPresent() && left.isPresent() && !changesSwarm;
     return new SwarmJoined(
         grant.title(),
         grant.topicRoot(),
@@ -192,9 +196,9 @@ public final class SwarmJoin {
         before.settings().nodeId().text(),
         links,
         linkStates,
-        member.isPresent(),
+        currentSwarm.isPresent(),
         wasCopy,
-        elsewhere ? left : Optional.empty(),
+        changesSwarm ? left : Optional.empty(),
         moved,
         Consent.of(agent.configured()).words());
   }
@@ -206,11 +210,11 @@ public final class SwarmJoin {
    */
   private static Ed25519Signer applicantKey(AgentNode node, NodeFolders folders)
       throws KeyException {
-    Optional<Ed25519Signer> pending = NodeKeyFile.pending(folders.keys());
+    Optional<Ed25519Signer> pending = NodeKeyFile.readPending(folders.keys());
     if (pending.isPresent()) {
       return pending.get();
     }
-    boolean wasMember = node.closed().isPresent() || Files.exists(folders.entered());
+    boolean wasMember = node.closedSwarm().isPresent() || Files.exists(folders.joinTimeFile());
     boolean copied =
         node.driver()
             .query(core -> core.continuity(System.currentTimeMillis()).shown())
@@ -223,19 +227,20 @@ public final class SwarmJoin {
   }
 
   /** Waits briefly for the node's new links to connect, and returns their states. */
-  private LinkRetention tried(List<String> links) {
+  private LinkRetention awaitLinks(List<String> links) {
     AgentNode node = agent.node();
     long begin = System.nanoTime();
     while (true) {
       Map<LinkName, LinkStatus> states = new HashMap<>();
       node.driver().links().forEach(link -> states.put(link.name(), link.status()));
-      Map<String, LinkStatus> places = new HashMap<>();
+      Map<String, LinkStatus> statusByAddress = new HashMap<>();
       for (LinkSetting link : node.settings().links()) {
         Optional.ofNullable(states.get(link.name()))
-            .ifPresent(state -> places.put(link.address(), state));
+            .ifPresent(state -> statusByAddress.put(link.address(), state));
       }
-      LinkRetention routes = new LinkRetention(false, links, List.of(), Set.of(), places, Set.of());
-      if (routes.isSettled() || System.nanoTime() - begin > CONNECT_NANOS_MAX || !pause()) {
+      LinkRetention routes =
+          new LinkRetention(false, links, List.of(), Set.of(), statusByAddress, Set.of());
+      if (routes.isSettled() || System.nanoTime() - begin > CONNECT_TIMEOUT_NANOS || !pause()) {
         return routes;
       }
     }
@@ -244,7 +249,7 @@ public final class SwarmJoin {
   /** Sleeps for one poll interval. Returns false if the caller was interrupted. */
   private static boolean pause() {
     try {
-      TimeUnit.MILLISECONDS.sleep(CONNECT_LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(CONNECT_POLL_MILLIS);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -252,10 +257,10 @@ public final class SwarmJoin {
     }
   }
 
-  private JoinClient.Answer ask(
+  private JoinClient.Answer requestJoin(
       AgentNode node,
       Ed25519Signer key,
-      Optional<SwarmId> member,
+      Optional<SwarmId> currentSwarm,
       Invitation invitation,
       JoinRoutes routes)
       throws AgentException {
@@ -264,22 +269,22 @@ public final class SwarmJoin {
             invitation,
             key,
             routes.links(),
-            routes.preferred(),
-            routes::isForeign,
-            () -> routes.announced(node),
-            states -> routes.toKeep(states, Set.of(), member.isPresent()).isSettled());
+            routes.preferredLinks(),
+            routes::usesExternalLogin,
+            () -> routes.discoverLinks(node),
+            states -> routes.linkRetention(states, Set.of(), currentSwarm.isPresent()).isSettled());
     long session = agent.isLive() ? node.driver().query(SwarmNode::session).join() : 0;
-    asking = Optional.of(client);
+    activeClient = Optional.of(client);
     try {
-      return client.ask(
-          node.settings().nodeId(), member, session, ANSWER_MILLIS_MAX, agent::isClosed);
+      return client.requestJoin(
+          node.settings().nodeId(), currentSwarm, session, ANSWER_TIMEOUT_MILLIS, agent::isClosed);
     } finally {
-      asking = Optional.empty();
-      routes.tidy();
+      activeClient = Optional.empty();
+      routes.cleanUp();
     }
   }
 
-  private static List<Entry> firstEntries(EnrolMessage.Grant grant) {
+  private static List<Entry> initialRosterEntries(EnrolMessage.Grant grant) {
     EntryWire codec = new EntryWire(new SwarmHash(new SwarmId(grant.swarmId())));
     return grant.roster().stream()
         .flatMap(

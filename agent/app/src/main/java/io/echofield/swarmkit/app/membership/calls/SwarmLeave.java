@@ -35,38 +35,41 @@ public final class SwarmLeave {
   /** Moves the node to an open swarm. With {@code dry_run}, only describes the effect. */
   public SwarmLeft leave(Arguments arguments) throws AgentException, KeyException {
     AgentNode before = agent.node();
-    ClosedSwarm unused = Preconditions.closed(before);
+    ClosedSwarm unused = Preconditions.requireClosedSwarm(before);
     String name = before.settings().nodeId().text();
-    FormerSwarm left = farewell(before).orElseThrow();
+    FormerSwarm left = describeDeparture(before).orElseThrow();
     if (arguments.flag("dry_run")) {
       return new SwarmLeft(name, left, Optional.empty());
     }
-    StoredSettings past = StoredSettings.read(new NodeFolders(agent.configured().dataDir()));
-    StoredSettings kept =
+    StoredSettings oldSettings = StoredSettings.read(new NodeFolders(agent.configured().dataDir()));
+    StoredSettings newSettings =
         new StoredSettings(
             Optional.of(before.settings().nodeId()),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            past.inboxes());
-    return new SwarmLeft(name, left, Optional.of(SwarmMove.enter(agent, before, kept::write)));
+            oldSettings.inboxes());
+    return new SwarmLeft(
+        name, left, Optional.of(SwarmMove.moveNode(agent, before, newSettings::write)));
   }
 
   /** Returns whether the node belongs or belonged to another closed swarm than this one. */
-  static boolean isOther(AgentNode node, SwarmId next) {
-    return node.closed().isPresent() && !node.identity().swarm().swarmId().equals(next);
+  static boolean isInOtherSwarm(AgentNode node, SwarmId next) {
+    return node.closedSwarm().isPresent() && !node.identity().swarm().swarmId().equals(next);
   }
 
   /**
    * Returns the settings without the links to the swarm that a node leaves.
    *
-   * @param stays tests whether a link address also leads to the new swarm
+   * @param shouldKeep tests whether a link address also leads to the new swarm
    */
-  static StoredSettings withoutLinks(StoredSettings past, Predicate<String> stays) {
+  static StoredSettings withoutLinks(StoredSettings oldSettings, Predicate<String> shouldKeep) {
     List<String> links =
-        past.links().stream().filter(link -> stays.test(new StoredLink(link).place())).toList();
-    return past.withOnly(links);
+        oldSettings.links().stream()
+            .filter(link -> shouldKeep.test(new StoredLink(link).address()))
+            .toList();
+    return oldSettings.withOnlyLinks(links);
   }
 
   /**
@@ -76,14 +79,15 @@ public final class SwarmLeave {
    * @throws AgentException if the node holds the only authority key, so the swarm could never add
    *     or remove a machine again
    */
-  static Optional<FormerSwarm> farewell(AgentNode node) throws AgentException, KeyException {
-    if (node.closed().isEmpty()) {
+  static Optional<FormerSwarm> describeDeparture(AgentNode node)
+      throws AgentException, KeyException {
+    if (node.closedSwarm().isEmpty()) {
       return Optional.empty();
     }
-    String title = node.closed().get().title();
-    List<Member> others = node.authority().hasLeft() ? List.of() : others(node);
+    String title = node.closedSwarm().get().title();
+    List<Member> others = node.authority().wasRemoved() ? List.of() : otherMembers(node);
     List<Member> operators = others.stream().filter(Member::hasAuthority).toList();
-    if (!others.isEmpty() && operators.isEmpty() && node.authority().isHere()) {
+    if (!others.isEmpty() && operators.isEmpty() && node.authority().hasKey()) {
       throw new AgentException(
           Exit.DENIED,
           "only this machine can change the members of \"%s\", which still has: %s"
@@ -92,7 +96,7 @@ public final class SwarmLeave {
               + " swarm recover FILE");
     }
     if (others.isEmpty()) {
-      boolean dissolved = !node.authority().hasLeft();
+      boolean dissolved = !node.authority().wasRemoved();
       return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved));
     }
     String command = "echofield swarm remove " + node.settings().nodeId();
@@ -100,7 +104,7 @@ public final class SwarmLeave {
         new FormerSwarm(title, Optional.of(names(operators)), Optional.of(command), false));
   }
 
-  private static List<Member> others(AgentNode node) {
+  private static List<Member> otherMembers(AgentNode node) {
     return node.driver()
         .query(
             n ->

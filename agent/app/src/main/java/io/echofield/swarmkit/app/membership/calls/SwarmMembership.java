@@ -52,7 +52,7 @@ public final class SwarmMembership {
   /** Maximum number of members listed in an error message. */
   private static final int NAMES_SHOWN_MAX = 20;
 
-  private static final long LOG_MILLIS_MAX = 30_000;
+  private static final long LOG_TIMEOUT_MILLIS = 30_000;
   private static final long POLL_MILLIS = 100;
 
   private final NodeHost agent;
@@ -63,13 +63,13 @@ public final class SwarmMembership {
 
   public MemberList members(Arguments unused) throws AgentException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Preconditions.closed(node);
+    ClosedSwarm swarm = Preconditions.requireClosedSwarm(node);
     List<Author> removed =
         node.driver().query(n -> List.copyOf(n.roster().revoked().keySet())).join();
     return new MemberList(
         swarm.title(),
         node.driver().query(n -> members(n, agent.isLive())).join(),
-        SwarmInvite.rows(node.admissions().invitations().open(System.currentTimeMillis())),
+        SwarmInvite.rows(node.admissions().invitations().listOpen(System.currentTimeMillis())),
         removed.stream().map(key -> new MemberList.RemovedKey(key.toString())).toList());
   }
 
@@ -106,8 +106,8 @@ public final class SwarmMembership {
 
   public MemberRemoved remove(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    Preconditions.closed(node);
-    Member member = member(node, arguments.text("node"));
+    Preconditions.requireClosedSwarm(node);
+    Member member = findMember(node, arguments.text("node"));
     Removal removal = remove(node, member, arguments.flag("stolen"));
     return new MemberRemoved(
         member.name().text(),
@@ -116,22 +116,24 @@ public final class SwarmMembership {
         removal.withdrawn(),
         member.hasAuthority(),
         arguments.flag("stolen"),
-        node.driver().query(n -> orders(n, member)).join());
+        node.driver().query(n -> waitingOrders(n, member)).join());
   }
 
   /** Lists a removed operator's waiting tasks for other nodes, and whether each can still run. */
-  private static List<PendingOrder> orders(SwarmNode node, Member gone) {
+  private static List<PendingOrder> waitingOrders(SwarmNode node, Member removedMember) {
     List<PendingOrder> rows = new ArrayList<>();
-    Predicate<TaskView> waits =
+    Predicate<TaskView> isWaiting =
         task ->
-            task.creator().equals(gone.author())
+            task.creator().equals(removedMember.author())
                 && task.status() != TaskStatus.RUNNING
-                && !task.target().equals(Optional.of(gone.author()))
+                && !task.target().equals(Optional.of(removedMember.author()))
                 && !InternalTasks.has(task);
     for (TaskView task :
-        gone.may(Capability.OPERATOR) ? OpenTasks.find(node, waits) : List.<TaskView>of()) {
+        removedMember.may(Capability.OPERATOR)
+            ? OpenTasks.find(node, isWaiting)
+            : List.<TaskView>of()) {
       boolean refused =
-          node.roster().lost(gone.author()).isEmpty()
+          node.roster().lost(removedMember.author()).isEmpty()
               || TransferKind.of(task).isPresent()
               || task.target()
                   .filter(target -> new PeerAbilities(node, target).isFirstRelease())
@@ -172,7 +174,7 @@ public final class SwarmMembership {
     // Rejecting the member's later entries would not stop a thief who has the authority key.
     boolean lost = member.hasAuthority() && !stolen;
     Ed25519Signer unused = node.authority().signer();
-    if (lost && node.driver().query(n -> knowsNothingOf(n, member)).join()) {
+    if (lost && node.driver().query(n -> hasNoDataOn(n, member)).join()) {
       throw new AgentException(
           Exit.UNAVAILABLE,
           ("this node has not reached any member yet, so it cannot keep the shared settings"
@@ -191,10 +193,10 @@ public final class SwarmMembership {
             .invitations()
             .withdraw(
                 each ->
-                    each.joined().contains(member.author())
+                    each.joinedNodes().contains(member.author())
                         || each.node().equals(Optional.of(member.name())),
                 System.currentTimeMillis());
-    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    node.broker().ifPresent(BrokerHost::refreshAccess);
     return new Removal(version, SwarmInvite.rows(withdrawn));
   }
 
@@ -205,32 +207,32 @@ public final class SwarmMembership {
    */
   private static void awaitLog(AgentNode node, Member member) {
     for (long waited = 0;
-        waited < LOG_MILLIS_MAX
+        waited < LOG_TIMEOUT_MILLIS
             && !node.driver().query(n -> n.ledger().hasLogOf(member.author())).join();
         waited += POLL_MILLIS) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
     }
   }
 
-  private static boolean knowsNothingOf(SwarmNode node, Member member) {
+  private static boolean hasNoDataOn(SwarmNode node, Member member) {
     return node.board().peers().isEmpty() && !node.ledger().hasLogOf(member.author());
   }
 
   public Invited replace(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    Preconditions.closed(node);
-    Member old = member(node, arguments.text("old"));
-    NodeId name = Preconditions.name(arguments.text("new"));
+    Preconditions.requireClosedSwarm(node);
+    Member old = findMember(node, arguments.text("old"));
+    NodeId name = Preconditions.parseNodeName(arguments.text("new"));
     Ed25519Signer unused = node.authority().signer();
-    if (node.authority().takenBy(name, old.author()).isPresent()) {
+    if (node.authority().findConflictingKey(name, old.author()).isPresent()) {
       throw new IllegalArgumentException(name + " is already a member; choose another name");
     }
-    node.admissions().invitations().requireRoom(System.currentTimeMillis());
+    node.admissions().invitations().requireCapacity(System.currentTimeMillis());
     Removal removal = remove(node, old, false);
-    List<TaskView> tasks = node.driver().query(n -> OpenTasks.of(n, old)).join();
+    List<TaskView> tasks = node.driver().query(n -> OpenTasks.targetedAt(n, old)).join();
     Map<TaskId, TaskId> moved = OpenTasks.add(node.driver(), tasks, Optional.of(name));
-    for (TaskId gone : moved.keySet()) {
-      node.driver().command(new Command.CancelTask(gone.key(), "moved to " + name)).join();
+    for (TaskId oldId : moved.keySet()) {
+      node.driver().command(new Command.CancelTask(oldId.key(), "moved to " + name)).join();
     }
     Invited.Replacement replacement =
         new Invited.Replacement(old.name().text(), moved.size(), removal.withdrawn());
@@ -238,12 +240,13 @@ public final class SwarmMembership {
   }
 
   /** Makes a member an operator. */
-  public OperatorAppointed operator(Arguments arguments) throws AgentException, KeyException {
+  public OperatorAppointed appointOperator(Arguments arguments)
+      throws AgentException, KeyException {
     AgentNode node = agent.node();
-    Preconditions.closed(node);
+    Preconditions.requireClosedSwarm(node);
     Ed25519Signer unused = node.authority().signer();
-    Member member = member(node, arguments.text("node"));
-    node.authority().appoint(member);
+    Member member = findMember(node, arguments.text("node"));
+    node.authority().appointOperator(member);
     return new OperatorAppointed(
         member.name().text(),
         member.author().toString(),
@@ -253,19 +256,22 @@ public final class SwarmMembership {
 
   public KeyRotated rotate(Arguments unused) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    Preconditions.closed(node);
-    long version = node.authority().rotate();
-    node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
+    Preconditions.requireClosedSwarm(node);
+    long version = node.authority().rotateKey();
+    node.broker().ifPresent(BrokerHost::refreshAccess);
     return new KeyRotated(version);
   }
 
   /** Finds a member by its name or a prefix of its key. */
-  private static Member member(AgentNode node, String given) {
-    String typed = given.toLowerCase(Locale.ROOT);
+  private static Member findMember(AgentNode node, String given) {
+    String nameOrKey = given.toLowerCase(Locale.ROOT);
     List<Member> members = node.driver().query(n -> n.roster().members()).join();
     List<Member> found =
         members.stream()
-            .filter(each -> each.name().text().equals(typed) || isKey(each.author(), typed))
+            .filter(
+                each ->
+                    each.name().text().equals(nameOrKey)
+                        || matchesKeyPrefix(each.author(), nameOrKey))
             .toList();
     if (found.size() != 1) {
       String known =
@@ -274,12 +280,13 @@ public final class SwarmMembership {
               : members.stream()
                   .map(each -> each.name().text())
                   .collect(Collectors.joining(", ", "members: ", ""));
-      throw new IllegalArgumentException("there is no member \"%s\"; %s".formatted(typed, known));
+      throw new IllegalArgumentException(
+          "there is no member \"%s\"; %s".formatted(nameOrKey, known));
     }
     return found.get(0);
   }
 
-  private static boolean isKey(Author author, String typed) {
-    return typed.length() >= 8 && author.toString().startsWith(typed);
+  private static boolean matchesKeyPrefix(Author author, String nameOrKey) {
+    return nameOrKey.length() >= 8 && author.toString().startsWith(nameOrKey);
   }
 }

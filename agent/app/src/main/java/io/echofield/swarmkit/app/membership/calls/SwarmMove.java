@@ -48,30 +48,30 @@ import java.util.Optional;
  */
 public final class SwarmMove {
   /** Files in the keys folder that belong to the swarm, not to the node. */
-  private static final List<String> OF_SWARM =
+  private static final List<String> SWARM_FILE_NAMES =
       List.of(
           SwarmKeyFile.NAME,
           RosterFile.NAME,
           NewSwarm.AUTHORITY_FILE,
-          Invitations.NAME,
-          RecoveryMarker.NAME,
-          TakeoverWindow.NAME,
+          Invitations.FILE_NAME,
+          RecoveryMarker.FILE_NAME,
+          TakeoverWindow.FILE_NAME,
           ServerKeys.INHERITED_NAME,
-          KnownAddresses.NAME);
+          KnownAddresses.FILE_NAME);
 
-  private static final String PAST = "past";
+  private static final String ARCHIVE_FOLDER = "past";
 
   /**
    * Free disk space required for a move. It exceeds the size of a new ledger, without which the
    * node could not restart.
    */
-  private static final long ROOM_BYTES = 16 * 1024 * 1024;
+  private static final long FREE_BYTES_MIN = 16 * 1024 * 1024;
 
   private SwarmMove() {}
 
   /** Writes the keys and stored settings of the new swarm to an empty folder. */
-  interface Entry {
-    void write(NodeFolders fresh) throws AgentException, KeyException;
+  interface FileInstaller {
+    void write(NodeFolders newFolders) throws AgentException, KeyException;
   }
 
   /**
@@ -80,17 +80,20 @@ public final class SwarmMove {
    * @param before the node for which the move was prepared
    * @throws AgentException if the node changed its swarm meanwhile, or the folder cannot be written
    */
-  static MovedTasks enter(NodeHost agent, AgentNode before, Entry entry) throws AgentException {
-    return agent.withoutCalls(() -> move(agent, before, entry));
+  static MovedTasks moveNode(NodeHost agent, AgentNode before, FileInstaller installer)
+      throws AgentException {
+    return agent.withoutCalls(() -> move(agent, before, installer));
   }
 
-  private static MovedTasks move(NodeHost agent, AgentNode before, Entry entry)
+  private static MovedTasks move(NodeHost agent, AgentNode before, FileInstaller installer)
       throws AgentException {
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
     // Other nodes have taken over the tasks of a removed machine, and its later entries are not
     // valid.
     List<TaskView> tasks =
-        before.authority().hasLeft() ? List.of() : before.driver().query(OpenTasks::own).join();
+        before.authority().wasRemoved()
+            ? List.of()
+            : before.driver().query(OpenTasks::createdBy).join();
     boolean hadTasks = before.driver().query(OpenTasks::hasAny).join();
     Author oldKey = before.identity().signer().author();
     Optional<Path> archive =
@@ -99,17 +102,17 @@ public final class SwarmMove {
             () -> {
               before.stopBroker();
               // Running scripts could not be seen or cancelled in the new swarm.
-              before.jobs().scripts().endAll();
+              before.jobs().scripts().stopAll();
 
-              Optional<Path> past = make(folders, entry);
+              Optional<Path> archived = replaceFiles(folders, installer);
               boolean gaveUpKey =
-                  past.isPresent() && Files.exists(nodeKey(new NodeFolders(past.get())));
+                  archived.isPresent() && Files.exists(nodeKey(new NodeFolders(archived.get())));
               // In a closed swarm, the key may still be in use by the node that this one was cloned
               // from.
-              if (gaveUpKey && before.closed().isEmpty()) {
+              if (gaveUpKey && before.closedSwarm().isEmpty()) {
                 LinkModule.forgetKey(before.settings(), oldKey);
               }
-              return past;
+              return archived;
             });
     Optional<String> earlierTasks = hadTasks ? archive.map(Path::toString) : Optional.empty();
 
@@ -129,27 +132,28 @@ public final class SwarmMove {
    * @return the data folder with the old ledger; empty if there was none
    * @throws AgentException if the new files cannot be written; the node then stays in its old swarm
    */
-  static Optional<Path> make(NodeFolders folders, Entry entry) throws AgentException {
-    Path draft = draft(folders);
-    NodeFolders fresh = new NodeFolders(draft);
+  static Optional<Path> replaceFiles(NodeFolders folders, FileInstaller installer)
+      throws AgentException {
+    Path draft = draftFolder(folders);
+    NodeFolders newFolders = new NodeFolders(draft);
     try {
-      if (Files.getFileStore(folders.root()).getUsableSpace() < ROOM_BYTES) {
+      if (Files.getFileStore(folders.root()).getUsableSpace() < FREE_BYTES_MIN) {
         throw new AgentException(
             Exit.CANNOT_CREATE,
             "there is no space for another ledger in " + folders.root(),
             "free 16 MB there");
       }
       FolderRemoval.remove(draft);
-      PrivateText.folder(fresh.keys());
-      PrivateText.folder(new NodeFolders(draft.resolve(PAST)).keys());
-      entry.write(fresh);
-      PrivateText.write(fresh.entered(), System.currentTimeMillis() + "\n");
-      Files.move(draft, decided(folders));
+      PrivateText.folder(newFolders.keys());
+      PrivateText.folder(new NodeFolders(draft.resolve(ARCHIVE_FOLDER)).keys());
+      installer.write(newFolders);
+      PrivateText.write(newFolders.joinTimeFile(), System.currentTimeMillis() + "\n");
+      Files.move(draft, committedFolder(folders));
       FolderSync.force(folders.root());
     } catch (IOException e) {
       throw RefusalMapper.cannotWrite(draft, e);
     } catch (KeyException e) {
-      throw RefusalMapper.of(e);
+      throw RefusalMapper.toAgentException(e);
     }
     return finish(folders);
   }
@@ -161,66 +165,66 @@ public final class SwarmMove {
    * @throws AgentException if a file cannot be moved
    */
   public static Optional<Path> finish(NodeFolders folders) throws AgentException {
-    Path decided = decided(folders);
+    Path committed = committedFolder(folders);
     Optional<Path> archive = Optional.empty();
     try {
-      FolderRemoval.remove(draft(folders));
-      if (!Files.isDirectory(decided)) {
+      FolderRemoval.remove(draftFolder(folders));
+      if (!Files.isDirectory(committed)) {
         return Optional.empty();
       }
-      Path aside = decided.resolve(PAST);
-      if (Files.isDirectory(aside)) {
-        NodeFolders past = new NodeFolders(aside);
-        move(folders.store(), past.store());
+      Path archiveDraft = committed.resolve(ARCHIVE_FOLDER);
+      if (Files.isDirectory(archiveDraft)) {
+        NodeFolders archived = new NodeFolders(archiveDraft);
+        move(folders.store(), archived.store());
         // The continuity file describes the old store and would not match the new one.
-        move(folders.continuity(), past.continuity());
-        move(folders.foldedTasks(), past.foldedTasks());
-        FolderRemoval.remove(TaskIndexFile.folderBeside(folders.foldedTasks()));
-        move(folders.kept(), past.kept());
-        move(SharedFile.in(folders.root()), SharedFile.in(past.root()));
-        move(ArchiveFolder.in(folders.root()), ArchiveFolder.in(past.root()));
-        move(folders.entered(), past.entered());
-        moveKeys(folders, past);
-        if (Files.exists(nodeKey(new NodeFolders(decided)))) {
+        move(folders.continuity(), archived.continuity());
+        move(folders.taskStateCache(), archived.taskStateCache());
+        FolderRemoval.remove(TaskIndexFile.taskFolderOf(folders.taskStateCache()));
+        move(folders.storedSettings(), archived.storedSettings());
+        move(SharedFile.in(folders.root()), SharedFile.in(archived.root()));
+        move(ArchiveFolder.in(folders.root()), ArchiveFolder.in(archived.root()));
+        move(folders.joinTimeFile(), archived.joinTimeFile());
+        moveKeys(folders, archived);
+        if (Files.exists(nodeKey(new NodeFolders(committed)))) {
           // The node joins the new swarm with a different key.
-          move(nodeKey(folders), nodeKey(past));
+          move(nodeKey(folders), nodeKey(archived));
         }
-        if (Files.exists(past.store())) {
-          archive = Optional.of(Files.move(aside, free(folders)));
+        if (Files.exists(archived.store())) {
+          archive = Optional.of(Files.move(archiveDraft, unusedArchivePath(folders)));
         } else {
-          FolderRemoval.remove(aside);
+          FolderRemoval.remove(archiveDraft);
         }
         FolderSync.force(folders.root());
       }
-      NodeFolders fresh = new NodeFolders(decided);
+      NodeFolders newFolders = new NodeFolders(committed);
       PrivateText.folder(folders.keys());
-      move(fresh.kept(), folders.kept());
-      move(fresh.entered(), folders.entered());
-      moveKeys(fresh, folders);
-      move(nodeKey(fresh), nodeKey(folders));
+      move(newFolders.storedSettings(), folders.storedSettings());
+      move(newFolders.joinTimeFile(), folders.joinTimeFile());
+      moveKeys(newFolders, folders);
+      move(nodeKey(newFolders), nodeKey(folders));
       Files.deleteIfExists(folders.keys().resolve(NodeKeyFile.PENDING_NAME));
       FolderSync.force(folders.keys());
       FolderSync.force(folders.root());
-      FolderRemoval.remove(decided);
+      FolderRemoval.remove(committed);
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot move the files in %s into place: %s".formatted(decided, FileErrors.of(e)),
+          "cannot move the files in %s into place: %s".formatted(committed, FileErrors.of(e)),
           "check the folder's owner and restart the agent",
           e);
     }
     return archive;
   }
 
-  private static Path draft(NodeFolders folders) {
+  private static Path draftFolder(NodeFolders folders) {
     return folders.root().resolve("entering.new");
   }
 
-  private static Path decided(NodeFolders folders) {
+  private static Path committedFolder(NodeFolders folders) {
     return folders.root().resolve("entering");
   }
 
-  private static Path free(NodeFolders folders) {
+  private static Path unusedArchivePath(NodeFolders folders) {
     String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
     Path archive = folders.root().resolve("past-" + time);
     for (int number = 2; Files.exists(archive); number++) {
@@ -230,7 +234,7 @@ public final class SwarmMove {
   }
 
   private static void moveKeys(NodeFolders from, NodeFolders to) throws IOException {
-    for (String name : OF_SWARM) {
+    for (String name : SWARM_FILE_NAMES) {
       move(from.keys().resolve(name), to.keys().resolve(name));
     }
   }

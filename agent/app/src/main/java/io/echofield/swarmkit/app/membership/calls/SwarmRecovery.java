@@ -57,23 +57,23 @@ public final class SwarmRecovery {
    */
   public SwarmBackup backup(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Preconditions.closed(node);
+    ClosedSwarm swarm = Preconditions.requireClosedSwarm(node);
     Ed25519Signer authority = node.authority().signer();
     if (arguments.flag("written")) {
-      RecoveryMarker.set(keys(node));
+      RecoveryMarker.set(keysFolder(node));
       return new SwarmBackup(swarm.title(), Optional.empty());
     }
     RecoveryText recovery =
         new RecoveryText(swarm.title(), swarm.credentials().swarmId(), authority);
     return new SwarmBackup(
-        swarm.title(), Optional.of(recovery.text() + takeover(node, swarm).text()));
+        swarm.title(), Optional.of(recovery.text() + takeoverText(node, swarm).text()));
   }
 
-  private static Path keys(AgentNode node) {
+  private static Path keysFolder(AgentNode node) {
     return new NodeFolders(node.settings().dataDir()).keys();
   }
 
-  private static TakeoverText takeover(AgentNode node, ClosedSwarm swarm) throws KeyException {
+  private static TakeoverText takeoverText(AgentNode node, ClosedSwarm swarm) throws KeyException {
     Optional<HostPort> broker = node.settings().broker().tls();
     List<String> links = LinkSecrets.withoutAccount(node.settings().links());
     return new TakeoverText(
@@ -84,7 +84,7 @@ public final class SwarmRecovery {
             .join(),
         links,
         broker.isPresent() || node.settings().hub().tls()
-            ? BrokerCertificate.loadOrCreate(keys(node)).exportAll()
+            ? BrokerCertificate.loadOrCreate(keysFolder(node)).exportAll()
             : List.of(),
         broker.map(HostPort::port).orElse(0),
         broker.isPresent() ? OwnAddresses.all() : List.of());
@@ -93,16 +93,16 @@ public final class SwarmRecovery {
   /** Takes over the swarm's authority. Repeating the call completes an interrupted takeover. */
   public SwarmRecovered recover(Arguments arguments) throws AgentException, KeyException {
     RecoveryText recovery = RecoveryText.parse(arguments.text("text"));
-    Optional<TakeoverText> more = TakeoverText.parse(arguments.text("text"));
+    Optional<TakeoverText> takeover = TakeoverText.parse(arguments.text("text"));
     List<String> links = arguments.list("links");
     Optional<MovedTasks> moved = Optional.empty();
-    boolean isNew = agent.node().closed().isEmpty();
+    boolean isNew = agent.node().closedSwarm().isEmpty();
     if (isNew) {
-      requireIntact(recovery, more.orElseThrow(SwarmRecovery::tooOld).swarm());
-      moved = Optional.of(enter(recovery, more.get(), links));
+      requireIntact(recovery, takeover.orElseThrow(SwarmRecovery::oldFormatError).swarm());
+      moved = Optional.of(joinAsNewMachine(recovery, takeover.get(), links));
     }
     AgentNode node = agent.node();
-    ClosedSwarm swarm = Preconditions.closed(node);
+    ClosedSwarm swarm = Preconditions.requireClosedSwarm(node);
     node.authority().requireMember();
     if (!recovery.swarmId().equals(swarm.credentials().swarmId())) {
       throw new AgentException(
@@ -112,17 +112,17 @@ public final class SwarmRecovery {
           "run the command on a member of that swarm, or on a new machine");
     }
     requireIntact(recovery, swarm);
-    if (!node.authority().isHere()) {
-      NewSwarm.keepAuthority(keys(node), recovery.authority());
+    if (!node.authority().hasKey()) {
+      NewSwarm.saveAuthorityKey(keysFolder(node), recovery.authority());
     }
     node.authority().promote(node.settings().nodeId(), node.identity().signer().publicKey());
-    RecoveryMarker.set(keys(node));
+    RecoveryMarker.set(keysFolder(node));
     long rosterVersion = node.driver().query(n -> n.roster().version()).join();
     // Find unreachable members before the restart, which briefly disconnects all of them.
-    List<String> absent = node.driver().query(BrokerTakeover::absent).join();
-    boolean lacksKeys = more.isPresent() && BrokerTakeover.lacksKeys(node, more.get());
+    List<String> unreachable = node.driver().query(BrokerTakeover::unreachableMembers).join();
+    boolean lacksKeys = takeover.isPresent() && BrokerTakeover.lacksKeys(node, takeover.get());
     if (!isNew || lacksKeys) {
-      reconnect(node, more, links, lacksKeys);
+      reconnect(node, takeover, links, lacksKeys);
     }
     node = agent.node();
     return new SwarmRecovered(
@@ -131,8 +131,8 @@ public final class SwarmRecovery {
         node.settings().nodeId().text(),
         rosterVersion,
         isNew,
-        more.isEmpty(),
-        BrokerTakeover.reconnection(node, more, absent),
+        takeover.isEmpty(),
+        BrokerTakeover.reconnection(node, takeover, unreachable),
         BrokerAnswer.awaitStart(node));
   }
 
@@ -148,7 +148,7 @@ public final class SwarmRecovery {
     }
   }
 
-  private static AgentException tooOld() {
+  private static AgentException oldFormatError() {
     return new AgentException(
         Exit.FAILED,
         "an earlier release wrote this recovery file: it lacks the swarm's key, the members and the"
@@ -160,37 +160,39 @@ public final class SwarmRecovery {
   /**
    * Moves this node into the swarm, with a new key: its current key may have been removed there.
    */
-  private MovedTasks enter(RecoveryText recovery, TakeoverText file, List<String> links)
+  private MovedTasks joinAsNewMachine(RecoveryText recovery, TakeoverText file, List<String> links)
       throws AgentException {
     AgentNode before = agent.node();
     Settings configured = agent.configured();
     String root = file.swarm().credentials().name();
-    JoinRoutes.refuseOther("topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, root);
-    JoinRoutes.refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, file.cell());
-    NodeId name = freeName(before.settings().nodeId(), file.roster());
+    JoinRoutes.requireCompatible(
+        "topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, root);
+    JoinRoutes.requireCompatible("cell", configured.cell(), Settings.CELL_DEFAULT, file.cell());
+    NodeId name = unusedName(before.settings().nodeId(), file.roster());
     StoredSettings linked =
         StoredSettings.read(new NodeFolders(configured.dataDir()))
             .withNames(configured)
             .withName(name)
             .withTopics(root, file.cell())
             .withLinks(links.isEmpty() ? file.links() : links);
-    boolean opens = file.brokerPort() > 0 && (agent.brokers().isPresent() || !agent.isLive());
-    StoredSettings kept =
-        opens ? linked.withBroker(BrokerSetting.everywhere(file.brokerPort())) : linked;
+    boolean startsBroker =
+        file.brokerPort() > 0 && (agent.brokers().isPresent() || !agent.isLive());
+    StoredSettings newSettings =
+        startsBroker ? linked.withBroker(BrokerSetting.everywhere(file.brokerPort())) : linked;
     // Validate the settings now rather than at the next start.
-    Settings unused = kept.over(configured);
+    Settings unused = newSettings.applyTo(configured);
     Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
-    return SwarmMove.enter(
+    return SwarmMove.moveNode(
         agent,
         before,
-        fresh -> {
+        newFolders -> {
           new MembershipText(name, key, file.swarm(), file.cell(), file.roster())
-              .install(fresh.keys());
-          NewSwarm.keepAuthority(fresh.keys(), recovery.authority());
-          kept.write(fresh);
-          TakeoverWindow.begin(fresh.keys());
+              .install(newFolders.keys());
+          NewSwarm.saveAuthorityKey(newFolders.keys(), recovery.authority());
+          newSettings.write(newFolders);
+          TakeoverWindow.begin(newFolders.keys());
           if (!file.brokerKeys().isEmpty()) {
-            BrokerCertificate.install(keys(before), file.brokerKeys().get(0));
+            BrokerCertificate.install(keysFolder(before), file.brokerKeys().get(0));
           }
         });
   }
@@ -199,7 +201,7 @@ public final class SwarmRecovery {
    * Returns a node name that is not in the roster. A new machine often has the host name of the
    * lost one, which is still a member.
    */
-  private static NodeId freeName(NodeId wanted, List<Entry> roster) {
+  private static NodeId unusedName(NodeId wanted, List<Entry> roster) {
     Set<NodeId> taken = new HashSet<>();
     for (Entry entry : roster) {
       if (entry.body() instanceof Body.RosterItem body
@@ -223,21 +225,22 @@ public final class SwarmRecovery {
   private void reconnect(
       AgentNode node, Optional<TakeoverText> file, List<String> links, boolean lacksKeys)
       throws AgentException {
-    boolean opens = agent.brokers().isPresent() && node.settings().broker().tls().isEmpty();
-    boolean again = TakeoverWindow.read(keys(node)).beginMillis() > 0;
-    if (!opens && !again && !lacksKeys && links.isEmpty()) {
+    boolean startsBroker = agent.brokers().isPresent() && node.settings().broker().tls().isEmpty();
+    boolean reopensWindow = TakeoverWindow.read(keysFolder(node)).beginMillis() > 0;
+    if (!startsBroker && !reopensWindow && !lacksKeys && links.isEmpty()) {
       return;
     }
     int port =
         file.map(TakeoverText::brokerPort)
-            .filter(its -> its > 0)
+            .filter(brokerPort -> brokerPort > 0)
             .orElse(MqttLinkSetting.TLS_PORT_DEFAULT);
     NodeFolders folders = new NodeFolders(node.settings().dataDir());
     StoredSettings linked = StoredSettings.read(folders).withLinks(links);
-    StoredSettings kept = opens ? linked.withBroker(BrokerSetting.everywhere(port)) : linked;
-    Settings unused = kept.over(agent.configured());
+    StoredSettings newSettings =
+        startsBroker ? linked.withBroker(BrokerSetting.everywhere(port)) : linked;
+    Settings unused = newSettings.applyTo(agent.configured());
     List<StoredLink> known =
-        Stream.concat(kept.links().stream(), SharedLinksFeature.urls(node.driver()).stream())
+        Stream.concat(newSettings.links().stream(), SharedLinksFeature.urls(node.driver()).stream())
             .map(StoredLink::new)
             .toList();
     agent.change(
@@ -246,18 +249,18 @@ public final class SwarmRecovery {
           try {
             if (lacksKeys) {
               node.stopBroker();
-              if (!BrokerTakeover.isKnownByOwnKey(node)) {
+              if (!BrokerTakeover.mayHavePinnedKey(node)) {
                 BrokerCertificate.install(folders.keys(), file.orElseThrow().brokerKeys().get(0));
               }
-              BrokerTakeover.inherit(folders.keys(), file.orElseThrow(), known);
+              BrokerTakeover.inheritKeys(folders.keys(), file.orElseThrow(), known);
             }
-            if (again) {
+            if (reopensWindow) {
               TakeoverWindow.begin(folders.keys());
             }
           } catch (KeyException e) {
-            throw RefusalMapper.of(e);
+            throw RefusalMapper.toAgentException(e);
           }
-          kept.write(folders);
+          newSettings.write(folders);
           return null;
         });
   }

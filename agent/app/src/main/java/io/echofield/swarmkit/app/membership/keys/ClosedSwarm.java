@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 public record ClosedSwarm(
     SwarmCredentials credentials, String title, int keyVersion, boolean encrypted) {
   public static final int TITLE_CHARACTERS_MAX = 32;
-  private static final Pattern NOT_SHOWN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   public ClosedSwarm {
-    if (!isTitle(title)) {
+    if (!isValidTitle(title)) {
       throw new IllegalArgumentException(
           "a swarm's name must have 1 to "
               + TITLE_CHARACTERS_MAX
@@ -60,11 +60,11 @@ public record ClosedSwarm(
   }
 
   /** Whether a text is valid as a swarm's display name. */
-  public static boolean isTitle(String text) {
+  public static boolean isValidTitle(String text) {
     int characters = text.codePointCount(0, text.length());
     return characters >= 1
         && characters <= TITLE_CHARACTERS_MAX
         && text.equals(text.strip())
-        && !NOT_SHOWN.matcher(text).find();
+        && !UNPRINTABLE.matcher(text).find();
   }
 }

@@ -23,18 +23,22 @@ import javax.crypto.Cipher;
  * @param node the name that the new member must have; empty: any free name
  * @param uses how many machines may join
  * @param expiresWallMillis the expiry time in epoch milliseconds
- * @param joined the machines that have joined with this invitation; a repeated request gets the
- *     same answer
+ * @param joinedNodes the machines that have joined with this invitation; a repeated request gets
+ *     the same answer
  */
 public record Invitation(
-    Bytes secret, Optional<NodeId> node, int uses, long expiresWallMillis, List<Author> joined) {
+    Bytes secret,
+    Optional<NodeId> node,
+    int uses,
+    long expiresWallMillis,
+    List<Author> joinedNodes) {
   public static final int SECRET_BYTES = 12;
   public static final int USES_MAX = 100;
   static final int ID_BYTES = 8;
   static final int NONCE_BYTES = 12;
 
   /** The expiry that marks a withdrawn invitation. */
-  private static final long WITHDRAWN_MILLIS = 0;
+  private static final long WITHDRAWN_EXPIRY_MILLIS = 0;
 
   /** The purpose of a derived key. */
   public enum Purpose {
@@ -43,14 +47,14 @@ public record Invitation(
   }
 
   /** The reason why an invitation is no longer valid. */
-  public enum End {
+  public enum EndReason {
     WITHDRAWN("this code was withdrawn"),
     USED("this code has been used"),
     EXPIRED("this code has expired");
 
     private final String text;
 
-    End(String text) {
+    EndReason(String text) {
       this.text = text;
     }
 
@@ -63,13 +67,13 @@ public record Invitation(
      * Parses the reason that a broker gave for refusing a machine. These texts are part of the wire
      * format.
      */
-    public static Optional<End> in(String words) {
-      return Stream.of(values()).filter(end -> words.equals(end.text)).findFirst();
+    public static Optional<EndReason> parse(String refusalText) {
+      return Stream.of(values()).filter(end -> refusalText.equals(end.text)).findFirst();
     }
   }
 
   public Invitation {
-    joined = List.copyOf(joined);
+    joinedNodes = List.copyOf(joinedNodes);
     if (secret.size() != SECRET_BYTES || uses < 1 || uses > USES_MAX) {
       throw new IllegalArgumentException(
           "an invitation must be for 1 to " + USES_MAX + " machines");
@@ -77,7 +81,7 @@ public record Invitation(
   }
 
   /** Creates an invitation. */
-  public static Invitation make(
+  public static Invitation create(
       SecureRandom random, Optional<NodeId> node, int uses, long expiresWallMillis) {
     return new Invitation(
         Secrets.random(random, SECRET_BYTES), node, uses, expiresWallMillis, List.of());
@@ -96,25 +100,25 @@ public record Invitation(
   }
 
   /** Returns why the invitation is no longer valid; empty if it is valid. */
-  public Optional<End> end(long nowWallMillis) {
-    if (expiresWallMillis == WITHDRAWN_MILLIS) {
-      return Optional.of(End.WITHDRAWN);
-    } else if (joined.size() >= uses) {
-      return Optional.of(End.USED);
+  public Optional<EndReason> endReason(long nowWallMillis) {
+    if (expiresWallMillis == WITHDRAWN_EXPIRY_MILLIS) {
+      return Optional.of(EndReason.WITHDRAWN);
+    } else if (joinedNodes.size() >= uses) {
+      return Optional.of(EndReason.USED);
     }
-    return nowWallMillis >= expiresWallMillis ? Optional.of(End.EXPIRED) : Optional.empty();
+    return nowWallMillis >= expiresWallMillis ? Optional.of(EndReason.EXPIRED) : Optional.empty();
   }
 
-  public Invitation withdrawn() {
-    return new Invitation(secret, node, uses, WITHDRAWN_MILLIS, joined);
+  public Invitation asWithdrawn() {
+    return new Invitation(secret, node, uses, WITHDRAWN_EXPIRY_MILLIS, joinedNodes);
   }
 
   /** Returns a copy that records that the given node has joined. */
-  public Invitation with(Author author) {
-    if (joined.contains(author)) {
+  public Invitation withJoinedNode(Author author) {
+    if (joinedNodes.contains(author)) {
       return this;
     }
-    List<Author> more = new ArrayList<>(joined);
+    List<Author> more = new ArrayList<>(joinedNodes);
     more.add(author);
     return new Invitation(secret, node, uses, expiresWallMillis, more);
   }
@@ -125,17 +129,19 @@ public record Invitation(
   }
 
   /** Encrypts a message; decryption needs the same nonce and the same associated data. */
-  public Bytes seal(Purpose purpose, Bytes nonce, Bytes bound, Bytes message) {
-    return Secrets.aesGcm(Cipher.ENCRYPT_MODE, derive(purpose.name()), nonce, bound, message)
+  public Bytes seal(Purpose purpose, Bytes nonce, Bytes associatedData, Bytes message) {
+    return Secrets.aesGcm(
+            Cipher.ENCRYPT_MODE, derive(purpose.name()), nonce, associatedData, message)
         .orElseThrow();
   }
 
   /** Decrypts the result of {@link #seal}; empty for anything else. */
-  public Optional<Bytes> open(Purpose purpose, Bytes nonce, Bytes bound, Bytes sealed) {
+  public Optional<Bytes> open(Purpose purpose, Bytes nonce, Bytes associatedData, Bytes sealed) {
     if (nonce.size() != NONCE_BYTES) {
       return Optional.empty();
     }
-    return Secrets.aesGcm(Cipher.DECRYPT_MODE, derive(purpose.name()), nonce, bound, sealed);
+    return Secrets.aesGcm(
+        Cipher.DECRYPT_MODE, derive(purpose.name()), nonce, associatedData, sealed);
   }
 
   private Bytes derive(String purpose) {

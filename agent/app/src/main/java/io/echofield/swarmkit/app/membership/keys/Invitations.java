@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The invitations issued by this node: all open ones, and the last {@value #OVER_MAX} that have
+ * The invitations issued by this node: all open ones, and the last {@value #ENDED_MAX} that have
  * ended, so that a late applicant learns why it is refused. Thread-safe.
  *
  * <p>The invitations are stored in {@code invitations} in the keys folder, 0600. The first line
@@ -28,21 +28,21 @@ import java.util.regex.Pattern;
  */
 public final class Invitations {
   /** Name of the file in the keys folder. */
-  public static final String NAME = "invitations";
+  public static final String FILE_NAME = "invitations";
 
   /** Maximum number of open invitations. Further ones are refused. */
   static final int OPEN_MAX = 1_000;
 
   /** How long an invitation is valid. */
-  private static final long LIFE_MILLIS = 24L * 3_600_000;
+  private static final long VALIDITY_MILLIS = 24L * 3_600_000;
 
   /** Maximum number of used, expired or withdrawn invitations that are kept. */
-  static final int OVER_MAX = 100;
+  static final int ENDED_MAX = 100;
 
   /** How long a machine that joined can still fetch its answer. */
-  private static final long ANSWER_MILLIS = 120_000;
+  private static final long ANSWER_GRACE_MILLIS = 120_000;
 
-  private static final String FIRST = "echofield-invitations: 1";
+  private static final String HEADER = "echofield-invitations: 1";
   private static final int FILE_BYTES_MAX = 4 * 1024 * 1024;
   private static final Pattern LINE =
       Pattern.compile(
@@ -52,12 +52,12 @@ public final class Invitations {
   private final SecureRandom random = new SecureRandom();
 
   /** All invitations, oldest first. */
-  private List<Invitation> all;
+  private List<Invitation> invitations;
 
   /**
    * Time of the last use, by ID, of invitations whose machines may still be waiting for an answer.
    */
-  private final Map<Bytes, Long> answered = new HashMap<>();
+  private final Map<Bytes, Long> lastUseMillisById = new HashMap<>();
 
   /**
    * Reads the invitations.
@@ -65,13 +65,13 @@ public final class Invitations {
    * @throws KeyException if the file is accessible to other users, damaged or unreadable
    */
   public Invitations(Path keysFolder) throws KeyException {
-    this.file = keysFolder.resolve(NAME);
-    this.all = read(file);
+    this.file = keysFolder.resolve(FILE_NAME);
+    this.invitations = read(file);
     // The process may have ended before a machine had its answer.
     long nowMillis = System.currentTimeMillis();
-    for (Invitation each : all) {
-      if (!each.joined().isEmpty() && nowMillis < each.expiresWallMillis()) {
-        answered.put(each.id(), nowMillis);
+    for (Invitation each : invitations) {
+      if (!each.joinedNodes().isEmpty() && nowMillis < each.expiresWallMillis()) {
+        lastUseMillisById.put(each.id(), nowMillis);
       }
     }
   }
@@ -82,30 +82,30 @@ public final class Invitations {
    *
    * @throws KeyException if it cannot be stored, or too many are open
    */
-  public synchronized Invitation make(Optional<NodeId> node, int uses, long nowMillis)
+  public synchronized Invitation create(Optional<NodeId> node, int uses, long nowMillis)
       throws KeyException {
-    requireRoom(nowMillis);
-    Invitation made = Invitation.make(random, node, uses, nowMillis + LIFE_MILLIS);
+    requireCapacity(nowMillis);
+    Invitation created = Invitation.create(random, node, uses, nowMillis + VALIDITY_MILLIS);
     List<Invitation> next = new ArrayList<>();
-    for (Invitation each : all) {
+    for (Invitation each : invitations) {
       boolean replaced = node.isPresent() && each.node().equals(node) && isOpen(each, nowMillis);
-      next.add(replaced ? each.withdrawn() : each);
+      next.add(replaced ? each.asWithdrawn() : each);
     }
-    next.add(made);
+    next.add(created);
     store(next, nowMillis);
-    return made;
+    return created;
   }
 
   /** Records which machine joined, durably. */
-  public synchronized void joined(Invitation invitation, Author author) throws KeyException {
+  public synchronized void recordJoin(Invitation invitation, Author author) throws KeyException {
     long nowMillis = System.currentTimeMillis();
     List<Invitation> next = new ArrayList<>();
-    for (Invitation each : all) {
-      next.add(each.id().equals(invitation.id()) ? each.with(author) : each);
+    for (Invitation each : invitations) {
+      next.add(each.id().equals(invitation.id()) ? each.withJoinedNode(author) : each);
     }
     // The use is recorded in memory even if the write fails; the next write stores it.
-    all = next;
-    answered.put(invitation.id(), nowMillis);
+    invitations = next;
+    lastUseMillisById.put(invitation.id(), nowMillis);
     store(next, nowMillis);
   }
 
@@ -118,16 +118,18 @@ public final class Invitations {
    */
   public synchronized List<Invitation> withdraw(Predicate<Invitation> unwanted, long nowMillis)
       throws KeyException {
-    List<Invitation> gone = open(nowMillis).stream().filter(unwanted).toList();
-    all.stream().filter(unwanted).map(Invitation::id).forEach(answered::remove);
+    List<Invitation> withdrawn = listOpen(nowMillis).stream().filter(unwanted).toList();
+    invitations.stream().filter(unwanted).map(Invitation::id).forEach(lastUseMillisById::remove);
     store(
-        all.stream().map(each -> gone.contains(each) ? each.withdrawn() : each).toList(),
+        invitations.stream()
+            .map(each -> withdrawn.contains(each) ? each.asWithdrawn() : each)
+            .toList(),
         nowMillis);
-    return gone;
+    return withdrawn;
   }
 
   private void store(List<Invitation> next, long nowMillis) throws KeyException {
-    long surplus = next.stream().filter(each -> !isOpen(each, nowMillis)).count() - OVER_MAX;
+    long surplus = next.stream().filter(each -> !isOpen(each, nowMillis)).count() - ENDED_MAX;
     List<Invitation> kept = new ArrayList<>();
     for (Invitation each : next) {
       if (surplus > 0 && !isOpen(each, nowMillis)) {
@@ -137,7 +139,7 @@ public final class Invitations {
       }
     }
     write(kept);
-    all = kept;
+    invitations = kept;
   }
 
   /**
@@ -145,38 +147,38 @@ public final class Invitations {
    *
    * @throws KeyException if too many are open
    */
-  public synchronized void requireRoom(long nowMillis) throws KeyException {
-    if (open(nowMillis).size() >= OPEN_MAX) {
+  public synchronized void requireCapacity(long nowMillis) throws KeyException {
+    if (listOpen(nowMillis).size() >= OPEN_MAX) {
       throw new KeyException("too many open invitations; wait until some are used or expire");
     }
   }
 
   /** Returns the invitation with this ID, even if it is no longer valid. */
-  public synchronized Optional<Invitation> named(Bytes id) {
-    return all.stream().filter(each -> each.id().equals(id)).findFirst();
+  public synchronized Optional<Invitation> findById(Bytes id) {
+    return invitations.stream().filter(each -> each.id().equals(id)).findFirst();
   }
 
   /** Returns the invitations with which a machine can still join. */
-  public synchronized List<Invitation> open(long nowMillis) {
-    return all.stream().filter(each -> isOpen(each, nowMillis)).toList();
+  public synchronized List<Invitation> listOpen(long nowMillis) {
+    return invitations.stream().filter(each -> isOpen(each, nowMillis)).toList();
   }
 
   private static boolean isOpen(Invitation each, long nowMillis) {
-    return each.end(nowMillis).isEmpty();
+    return each.endReason(nowMillis).isEmpty();
   }
 
   /** Returns the invitations whose machines may log in, to join or to fetch their answer. */
-  public synchronized List<Invitation> atTheDoor(long nowMillis) {
-    answered.values().removeIf(at -> Math.abs(nowMillis - at) > ANSWER_MILLIS);
-    return all.stream()
-        .filter(each -> answered.containsKey(each.id()) || isOpen(each, nowMillis))
+  public synchronized List<Invitation> allowedToLogIn(long nowMillis) {
+    lastUseMillisById.values().removeIf(at -> Math.abs(nowMillis - at) > ANSWER_GRACE_MILLIS);
+    return invitations.stream()
+        .filter(each -> lastUseMillisById.containsKey(each.id()) || isOpen(each, nowMillis))
         .toList();
   }
 
   /** Returns the invitations whose machines are refused at login, with a reason. */
-  public synchronized List<Invitation> turnedAway(long nowMillis) {
-    List<Invitation> welcome = atTheDoor(nowMillis);
-    return all.stream().filter(each -> !welcome.contains(each)).toList();
+  public synchronized List<Invitation> refusedAtLogin(long nowMillis) {
+    List<Invitation> allowed = allowedToLogIn(nowMillis);
+    return invitations.stream().filter(each -> !allowed.contains(each)).toList();
   }
 
   private static List<Invitation> read(Path file) throws KeyException {
@@ -186,24 +188,25 @@ public final class Invitations {
     }
     List<String> lines =
         new String(content.get().toArray(), StandardCharsets.UTF_8).lines().toList();
-    if (lines.isEmpty() || !lines.get(0).equals(FIRST)) {
-      throw damaged(file, 1, null);
+    if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
+      throw damagedFileError(file, 1, null);
     }
-    List<Invitation> all = new ArrayList<>();
+    List<Invitation> invitations = new ArrayList<>();
     for (int i = 1; i < lines.size(); i++) {
       try {
-        all.add(invitation(lines.get(i)));
+        invitations.add(parseLine(lines.get(i)));
       } catch (IllegalArgumentException e) {
-        throw damaged(file, i + 1, e);
+        throw damagedFileError(file, i + 1, e);
       }
     }
-    return all;
+    return invitations;
   }
 
   private void write(List<Invitation> invitations) throws KeyException {
-    StringBuilder text = new StringBuilder(FIRST).append('\n');
+    StringBuilder text = new StringBuilder(HEADER).append('\n');
     for (Invitation each : invitations) {
-      List<String> joined = each.joined().stream().map(author -> author.bytes().hex()).toList();
+      List<String> joined =
+          each.joinedNodes().stream().map(author -> author.bytes().hex()).toList();
       text.append(
           Texts.format(
               "%s %s %d %d %s\n",
@@ -216,7 +219,7 @@ public final class Invitations {
     KeyText.write(file, text.toString());
   }
 
-  private static Invitation invitation(String line) {
+  private static Invitation parseLine(String line) {
     Matcher parts = LINE.matcher(line);
     if (!parts.matches()) {
       throw new IllegalArgumentException("not an invitation");
@@ -237,7 +240,7 @@ public final class Invitations {
         joined);
   }
 
-  private static KeyException damaged(Path file, int line, Throwable cause) {
+  private static KeyException damagedFileError(Path file, int line, Throwable cause) {
     return new KeyException(
         file + ":" + line + ": damaged: delete the file and invite again", cause);
   }

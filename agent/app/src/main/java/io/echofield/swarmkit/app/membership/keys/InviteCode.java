@@ -25,15 +25,21 @@ import java.util.zip.CRC32;
  * address with its port; the rest is UTF-8, separated by spaces: {@code ROOT/CELL} unless they are
  * the defaults, and addresses of other brokers.
  *
- * @param word the readable prefix, {@code [a-z0-9]{1,12}}
+ * @param prefix the readable prefix, {@code [a-z0-9]{1,12}}
  * @param pin a prefix of the SHA-256 of the broker's public key; empty without addresses
- * @param own addresses of the inviting node's own broker, at most {@value #IPV4_MAX} of IPv4 and
- *     {@value #IPV6_MAX} of IPv6
+ * @param brokerEndpoints addresses of the inviting node's own broker, at most {@value #IPV4_MAX} of
+ *     IPv4 and {@value #IPV6_MAX} of IPv6
  * @param topics the inviting node's topic root and cell, as {@code ROOT/CELL}
- * @param others addresses of other brokers that the inviting node is linked to, {@code mqtt://...}
+ * @param otherLinks addresses of other brokers that the inviting node is linked to, {@code
+ *     mqtt://...}
  */
 public record InviteCode(
-    String word, Bytes secret, Bytes pin, List<Endpoint> own, String topics, List<String> others) {
+    String prefix,
+    Bytes secret,
+    Bytes pin,
+    List<Endpoint> brokerEndpoints,
+    String topics,
+    List<String> otherLinks) {
   public static final int PIN_BYTES = 8;
   public static final int IPV4_MAX = 7;
   public static final int IPV6_MAX = 3;
@@ -42,17 +48,18 @@ public record InviteCode(
   public static final int CHARACTERS_MAX = 1_024;
 
   /** The default topic root and cell, which a code omits. */
-  public static final String USUAL_TOPICS = "swarm/all";
+  public static final String DEFAULT_TOPICS = "swarm/all";
 
   private static final Pattern TOPICS = Pattern.compile("[a-z0-9-]{1,8}/[a-z0-9-]{1,32}");
 
   /** Quotes, spaces and invisible characters that mail and chat programs add to a code. */
-  private static final Pattern QUOTES = Pattern.compile("[\\s\\p{Pi}\\p{Pf}\\p{Ps}\\p{Cf}\"'`]");
+  private static final Pattern IGNORED_CHARACTERS =
+      Pattern.compile("[\\s\\p{Pi}\\p{Pf}\\p{Ps}\\p{Cf}\"'`]");
 
   private static final int VERSION = 1;
-  private static final int CHECK_MASK = 0x7f;
+  private static final int CHECKSUM_MASK = 0x7f;
   private static final Pattern GROUP = Pattern.compile(".{5}(?=.)");
-  private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+  private static final String BASE32_ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
   /** An address literal and a port. */
   public record Endpoint(String address, int port) {
@@ -66,16 +73,16 @@ public record InviteCode(
    * form.
    */
   public InviteCode {
-    own =
+    brokerEndpoints =
         Stream.concat(
-                own.stream().filter(each -> !each.isIpv6()).limit(IPV4_MAX),
-                own.stream().filter(Endpoint::isIpv6).limit(IPV6_MAX))
+                brokerEndpoints.stream().filter(each -> !each.isIpv6()).limit(IPV4_MAX),
+                brokerEndpoints.stream().filter(Endpoint::isIpv6).limit(IPV6_MAX))
             .toList();
-    others = List.copyOf(others);
+    otherLinks = List.copyOf(otherLinks);
   }
 
   /** Derives a code's readable prefix from a swarm's name. */
-  public static String wordOf(String title) {
+  public static String prefixOf(String title) {
     String plain =
         title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 ]", "").strip().replaceAll(" .*", "");
     return plain.isEmpty() ? "swarm" : plain.substring(0, Math.min(12, plain.length()));
@@ -91,25 +98,25 @@ public record InviteCode(
 
   /** Returns the encoded form that users paste. */
   public String text() {
-    int newer = (int) own.stream().filter(Endpoint::isIpv6).count();
+    int ipv6Count = (int) brokerEndpoints.stream().filter(Endpoint::isIpv6).count();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.writeBytes(secret.toArray());
-    if (!own.isEmpty()) {
+    if (!brokerEndpoints.isEmpty()) {
       out.writeBytes(pin.slice(0, PIN_BYTES).toArray());
     }
-    for (Endpoint each : own) {
-      put(out, each);
+    for (Endpoint each : brokerEndpoints) {
+      writeEndpoint(out, each);
     }
-    List<String> rest = new ArrayList<>(others);
-    if (!topics.equals(USUAL_TOPICS)) {
+    List<String> rest = new ArrayList<>(otherLinks);
+    if (!topics.equals(DEFAULT_TOPICS)) {
       rest.add(0, topics);
     }
     out.writeBytes(String.join(" ", rest).getBytes(StandardCharsets.UTF_8));
     byte[] body = out.toByteArray();
-    int counts = (VERSION << 12) | ((own.size() - newer) << 9) | (newer << 7);
-    int head = counts | check(counts, body);
+    int counts = (VERSION << 12) | ((brokerEndpoints.size() - ipv6Count) << 9) | (ipv6Count << 7);
+    int head = counts | checksum(counts, body);
     byte[] all = ByteBuffer.allocate(2 + body.length).putShort((short) head).put(body).array();
-    return word + "-" + GROUP.matcher(Base32.encode(all, DIGITS)).replaceAll("$0-");
+    return prefix + "-" + GROUP.matcher(Base32.encode(all, BASE32_ALPHABET)).replaceAll("$0-");
   }
 
   /**
@@ -118,7 +125,7 @@ public record InviteCode(
    * @throws IllegalArgumentException if the text is not a valid code; the message says what to do
    */
   public static InviteCode parse(String text) {
-    String plain = QUOTES.matcher(text).replaceAll("").replaceAll("\\p{Pd}", "-");
+    String plain = IGNORED_CHARACTERS.matcher(text).replaceAll("").replaceAll("\\p{Pd}", "-");
     int dash = plain.indexOf('-');
     if (plain.length() > CHARACTERS_MAX || dash < 1) {
       throw new IllegalArgumentException(
@@ -126,52 +133,52 @@ public record InviteCode(
     }
     byte[] all = decode(plain.substring(dash + 1).replace("-", ""));
     if (all.length < 2 + Invitation.SECRET_BYTES) {
-      throw damaged();
+      throw damagedCodeError();
     }
     try {
       ByteBuffer in = ByteBuffer.wrap(all);
       int head = in.getShort() & 0xffff;
-      int old = (head >> 9) & 7;
-      int newer = (head >> 7) & 3;
+      int ipv4Count = (head >> 9) & 7;
+      int ipv6Count = (head >> 7) & 3;
       if (head >> 12 != VERSION) {
         throw new IllegalArgumentException(
             "this code is damaged or from a newer version; copy the whole line again,"
                 + " or update this machine");
       }
-      if (check(head & ~CHECK_MASK, Bytes.copyOf(all, 2, all.length).toArray())
-          != (head & CHECK_MASK)) {
-        throw damaged();
+      if (checksum(head & ~CHECKSUM_MASK, Bytes.copyOf(all, 2, all.length).toArray())
+          != (head & CHECKSUM_MASK)) {
+        throw damagedCodeError();
       }
-      Bytes secret = take(in, Invitation.SECRET_BYTES);
-      Bytes pin = old + newer > 0 ? take(in, PIN_BYTES) : Bytes.EMPTY;
-      List<Endpoint> own = new ArrayList<>();
-      for (int i = 0; i < old + newer; i++) {
-        Bytes address = take(in, i < old ? 4 : 16);
-        own.add(
+      Bytes secret = readBytes(in, Invitation.SECRET_BYTES);
+      Bytes pin = ipv4Count + ipv6Count > 0 ? readBytes(in, PIN_BYTES) : Bytes.EMPTY;
+      List<Endpoint> brokerEndpoints = new ArrayList<>();
+      for (int i = 0; i < ipv4Count + ipv6Count; i++) {
+        Bytes address = readBytes(in, i < ipv4Count ? 4 : 16);
+        brokerEndpoints.add(
             new Endpoint(
                 InetAddress.getByAddress(address.toArray()).getHostAddress(),
                 in.getShort() & 0xffff));
       }
-      String rest = new String(take(in, in.remaining()).toArray(), StandardCharsets.UTF_8);
-      List<String> others = rest.isEmpty() ? List.of() : List.of(rest.split(" ", -1));
-      String topics = USUAL_TOPICS;
-      if (!others.isEmpty() && TOPICS.matcher(others.get(0)).matches()) {
-        topics = others.get(0);
-        others = others.subList(1, others.size());
+      String rest = new String(readBytes(in, in.remaining()).toArray(), StandardCharsets.UTF_8);
+      List<String> otherLinks = rest.isEmpty() ? List.of() : List.of(rest.split(" ", -1));
+      String topics = DEFAULT_TOPICS;
+      if (!otherLinks.isEmpty() && TOPICS.matcher(otherLinks.get(0)).matches()) {
+        topics = otherLinks.get(0);
+        otherLinks = otherLinks.subList(1, otherLinks.size());
       }
-      String word = plain.substring(0, dash).toLowerCase(Locale.ROOT);
-      return new InviteCode(word, secret, pin, own, topics, others);
+      String prefix = plain.substring(0, dash).toLowerCase(Locale.ROOT);
+      return new InviteCode(prefix, secret, pin, brokerEndpoints, topics, otherLinks);
     } catch (java.nio.BufferUnderflowException | UnknownHostException e) {
-      throw damaged();
+      throw damagedCodeError();
     }
   }
 
-  private static IllegalArgumentException damaged() {
+  private static IllegalArgumentException damagedCodeError() {
     return new IllegalArgumentException(
         "this code is damaged or truncated; copy the whole line again");
   }
 
-  private static void put(ByteArrayOutputStream out, Endpoint endpoint) {
+  private static void writeEndpoint(ByteArrayOutputStream out, Endpoint endpoint) {
     try {
       // The address is a literal, so no DNS lookup happens.
       out.writeBytes(InetAddress.getByName(endpoint.address()).getAddress());
@@ -182,18 +189,18 @@ public record InviteCode(
     out.write(endpoint.port());
   }
 
-  private static Bytes take(ByteBuffer in, int count) {
+  private static Bytes readBytes(ByteBuffer in, int count) {
     byte[] bytes = new byte[count];
     in.get(bytes);
     return Bytes.copyOf(bytes);
   }
 
-  private static int check(int counts, byte[] body) {
+  private static int checksum(int counts, byte[] body) {
     CRC32 crc = new CRC32();
     crc.update(counts >> 8);
     crc.update(counts);
     crc.update(body);
-    return (int) crc.getValue() & CHECK_MASK;
+    return (int) crc.getValue() & CHECKSUM_MASK;
   }
 
   private static byte[] decode(String text) {
@@ -207,9 +214,9 @@ public record InviteCode(
             case 'I', 'L' -> '1';
             default -> each;
           };
-      int digit = DIGITS.indexOf(read);
+      int digit = BASE32_ALPHABET.indexOf(read);
       if (digit < 0) {
-        throw damaged();
+        throw damagedCodeError();
       }
       buffer = (buffer << 5) | digit;
       bits += 5;
@@ -224,6 +231,6 @@ public record InviteCode(
   /** Omits the secret, because the result may be logged. */
   @Override
   public String toString() {
-    return "code of " + word;
+    return "code of " + prefix;
   }
 }

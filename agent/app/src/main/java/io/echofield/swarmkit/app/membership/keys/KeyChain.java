@@ -31,26 +31,26 @@ public final class KeyChain {
   private static final int NO_VERSION = 0;
 
   private final SwarmId swarm;
-  private final Bytes newest;
-  private final List<Bytes> all;
+  private final Bytes newestKey;
+  private final List<Bytes> frameKeys;
 
-  private KeyChain(SwarmId swarm, Bytes newest, Collection<Bytes> all) {
+  private KeyChain(SwarmId swarm, Bytes newestKey, Collection<Bytes> frameKeys) {
     this.swarm = swarm;
-    this.newest = newest;
-    this.all = List.copyOf(all);
+    this.newestKey = newestKey;
+    this.frameKeys = List.copyOf(frameKeys);
   }
 
-  /** Collects a member's keys. {@code version} is the version of the key in {@code joined}. */
+  /** Collects a member's keys. {@code version} is the version of the key in {@code credentials}. */
   public static KeyChain of(
-      SwarmCredentials joined, int version, Ed25519Signer self, RosterState roster) {
-    Bytes newest = joined.frameKey();
-    Set<Bytes> keys = new LinkedHashSet<>(List.of(newest));
+      SwarmCredentials credentials, int version, Ed25519Signer self, RosterState roster) {
+    Bytes newestKey = credentials.frameKey();
+    Set<Bytes> keys = new LinkedHashSet<>(List.of(newestKey));
     for (RosterState.KeyGrant grant : roster.keyGrants()) {
       Optional<Bytes> key =
-          KeyWrap.unwrap(joined.swarmId(), grant.keyVersion(), grant.wrapped(), self)
+          KeyWrap.unwrap(credentials.swarmId(), grant.keyVersion(), grant.wrapped(), self)
               .map(SwarmCredentials::frameKeyOf);
       key.ifPresent(keys::add);
-      newest = grant.keyVersion() >= version ? key.orElse(newest) : newest;
+      newestKey = grant.keyVersion() >= version ? key.orElse(newestKey) : newestKey;
     }
     List<Bytes> links = roster.keyLinks();
     for (Deque<Bytes> next = new ArrayDeque<>(keys); !links.isEmpty() && !next.isEmpty(); ) {
@@ -58,7 +58,7 @@ public final class KeyChain {
       links.forEach(
           link -> cipher.decrypt(Bytes.EMPTY, link).filter(keys::add).ifPresent(next::add));
     }
-    return new KeyChain(joined.swarmId(), newest, keys);
+    return new KeyChain(credentials.swarmId(), newestKey, keys);
   }
 
   /**
@@ -66,23 +66,25 @@ public final class KeyChain {
    * refers to its own key.
    */
   static RosterItem.WrappedKey link(
-      Author authority, int keyVersion, Bytes swarmKey, Bytes before) {
+      Author authority, int keyVersion, Bytes swarmKey, Bytes previousKey) {
     AesSiv cipher = KeyPurpose.CHAIN.cipher(SwarmCredentials.frameKeyOf(swarmKey));
     return new RosterItem.WrappedKey(
-        keyVersion, authority, cipher.encrypt(Bytes.EMPTY, SwarmCredentials.frameKeyOf(before)));
+        keyVersion,
+        authority,
+        cipher.encrypt(Bytes.EMPTY, SwarmCredentials.frameKeyOf(previousKey)));
   }
 
   public Bytes newest() {
-    return newest;
+    return newestKey;
   }
 
   public List<Bytes> all() {
-    return all;
+    return frameKeys;
   }
 
   /** Returns the frame key with this ID. */
   public Optional<Bytes> find(Bytes keyId) {
-    return all.stream().filter(key -> KeyPurpose.idOf(key).equals(keyId)).findFirst();
+    return frameKeys.stream().filter(key -> KeyPurpose.idOf(key).equals(keyId)).findFirst();
   }
 
   /**
@@ -92,9 +94,9 @@ public final class KeyChain {
   public BundleKey wrappedFor(List<Bytes> publicKeys, RandomGenerator random) throws KeyException {
     List<Bytes> wrapped = new ArrayList<>();
     for (Bytes publicKey : publicKeys) {
-      wrapped.add(KeyWrap.wrap(swarm, NO_VERSION, newest, publicKey, random));
+      wrapped.add(KeyWrap.wrap(swarm, NO_VERSION, newestKey, publicKey, random));
     }
-    return new BundleKey(newest, wrapped);
+    return new BundleKey(newestKey, wrapped);
   }
 
   /** Returns a bundle's frame key, if the bundle has a copy wrapped for this owner. */

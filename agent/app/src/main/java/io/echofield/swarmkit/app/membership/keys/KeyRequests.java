@@ -11,26 +11,26 @@ import java.util.random.RandomGenerator;
 
 /** Creates and checks the signed requests of members that cannot read the swarm's frames. */
 public final class KeyRequests {
-  private static final Bytes DOMAIN =
+  private static final Bytes SIGNATURE_DOMAIN =
       Bytes.copyOf("echofield key request v1\0".getBytes(StandardCharsets.US_ASCII));
 
   private final SwarmId swarm;
-  private final Signer self;
+  private final Signer signer;
   private final Verifier verifier;
 
-  public KeyRequests(SwarmId swarm, Signer self, Verifier verifier) {
+  public KeyRequests(SwarmId swarm, Signer signer, Verifier verifier) {
     this.swarm = swarm;
-    this.self = self;
+    this.signer = signer;
     this.verifier = verifier;
   }
 
   /** Creates this node's request, which names the version and size of its roster. */
-  public KeyRequest make(int rosterVersion, int rosterItems, RandomGenerator random) {
+  public KeyRequest create(int rosterVersion, int rosterItems, RandomGenerator random) {
     Bytes nonce = Secrets.random(random, KeyRequest.NONCE_BYTES);
     KeyRequest unsigned =
-        new KeyRequest(self.author(), rosterVersion, rosterItems, nonce, Bytes.EMPTY);
+        new KeyRequest(signer.author(), rosterVersion, rosterItems, nonce, Bytes.EMPTY);
     return new KeyRequest(
-        self.author(), rosterVersion, rosterItems, nonce, self.sign(signInput(unsigned)));
+        signer.author(), rosterVersion, rosterItems, nonce, signer.sign(signInput(unsigned)));
   }
 
   /** Whether the owner of this public key signed the request for this swarm. */
@@ -42,6 +42,9 @@ public final class KeyRequests {
     ByteBuffer numbers = ByteBuffer.allocate(2 * Integer.BYTES);
     numbers.putInt(request.rosterVersion()).putInt(request.rosterItems());
     Bytes sender = swarm.bytes().concat(request.author().bytes());
-    return DOMAIN.concat(sender).concat(Bytes.copyOf(numbers.array())).concat(request.nonce());
+    return SIGNATURE_DOMAIN
+        .concat(sender)
+        .concat(Bytes.copyOf(numbers.array()))
+        .concat(request.nonce());
   }
 }

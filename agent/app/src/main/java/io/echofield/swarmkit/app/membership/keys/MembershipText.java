@@ -39,12 +39,12 @@ public record MembershipText(
   }
 
   /** Whether a text begins like a membership file rather than an invitation code. */
-  public static boolean isOne(String text) {
+  public static boolean isMembership(String text) {
     return text.startsWith(KIND + ":");
   }
 
   /** Whether a roster is small enough to include in a membership file. */
-  public static boolean holds(List<Entry> roster) {
+  public static boolean canInclude(List<Entry> roster) {
     return roster.size() <= RosterFile.ENTRIES_MAX
         && roster.stream().mapToLong(entry -> entry.canonical().size()).sum() <= ROSTER_BYTES_MAX;
   }
@@ -75,10 +75,10 @@ public record MembershipText(
    */
   public static MembershipText parse(String text) throws KeyException {
     List<String> names = new ArrayList<>(List.of(NODE, SEED, CELL, ROSTER));
-    names.addAll(2, SwarmKeyFile.NAMES);
+    names.addAll(2, SwarmKeyFile.FIELD_NAMES);
     KeyText fields = KeyText.parse(SOURCE, text, KIND, names, SwarmKeyFile.ENCRYPTED);
     try {
-      ClosedSwarm swarm = SwarmKeyFile.swarm(fields);
+      ClosedSwarm swarm = SwarmKeyFile.parseSwarm(fields);
       EntryWire codec = new EntryWire(new SwarmHash(swarm.credentials().swarmId()));
       return new MembershipText(
           new NodeId(fields.text(NODE)),

@@ -37,7 +37,7 @@ public record NewSwarm(
 
   /** Like {@link #install(Path)}, with a display name. */
   public void install(Path keysFolder, String title) throws KeyException {
-    refuse(keysFolder.resolve(SwarmKeyFile.NAME), "this node already belongs to a swarm");
+    requireAbsent(keysFolder.resolve(SwarmKeyFile.NAME), "this node already belongs to a swarm");
     RosterFile.write(keysFolder, roster);
     SwarmKeyFile.write(keysFolder, new ClosedSwarm(credentials, title, 1, encrypted));
   }
@@ -48,8 +48,8 @@ public record NewSwarm(
    *
    * @throws KeyException if the folder already has an authority key, or cannot be written
    */
-  public void keepAuthority(Path keysFolder) throws KeyException {
-    keepAuthority(keysFolder, authority);
+  public void saveAuthorityKey(Path keysFolder) throws KeyException {
+    saveAuthorityKey(keysFolder, authority);
   }
 
   /**
@@ -57,9 +57,10 @@ public record NewSwarm(
    *
    * @throws KeyException if the folder already has an authority key, or cannot be written
    */
-  public static void keepAuthority(Path keysFolder, Ed25519Signer authority) throws KeyException {
+  public static void saveAuthorityKey(Path keysFolder, Ed25519Signer authority)
+      throws KeyException {
     Path file = keysFolder.resolve(AUTHORITY_FILE);
-    refuse(file, "an authority key already exists");
+    requireAbsent(file, "an authority key already exists");
     SignerFile.write(file, AUTHORITY_KIND, authority);
   }
 
@@ -72,10 +73,10 @@ public record NewSwarm(
     return SignerFile.read(keysFolder.resolve(AUTHORITY_FILE), AUTHORITY_KIND);
   }
 
-  private static void refuse(Path file, String why) throws KeyException {
+  private static void requireAbsent(Path file, String reason) throws KeyException {
     if (Files.exists(file)) {
       throw new KeyException(
-          why + ": " + file + " is never overwritten; move it away if you mean to replace it");
+          reason + ": " + file + " is never overwritten; move it away if you mean to replace it");
     }
   }
 }

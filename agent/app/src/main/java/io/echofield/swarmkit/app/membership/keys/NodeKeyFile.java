@@ -35,26 +35,26 @@ public final class NodeKeyFile {
       throws KeyException {
     PrivateFiles.folder(keysFolder);
     Path file = keysFolder.resolve(NAME);
-    Optional<Ed25519Signer> old = SignerFile.read(file, KIND);
-    if (old.isPresent()) {
-      return old.get();
+    Optional<Ed25519Signer> existing = SignerFile.read(file, KIND);
+    if (existing.isPresent()) {
+      return existing.get();
     }
-    Ed25519Signer made = Ed25519Signer.generate(random);
-    SignerFile.write(file, KIND, made);
-    return made;
+    Ed25519Signer generated = Ed25519Signer.generate(random);
+    SignerFile.write(file, KIND, generated);
+    return generated;
   }
 
   /** Returns the key of an unfinished join. */
-  public static Optional<Ed25519Signer> pending(Path keysFolder) throws KeyException {
+  public static Optional<Ed25519Signer> readPending(Path keysFolder) throws KeyException {
     return SignerFile.read(keysFolder.resolve(PENDING_NAME), KIND);
   }
 
   /** Creates a key for a join, durably: the swarm may admit it although no answer arrives. */
   public static Ed25519Signer createPending(Path keysFolder, RandomGenerator random)
       throws KeyException {
-    Ed25519Signer made = Ed25519Signer.generate(random);
-    SignerFile.write(keysFolder.resolve(PENDING_NAME), KIND, made);
-    return made;
+    Ed25519Signer generated = Ed25519Signer.generate(random);
+    SignerFile.write(keysFolder.resolve(PENDING_NAME), KIND, generated);
+    return generated;
   }
 
   /** Writes the key of a node that has none yet. */

@@ -81,7 +81,7 @@ public final class RosterComposer {
   }
 
   /** Reads the state that a change starts from, on the driver thread. */
-  public Base base(RosterState roster, Ledger ledger, SwarmKeys keys) {
+  public Base readBase(RosterState roster, Ledger ledger, SwarmKeys keys) {
     return new Base(
         roster.version(),
         roster.members(),

@@ -31,9 +31,9 @@ public final class RosterFile {
   public static final int ENTRIES_MAX = 4_096;
 
   private static final byte[] MAGIC = "EFROSTR1".getBytes(StandardCharsets.US_ASCII);
-  private static final int FRAME_BYTES = MAGIC.length + Integer.BYTES + Integer.BYTES;
+  private static final int OVERHEAD_BYTES = MAGIC.length + Integer.BYTES + Integer.BYTES;
   private static final int FILE_BYTES_MAX =
-      FRAME_BYTES + ENTRIES_MAX * (Integer.BYTES + Entry.BYTES_MAX);
+      OVERHEAD_BYTES + ENTRIES_MAX * (Integer.BYTES + Entry.BYTES_MAX);
 
   private RosterFile() {}
 
@@ -74,7 +74,8 @@ public final class RosterFile {
     List<Entry> entries = new ArrayList<>();
     for (Bytes canonical : split(file, content.toArray())) {
       String which = "entry " + (entries.size() + 1) + ": ";
-      entries.add(Decoding.orThrow(codec.decode(canonical), why -> damaged(file, which + why)));
+      entries.add(
+          Decoding.orThrow(codec.decode(canonical), why -> damagedFileError(file, which + why)));
     }
     return entries;
   }
@@ -89,7 +90,7 @@ public final class RosterFile {
       throw new KeyException(
           "a roster can have at most " + ENTRIES_MAX + " items but this one has " + entries.size());
     }
-    int bytes = FRAME_BYTES;
+    int bytes = OVERHEAD_BYTES;
     for (Entry entry : entries) {
       bytes += Integer.BYTES + entry.canonical().size();
     }
@@ -103,31 +104,31 @@ public final class RosterFile {
 
   private static List<Bytes> split(Path file, byte[] content) throws KeyException {
     int end = content.length - Integer.BYTES;
-    if (content.length < FRAME_BYTES) {
-      throw damaged(file, "too short");
+    if (content.length < OVERHEAD_BYTES) {
+      throw damagedFileError(file, "too short");
     }
     if (ByteBuffer.wrap(content).getInt(end) != crc(content, end)) {
-      throw damaged(file, "its checksum is wrong");
+      throw damagedFileError(file, "its checksum is wrong");
     }
     ByteBuffer buffer = ByteBuffer.wrap(content, 0, end);
     byte[] magic = new byte[MAGIC.length];
     buffer.get(magic);
     if (!Bytes.copyOf(magic).equals(Bytes.copyOf(MAGIC))) {
-      throw damaged(file, "not a roster of this version");
+      throw damagedFileError(file, "not a roster of this version");
     }
     int count = buffer.getInt();
     List<Bytes> parts = new ArrayList<>();
     while (buffer.remaining() >= Integer.BYTES) {
       int length = buffer.getInt();
       if (length < 0 || length > buffer.remaining()) {
-        throw damaged(file, "invalid entry length");
+        throw damagedFileError(file, "invalid entry length");
       }
       int from = buffer.position();
       parts.add(Bytes.copyOf(content, from, from + length));
       buffer.position(from + length);
     }
     if (buffer.hasRemaining() || parts.size() != count) {
-      throw damaged(file, "expected " + count + " entries but found " + parts.size());
+      throw damagedFileError(file, "expected " + count + " entries but found " + parts.size());
     }
     return parts;
   }
@@ -138,7 +139,7 @@ public final class RosterFile {
     return (int) crc.getValue();
   }
 
-  private static KeyException damaged(Path file, String what) {
-    return new KeyException(file + " is damaged (" + what + "): copy it again from another node");
+  private static KeyException damagedFileError(Path file, String reason) {
+    return new KeyException(file + " is damaged (" + reason + "): copy it again from another node");
   }
 }

@@ -25,16 +25,17 @@ public final class Secrets {
    * Encrypts or decrypts with AES-GCM; returns empty if authentication fails.
    *
    * @param mode {@link Cipher#ENCRYPT_MODE} or {@link Cipher#DECRYPT_MODE}
-   * @param bound data that is authenticated but not encrypted
+   * @param associatedData data that is authenticated but not encrypted
    */
-  static Optional<Bytes> aesGcm(int mode, Bytes key, Bytes nonce, Bytes bound, Bytes input) {
+  static Optional<Bytes> aesGcm(
+      int mode, Bytes key, Bytes nonce, Bytes associatedData, Bytes input) {
     try {
       Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
       cipher.init(
           mode,
           new SecretKeySpec(key.toArray(), "AES"),
           new GCMParameterSpec(TAG_BITS, nonce.toArray()));
-      cipher.updateAAD(bound.toArray());
+      cipher.updateAAD(associatedData.toArray());
       return Optional.of(Bytes.copyOf(cipher.doFinal(input.toArray())));
     } catch (AEADBadTagException e) {
       return Optional.empty();

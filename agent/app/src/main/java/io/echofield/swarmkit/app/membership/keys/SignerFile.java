@@ -16,25 +16,26 @@ import java.util.Optional;
 final class SignerFile {
 
   private static final String SEED = "seed";
-  private static final String PUBLIC = "public-key";
+  private static final String PUBLIC_KEY = "public-key";
 
   private SignerFile() {}
 
   static Optional<Ed25519Signer> read(Path file, String kind) throws KeyException {
-    Optional<KeyText> content = KeyText.read(file, kind, List.of(SEED, PUBLIC));
+    Optional<KeyText> content = KeyText.read(file, kind, List.of(SEED, PUBLIC_KEY));
     if (content.isEmpty()) {
       return Optional.empty();
     }
     KeyText text = content.get();
     Ed25519Signer signer = Ed25519Signer.ofSeed(text.hex(SEED, Ed25519Signer.SEED_BYTES));
-    if (!signer.publicKey().equals(text.hex(PUBLIC, Ed25519Keys.PUBLIC_KEY_BYTES))) {
-      throw new KeyException(file + ": damaged: " + SEED + " and " + PUBLIC + " do not match");
+    if (!signer.publicKey().equals(text.hex(PUBLIC_KEY, Ed25519Keys.PUBLIC_KEY_BYTES))) {
+      throw new KeyException(file + ": damaged: " + SEED + " and " + PUBLIC_KEY + " do not match");
     }
     return Optional.of(signer);
   }
 
   static void write(Path file, String kind, Ed25519Signer signer) throws KeyException {
     String seed = KeyText.line(SEED, signer.seed().hex());
-    KeyText.write(file, KeyText.format(kind, seed, KeyText.line(PUBLIC, signer.publicKey().hex())));
+    KeyText.write(
+        file, KeyText.format(kind, seed, KeyText.line(PUBLIC_KEY, signer.publicKey().hex())));
   }
 }

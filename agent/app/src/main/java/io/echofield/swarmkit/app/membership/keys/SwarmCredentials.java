@@ -35,15 +35,15 @@ public record SwarmCredentials(
     Optional<Bytes> authorityPublicKey,
     boolean open) {
   public static final int KEY_BYTES = 32;
-  private static final Pattern LEGAL = Pattern.compile("[a-z0-9-]{1,8}");
-  private static final String OPEN_SWARM = "echofield open swarm v1";
-  private static final String OPEN_FRAME = "echofield open frame v1";
-  private static final String OPEN_ACCOUNT = "echofield open account v1";
+  private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9-]{1,8}");
+  private static final String OPEN_SWARM_DOMAIN = "echofield open swarm v1";
+  private static final String OPEN_FRAME_DOMAIN = "echofield open frame v1";
+  private static final String OPEN_ACCOUNT_DOMAIN = "echofield open account v1";
 
   public SwarmCredentials {
     if (!isLegalName(name)) {
       throw new IllegalArgumentException(
-          "swarm name must match " + LEGAL + " but was \"" + name + "\"");
+          "swarm name must match " + NAME_PATTERN + " but was \"" + name + "\"");
     }
     if (frameKey.size() != KEY_BYTES || accountKey.size() != KEY_BYTES) {
       throw new IllegalArgumentException("keys of a swarm must have " + KEY_BYTES + " bytes");
@@ -51,17 +51,17 @@ public record SwarmCredentials(
   }
 
   public static boolean isLegalName(String name) {
-    return LEGAL.matcher(name).matches();
+    return NAME_PATTERN.matcher(name).matches();
   }
 
   /** Returns the open swarm of this name: the same on every machine. */
   public static SwarmCredentials open(String swarmName) {
-    SwarmId id = new SwarmId(derive(OPEN_SWARM, swarmName).slice(0, SwarmId.BYTES));
+    SwarmId id = new SwarmId(derive(OPEN_SWARM_DOMAIN, swarmName).slice(0, SwarmId.BYTES));
     return new SwarmCredentials(
         swarmName,
         id,
-        derive(OPEN_FRAME, swarmName),
-        derive(OPEN_ACCOUNT, swarmName),
+        derive(OPEN_FRAME_DOMAIN, swarmName),
+        derive(OPEN_ACCOUNT_DOMAIN, swarmName),
         Optional.empty(),
         true);
   }

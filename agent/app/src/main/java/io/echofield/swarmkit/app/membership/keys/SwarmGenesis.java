@@ -27,17 +27,17 @@ public final class SwarmGenesis {
   private static final int FIRST_VERSION = 1;
 
   private final RandomGenerator random;
-  private final Function<SwarmId, EntryCodec> codecs;
+  private final Function<SwarmId, EntryCodec> codecFactory;
 
   /**
    * Creates an instance.
    *
    * @param random a {@link java.security.SecureRandom} outside tests
-   * @param codecs creates the entry codec for a swarm ID
+   * @param codecFactory creates the entry codec for a swarm ID
    */
-  public SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec> codecs) {
+  public SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec> codecFactory) {
     this.random = random;
-    this.codecs = codecs;
+    this.codecFactory = codecFactory;
   }
 
   /**
@@ -47,18 +47,19 @@ public final class SwarmGenesis {
    * @param now the time stamp of the roster's entries
    * @throws KeyException if the swarm's name or the list of members is invalid
    */
-  public NewSwarm make(String swarmName, List<Member> members, HybridTime now) throws KeyException {
-    return make(swarmName, members, now, false);
+  public NewSwarm create(String swarmName, List<Member> members, HybridTime now)
+      throws KeyException {
+    return create(swarmName, members, now, false);
   }
 
   /** Creates a swarm with these members, optionally encrypted from its first message. */
-  public NewSwarm make(String swarmName, List<Member> members, HybridTime now, boolean encrypted)
+  public NewSwarm create(String swarmName, List<Member> members, HybridTime now, boolean encrypted)
       throws KeyException {
     if (!SwarmCredentials.isLegalName(swarmName)) {
       throw new KeyException(
           "a swarm name must be 1 to 8 letters a-z, digits and hyphens, not \"" + swarmName + "\"");
     }
-    refuseDoubles(members);
+    validateMembers(members);
     SwarmId swarmId = new SwarmId(Secrets.random(random, SwarmId.BYTES));
     Bytes swarmKey = Secrets.random(random, SwarmCredentials.KEY_BYTES);
     Ed25519Signer authority = Ed25519Signer.generate(random);
@@ -68,7 +69,7 @@ public final class SwarmGenesis {
     if (encrypted) {
       items.add(KeyChain.link(authority.author(), SwarmKeys.FIRST_VERSION, swarmKey, swarmKey));
     }
-    List<Entry> roster = compose(codecs.apply(swarmId), authority, items, now);
+    List<Entry> roster = compose(codecFactory.apply(swarmId), authority, items, now);
     return new NewSwarm(credentials, roster, authority, encrypted);
   }
 
@@ -94,7 +95,7 @@ public final class SwarmGenesis {
     return roster;
   }
 
-  private static void refuseDoubles(List<Member> members) throws KeyException {
+  private static void validateMembers(List<Member> members) throws KeyException {
     if (members.isEmpty() || members.size() > RosterFile.ENTRIES_MAX) {
       throw new KeyException(
           "a roster must have 1 to "

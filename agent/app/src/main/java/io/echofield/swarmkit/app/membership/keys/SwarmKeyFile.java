@@ -29,7 +29,7 @@ public final class SwarmKeyFile {
   static final String ENCRYPTED = "encrypted";
 
   /** The names of the lines that {@link #lines} formats. */
-  static final List<String> NAMES =
+  static final List<String> FIELD_NAMES =
       List.of(SWARM_NAME, SWARM_ID, SWARM_KEY, AUTHORITY, TITLE, KEY_VERSION);
 
   private SwarmKeyFile() {}
@@ -50,8 +50,8 @@ public final class SwarmKeyFile {
    */
   public static Optional<ClosedSwarm> read(Path keysFolder) throws KeyException {
     Path file = keysFolder.resolve(NAME);
-    List<String> needed = List.of(SWARM_NAME, SWARM_ID, SWARM_KEY, AUTHORITY);
-    Optional<KeyText> content = KeyText.read(file, KIND, needed, TITLE, KEY_VERSION, ENCRYPTED);
+    List<String> required = List.of(SWARM_NAME, SWARM_ID, SWARM_KEY, AUTHORITY);
+    Optional<KeyText> content = KeyText.read(file, KIND, required, TITLE, KEY_VERSION, ENCRYPTED);
     if (content.isEmpty()) {
       return Optional.empty();
     }
@@ -62,22 +62,23 @@ public final class SwarmKeyFile {
           file + ": damaged: " + SWARM_NAME + " must be 1 to 8 letters a-z, digits and hyphens");
     }
     String title = text.optional(TITLE).orElse(name);
-    if (!ClosedSwarm.isTitle(title)) {
+    if (!ClosedSwarm.isValidTitle(title)) {
       throw new KeyException(file + ": damaged: " + TITLE + " must be a name");
     }
-    return Optional.of(swarm(text, title, keyVersion(file, text)));
+    return Optional.of(parseSwarm(text, title, keyVersion(file, text)));
   }
 
   /**
-   * Returns the swarm of a text that has all {@link #NAMES}.
+   * Returns the swarm of a text that has all {@link #FIELD_NAMES}.
    *
    * @throws IllegalArgumentException if a name or the key's version is not legal
    */
-  static ClosedSwarm swarm(KeyText text) throws KeyException {
-    return swarm(text, text.text(TITLE), Integer.parseInt(text.text(KEY_VERSION)));
+  static ClosedSwarm parseSwarm(KeyText text) throws KeyException {
+    return parseSwarm(text, text.text(TITLE), Integer.parseInt(text.text(KEY_VERSION)));
   }
 
-  private static ClosedSwarm swarm(KeyText text, String title, int keyVersion) throws KeyException {
+  private static ClosedSwarm parseSwarm(KeyText text, String title, int keyVersion)
+      throws KeyException {
     return ClosedSwarm.of(
             text.text(SWARM_NAME),
             new SwarmId(text.hex(SWARM_ID, SwarmId.BYTES)),

@@ -37,55 +37,55 @@ public final class SwarmKeys implements FrameKeySource {
   /**
    * Number of previous keys kept to distinguish an outdated member's frames from a non-member's.
    */
-  static final int EARLIER_MAX = 8;
+  static final int PREVIOUS_KEYS_MAX = 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(SwarmKeys.class);
 
   /** A swarm key and its version. */
-  private record Versioned(Bytes key, int version) {}
+  private record VersionedKey(Bytes key, int version) {}
 
   // Set at construction.
-  private final SwarmCredentials joined;
-  private final Ed25519Signer self;
+  private final SwarmCredentials credentials;
+  private final Ed25519Signer signer;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   // Confined to the driver thread.
-  private boolean begun;
-  private List<KeyGrant> seen = List.of();
-  private Optional<KeyGrant> used = Optional.empty();
-  private volatile long switchMono = Long.MAX_VALUE;
+  private boolean initialised;
+  private List<KeyGrant> lastGrants = List.of();
+  private Optional<KeyGrant> appliedGrant = Optional.empty();
+  private volatile long switchDueMono = Long.MAX_VALUE;
 
   // May be read from any thread.
-  private volatile Versioned current;
-  private volatile FrameKeys frames;
+  private volatile VersionedKey current;
+  private volatile FrameKeys frameKeys;
   private volatile Runnable onEncryption = () -> {};
 
   /**
    * Creates the keys of a node.
    *
-   * @param joined the credentials stored in the keys folder
+   * @param credentials the credentials stored in the keys folder
    * @param version the version of the stored swarm key; older versions from an earlier membership
    *     are ignored
    */
-  public SwarmKeys(SwarmCredentials joined, int version, Ed25519Signer self) {
-    this.joined = joined;
-    this.self = self;
-    this.current = new Versioned(joined.accountKey(), version);
-    this.frames = FrameKeys.of(joined.frameKey());
+  public SwarmKeys(SwarmCredentials credentials, int version, Ed25519Signer signer) {
+    this.credentials = credentials;
+    this.signer = signer;
+    this.current = new VersionedKey(credentials.accountKey(), version);
+    this.frameKeys = FrameKeys.of(credentials.frameKey());
   }
 
   /** Returns the current frame keys. */
   @Override
   public FrameKeys get() {
-    return frames;
+    return frameKeys;
   }
 
   /**
    * Encrypts from now on; does nothing in an open swarm, whose key everybody knows. Thread-safe.
    */
-  public synchronized void encrypt() {
-    if (!joined.open() && !frames.encrypted()) {
-      frames = frames.encrypting();
+  public synchronized void enableEncryption() {
+    if (!credentials.open() && !frameKeys.encrypted()) {
+      frameKeys = frameKeys.encrypting();
       LOG.info("encryption=on");
       onEncryption.run();
     }
@@ -95,8 +95,8 @@ public final class SwarmKeys implements FrameKeySource {
    * Sets the callback that records the start of encryption. It runs before any encrypted entry is
    * stored.
    */
-  public void onEncryption(Runnable record) {
-    onEncryption = record;
+  public void onEncryption(Runnable callback) {
+    onEncryption = callback;
   }
 
   /**
@@ -105,7 +105,7 @@ public final class SwarmKeys implements FrameKeySource {
    */
   @Override
   public void encryptedHeard() {
-    encrypt();
+    enableEncryption();
   }
 
   /** The newest key of the swarm, 32 bytes; in an open swarm the key for its MQTT accounts. */
@@ -127,12 +127,12 @@ public final class SwarmKeys implements FrameKeySource {
   }
 
   /** Loads the keys from a restored roster, before the first frame. Later calls do nothing. */
-  public void begin(RosterState roster) {
-    if (!begun && !joined.open()) {
-      follow(roster, 0);
+  public void initialise(RosterState roster) {
+    if (!initialised && !credentials.open()) {
+      updateFrom(roster, 0);
       switchOver();
     }
-    begun = true;
+    initialised = true;
   }
 
   /**
@@ -140,20 +140,21 @@ public final class SwarmKeys implements FrameKeySource {
    *
    * @return whether the key changed
    */
-  public boolean follow(RosterState roster, long nowMono) {
+  public boolean updateFrom(RosterState roster, long nowMono) {
     if (roster.encrypts()) {
-      encrypt();
+      enableEncryption();
     }
     List<KeyGrant> grants = roster.keyGrants();
-    if (grants.equals(seen)) {
+    if (grants.equals(lastGrants)) {
       return false;
     }
-    seen = grants;
+    lastGrants = grants;
     boolean changed = false;
-    for (KeyGrant grant : grants.subList(Math.max(0, grants.size() - EARLIER_MAX), grants.size())) {
-      boolean newer = used.isEmpty() || grant.compareTo(used.get()) > 0;
+    for (KeyGrant grant :
+        grants.subList(Math.max(0, grants.size() - PREVIOUS_KEYS_MAX), grants.size())) {
+      boolean newer = appliedGrant.isEmpty() || grant.compareTo(appliedGrant.get()) > 0;
       if (newer && grant.keyVersion() >= current.version()) {
-        changed |= take(grant, nowMono);
+        changed |= applyGrant(grant, nowMono);
       }
     }
     if (changed) {
@@ -167,16 +168,16 @@ public final class SwarmKeys implements FrameKeySource {
    * Returns the monotonic time at which to call {@link #switchIfDue}, or {@link Long#MAX_VALUE} for
    * never.
    */
-  public long switchMono() {
-    return switchMono;
+  public long switchDueMono() {
+    return switchDueMono;
   }
 
   /**
    * Ends the overlap for a node that learned the key late: by then only removed members still need
    * the old one.
    */
-  public void switchAtOnce() {
-    switchMono = Long.MIN_VALUE;
+  public void endOverlap() {
+    switchDueMono = Long.MIN_VALUE;
   }
 
   /**
@@ -185,9 +186,9 @@ public final class SwarmKeys implements FrameKeySource {
    */
   @Override
   public synchronized void acceptedHeard() {
-    if (!frames.accepted().isEmpty() && !frames.encrypted()) {
+    if (!frameKeys.accepted().isEmpty() && !frameKeys.encrypted()) {
       switchOver();
-      switchAtOnce(); // The next call of switchIfDue completes the switch.
+      endOverlap(); // The next call of switchIfDue completes the switch.
     }
   }
 
@@ -197,41 +198,43 @@ public final class SwarmKeys implements FrameKeySource {
    * @return whether the key was switched, in which case retained messages must be resent
    */
   public boolean switchIfDue(long nowMono) {
-    if (nowMono < switchMono) {
+    if (nowMono < switchDueMono) {
       return false;
     }
     switchOver();
     return true;
   }
 
-  private synchronized boolean take(KeyGrant grant, long nowMono) {
+  private synchronized boolean applyGrant(KeyGrant grant, long nowMono) {
     Optional<Bytes> key =
-        KeyWrap.unwrap(joined.swarmId(), grant.keyVersion(), grant.wrapped(), self);
+        KeyWrap.unwrap(credentials.swarmId(), grant.keyVersion(), grant.wrapped(), signer);
     if (key.isEmpty()) {
       LOG.warn("swarm_key=unreadable version={}", grant.keyVersion());
       return false;
     }
-    used = Optional.of(grant);
-    boolean another = !key.get().equals(current.key());
-    current = new Versioned(key.get(), grant.keyVersion());
-    if (another) {
-      List<Bytes> accepted = new ArrayList<>(frames.accepted());
+    appliedGrant = Optional.of(grant);
+    boolean keyChanged = !key.get().equals(current.key());
+    current = new VersionedKey(key.get(), grant.keyVersion());
+    if (keyChanged) {
+      List<Bytes> accepted = new ArrayList<>(frameKeys.accepted());
       accepted.add(SwarmCredentials.frameKeyOf(key.get()));
-      frames = new FrameKeys(frames.current(), accepted, frames.earlier(), frames.encrypted());
-      switchMono = nowMono + OVERLAP_MILLIS;
+      frameKeys =
+          new FrameKeys(frameKeys.current(), accepted, frameKeys.earlier(), frameKeys.encrypted());
+      switchDueMono = nowMono + OVERLAP_MILLIS;
     }
-    return another;
+    return keyChanged;
   }
 
   private synchronized void switchOver() {
-    switchMono = Long.MAX_VALUE;
+    switchDueMono = Long.MAX_VALUE;
     Bytes next = SwarmCredentials.frameKeyOf(current.key());
-    List<Bytes> earlier = new ArrayList<>(frames.earlier());
-    earlier.add(frames.current());
-    earlier.addAll(frames.accepted());
+    List<Bytes> earlier = new ArrayList<>(frameKeys.earlier());
+    earlier.add(frameKeys.current());
+    earlier.addAll(frameKeys.accepted());
     earlier.removeIf(next::equals);
-    int from = Math.max(0, earlier.size() - EARLIER_MAX);
-    frames =
-        new FrameKeys(next, List.of(), earlier.subList(from, earlier.size()), frames.encrypted());
+    int from = Math.max(0, earlier.size() - PREVIOUS_KEYS_MAX);
+    frameKeys =
+        new FrameKeys(
+            next, List.of(), earlier.subList(from, earlier.size()), frameKeys.encrypted());
   }
 }

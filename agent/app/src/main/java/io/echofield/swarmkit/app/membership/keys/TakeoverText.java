@@ -36,13 +36,13 @@ public record TakeoverText(
    */
   public static final int ROSTER_ENTRIES = 96;
 
-  private static final String MARK = "#+ ";
+  private static final String LINE_PREFIX = "#+ ";
 
   /**
    * Prefix of lines with inherited keys. Release 0.2.0 rejects unknown lines with the normal
    * prefix.
    */
-  private static final String INHERITED_MARK = "#++ inherited-key ";
+  private static final String INHERITED_KEY_PREFIX = "#++ inherited-key ";
 
   private static final String KIND = "echofield-takeover";
   private static final String CELL = "cell";
@@ -63,10 +63,10 @@ public record TakeoverText(
                 KeyText.line(BROKER_PORT, Integer.toString(brokerPort)),
                 KeyText.line(BROKER_KEY, brokerKeys.isEmpty() ? "" : brokerKeys.get(0)),
                 KeyText.line(ROSTER, RosterFile.text(roster)))
-            .replaceAll("(?m)^(?=.)", MARK)
+            .replaceAll("(?m)^(?=.)", LINE_PREFIX)
         + brokerKeys.stream()
             .skip(1)
-            .map(key -> INHERITED_MARK + key + "\n")
+            .map(key -> INHERITED_KEY_PREFIX + key + "\n")
             .collect(Collectors.joining());
   }
 
@@ -76,16 +76,16 @@ public record TakeoverText(
    * @throws KeyException if the section is damaged
    */
   public static Optional<TakeoverText> parse(String file) throws KeyException {
-    String text = marked(file, MARK).collect(Collectors.joining("\n"));
+    String text = linesWithPrefix(file, LINE_PREFIX).collect(Collectors.joining("\n"));
     if (text.isEmpty()) {
       return Optional.empty();
     }
     Path source = Path.of("recovery file");
-    List<String> names = new ArrayList<>(SwarmKeyFile.NAMES);
+    List<String> names = new ArrayList<>(SwarmKeyFile.FIELD_NAMES);
     names.addAll(List.of(CELL, LINKS, ADDRESSES, BROKER_PORT, BROKER_KEY, ROSTER));
     KeyText fields = KeyText.parse(source, text, KIND, names, SwarmKeyFile.ENCRYPTED);
     try {
-      ClosedSwarm swarm = SwarmKeyFile.swarm(fields);
+      ClosedSwarm swarm = SwarmKeyFile.parseSwarm(fields);
       EntryWire codec = new EntryWire(new SwarmHash(swarm.credentials().swarmId()));
       return Optional.of(
           new TakeoverText(
@@ -93,7 +93,9 @@ public record TakeoverText(
               fields.text(CELL),
               RosterFile.parse(source, fields.text(ROSTER), codec),
               words(fields.text(LINKS)),
-              Stream.concat(Stream.of(fields.text(BROKER_KEY)), marked(file, INHERITED_MARK))
+              Stream.concat(
+                      Stream.of(fields.text(BROKER_KEY)),
+                      linesWithPrefix(file, INHERITED_KEY_PREFIX))
                   .filter(key -> !key.isEmpty())
                   .toList(),
               Integer.parseInt(fields.text(BROKER_PORT)),
@@ -104,10 +106,10 @@ public record TakeoverText(
     }
   }
 
-  private static Stream<String> marked(String file, String mark) {
+  private static Stream<String> linesWithPrefix(String file, String prefix) {
     return file.lines()
-        .filter(line -> line.startsWith(mark))
-        .map(line -> line.substring(mark.length()));
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()));
   }
 
   private static List<String> words(String line) {

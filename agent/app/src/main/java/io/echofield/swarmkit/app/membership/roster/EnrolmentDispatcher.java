@@ -17,31 +17,32 @@ import java.util.function.BooleanSupplier;
  * for long.
  */
 public final class EnrolmentDispatcher implements Enrolment {
-  private volatile BiConsumer<LinkName, EnrolMessage.JoinRequest> joins = (link, request) -> {};
-  private volatile BiConsumer<LinkName, EnrolMessage> keys = (link, message) -> {};
-  private final List<BooleanSupplier> waiting = new CopyOnWriteArrayList<>();
+  private volatile BiConsumer<LinkName, EnrolMessage.JoinRequest> joinHandler =
+      (link, request) -> {};
+  private volatile BiConsumer<LinkName, EnrolMessage> keyHandler = (link, message) -> {};
+  private final List<BooleanSupplier> awaitConditions = new CopyOnWriteArrayList<>();
 
   /**
    * Adds a condition under which this node expects an enrolment message. It may be evaluated on any
    * thread.
    */
   public void awaitWhile(BooleanSupplier condition) {
-    waiting.add(condition);
+    awaitConditions.add(condition);
   }
 
   @Override
   public boolean isAwaited() {
-    return waiting.stream().anyMatch(BooleanSupplier::getAsBoolean);
+    return awaitConditions.stream().anyMatch(BooleanSupplier::getAsBoolean);
   }
 
   /** Sets the handler for machines that join. */
   public void handleJoins(BiConsumer<LinkName, EnrolMessage.JoinRequest> handler) {
-    joins = handler;
+    joinHandler = handler;
   }
 
   /** Sets the handler for members that missed a change of the key. */
   public void handleKeys(BiConsumer<LinkName, EnrolMessage> handler) {
-    keys = handler;
+    keyHandler = handler;
   }
 
   @Override
@@ -51,12 +52,12 @@ public final class EnrolmentDispatcher implements Enrolment {
       // it.
       return;
     }
-    EnrolMessage known = accepted.value();
-    if (known instanceof EnrolMessage.JoinRequest request) {
-      joins.accept(link, request);
-    } else if (known instanceof EnrolMessage.KeyRequest
-        || known instanceof EnrolMessage.KeyAnswer) {
-      keys.accept(link, known);
+    EnrolMessage decoded = accepted.value();
+    if (decoded instanceof EnrolMessage.JoinRequest request) {
+      joinHandler.accept(link, request);
+    } else if (decoded instanceof EnrolMessage.KeyRequest
+        || decoded instanceof EnrolMessage.KeyAnswer) {
+      keyHandler.accept(link, decoded);
     }
   }
 }

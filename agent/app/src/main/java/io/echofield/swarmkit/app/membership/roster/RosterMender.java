@@ -26,38 +26,38 @@ import org.slf4j.LoggerFactory;
  */
 public final class RosterMender implements AfterCommitHook {
   /** Minimum delay before a repair, so that the rest of a roster can arrive. */
-  private static final long WAIT_MILLIS = 2_000;
+  private static final long DELAY_MILLIS_MIN = 2_000;
 
   /**
    * Limit of the backoff. The maximum delay doubles with each repair, up to 68 minutes, so that two
    * authorities do not keep colliding.
    */
-  private static final int DOUBLINGS_MAX = 10;
+  private static final int BACKOFF_EXPONENT_MAX = 10;
 
-  private static final long BACKOFF_ENDS_MILLIS = 86_400_000;
+  private static final long BACKOFF_RESET_MILLIS = 86_400_000;
   private static final long NEVER = Long.MAX_VALUE;
   private static final Logger LOG = LoggerFactory.getLogger(RosterMender.class);
 
   /** Creates a composer from the authority key, if this node has it. */
-  public interface Composers {
+  public interface ComposerFactory {
     Optional<RosterComposer> create() throws KeyException;
   }
 
   // Set at construction.
-  private final Composers composers;
+  private final ComposerFactory composerFactory;
   private final SwarmKeys keys;
   private final RandomGenerator random;
 
   // Mutable state, not persisted.
   private Optional<RosterComposer> composer = Optional.empty();
-  private int items;
-  private int logs;
+  private int lastItemCount;
+  private int lastLogCount;
   private long dueMono = NEVER;
-  private long changedMono;
-  private int doublings;
+  private long lastRepairMono;
+  private int backoffExponent;
 
-  public RosterMender(Composers composers, SwarmKeys keys, RandomGenerator random) {
-    this.composers = composers;
+  public RosterMender(ComposerFactory composerFactory, SwarmKeys keys, RandomGenerator random) {
+    this.composerFactory = composerFactory;
     this.keys = keys;
     this.random = random;
   }
@@ -74,18 +74,19 @@ public final class RosterMender implements AfterCommitHook {
       return NEVER;
     }
     long mono = now.monoMillis();
-    if (roster.items() != items || node.ledger().logs().size() != logs) {
-      items = roster.items();
-      logs = node.ledger().logs().size();
-      doublings = mono - changedMono > BACKOFF_ENDS_MILLIS ? 0 : doublings;
-      dueMono = mono + WAIT_MILLIS + random.nextLong((2 * WAIT_MILLIS) << doublings);
+    if (roster.items() != lastItemCount || node.ledger().logs().size() != lastLogCount) {
+      lastItemCount = roster.items();
+      lastLogCount = node.ledger().logs().size();
+      backoffExponent = mono - lastRepairMono > BACKOFF_RESET_MILLIS ? 0 : backoffExponent;
+      dueMono =
+          mono + DELAY_MILLIS_MIN + random.nextLong((2 * DELAY_MILLIS_MIN) << backoffExponent);
     } else if (mono >= dueMono) {
       dueMono = NEVER;
-      List<Revoke> more = RemovalCut.missing(node.ledger(), roster);
-      if (!more.isEmpty() || !roster.keyHolders(node.ledger().reader()).exact()) {
-        changedMono = mono;
-        doublings = Math.min(DOUBLINGS_MAX, doublings + 1);
-        write(RosterChange.remove(more), port, node, now);
+      List<Revoke> missingRevokes = RemovalCut.missing(node.ledger(), roster);
+      if (!missingRevokes.isEmpty() || !roster.keyHolders(node.ledger().reader()).exact()) {
+        lastRepairMono = mono;
+        backoffExponent = Math.min(BACKOFF_EXPONENT_MAX, backoffExponent + 1);
+        write(RosterChange.remove(missingRevokes), port, node, now);
       }
     }
     return dueMono;
@@ -93,9 +94,9 @@ public final class RosterMender implements AfterCommitHook {
 
   private void write(RosterChange change, RosterPort port, SwarmNode node, Now now) {
     try {
-      composer = composer.isPresent() ? composer : composers.create();
+      composer = composer.isPresent() ? composer : composerFactory.create();
       if (composer.isPresent()) {
-        RosterComposer.Base base = composer.get().base(node.roster(), node.ledger(), keys);
+        RosterComposer.Base base = composer.get().readBase(node.roster(), node.ledger(), keys);
         port.importEntries(
             composer.get().compose(base, change, HybridTime.ofWall(now.wallMillis())));
         LOG.info("roster={} action=change-key reason=changed-while-apart", base.version() + 1);

@@ -30,10 +30,10 @@ public interface RosterPort {
   Optional<Integer> frameBytesMax(LinkName link);
 
   /** Deletes the retained messages of a former member. */
-  void clear(NodeId gone);
+  void clearRetained(NodeId formerMember);
 
   /** Resends all of this node's retained messages. */
-  void introduceAgain();
+  void resendRetained();
 
   /** Tells the operator that this version of the roster has removed the node. */
   void reportRemoval(long rosterVersion);
@@ -65,12 +65,12 @@ public interface RosterPort {
       }
 
       @Override
-      public void clear(NodeId gone) {
-        driver.clear(gone);
+      public void clearRetained(NodeId formerMember) {
+        driver.clear(formerMember);
       }
 
       @Override
-      public void introduceAgain() {
+      public void resendRetained() {
         driver.introduceAgain();
       }
 

@@ -39,31 +39,31 @@ import org.slf4j.LoggerFactory;
  * by the authority. Anyone can send such messages, so the number of waiting messages, checked
  * signatures and answers for each link is limited.
  *
- * <p>{@link #received} and {@link #awaitsAnswer} are thread-safe; the rest is confined to the
+ * <p>{@link #onMessage} and {@link #awaitsAnswer} are thread-safe; the rest is confined to the
  * driver thread.
  */
 public final class RosterResender {
   /** Capacity of the inbox. Further messages are dropped, and peers resend them. */
-  static final int MESSAGES_MAX = 32;
+  static final int INBOX_CAPACITY = 32;
 
   /** Delay after the first unreadable frame, because the roster may already be in transit. */
-  static final long FIRST_PAUSE_MILLIS = 1_000;
+  static final long FIRST_REQUEST_DELAY_MILLIS = 1_000;
 
   /** Backoff between two requests, doubled after each. */
-  static final long PAUSE_MILLIS = 10_000;
+  static final long BACKOFF_MILLIS = 10_000;
 
-  static final long PAUSE_MILLIS_MAX = 600_000;
+  static final long BACKOFF_MILLIS_MAX = 600_000;
 
   /** Maximum random delay before an answer, so that usually only one member sends it. */
-  static final long ANSWER_WAIT_MILLIS = 1_000;
+  static final long ANSWER_JITTER_MILLIS = 1_000;
 
   /**
    * Interval between two answers on one link, shorter than that between two requests of a member.
    */
-  static final long ANSWER_PAUSE_MILLIS = 8_000;
+  static final long ANSWER_INTERVAL_MILLIS = 8_000;
 
   /** How long this node listens for an answer; it covers the interval between two answers. */
-  private static final long AWAIT_MILLIS = 30_000;
+  private static final long ANSWER_TIMEOUT_MILLIS = 30_000;
 
   /** Number of request nonces remembered, so that replayed requests are ignored. */
   static final int NONCES_MAX = 1_024;
@@ -83,44 +83,45 @@ public final class RosterResender {
   private static final long NEVER = Long.MAX_VALUE;
 
   /** Encoding overhead of a key answer: its tag, length and version, and the message prefix. */
-  private static final int ANSWER_BYTES = 24;
+  private static final int ANSWER_OVERHEAD_BYTES = 24;
 
   /** Encoding overhead per entry: its tag and length. */
-  private static final int FIELD_BYTES = 3;
+  private static final int ENTRY_OVERHEAD_BYTES = 3;
 
   // Set at construction.
   private final KeyRequests requests;
   private final Author authority;
   private final EntryCodec codec;
   private final RandomGenerator random;
-  private final ArrayBlockingQueue<Received> inbox = new ArrayBlockingQueue<>(MESSAGES_MAX);
+  private final ArrayBlockingQueue<ReceivedMessage> inbox =
+      new ArrayBlockingQueue<>(INBOX_CAPACITY);
 
   // State of the requests that this node sends.
-  private long unreadable;
+  private long unreadableFrameCount;
 
   /** Whether unreadable frames have arrived since the last key change. */
-  private boolean others;
+  private boolean sawUnreadableFrames;
 
-  private boolean late;
-  private long askMono = NEVER;
-  private long askedMono = -PAUSE_MILLIS_MAX;
-  private long pauseMillis = PAUSE_MILLIS;
+  private boolean caughtUpByRequest;
+  private long nextRequestMono = NEVER;
+  private long lastRequestMono = -BACKOFF_MILLIS_MAX;
+  private long backoffMillis = BACKOFF_MILLIS;
   private boolean removed;
-  private volatile long awaitMono = NEVER;
+  private volatile long answerDeadlineMono = NEVER;
 
   // State of the answers that this node sends.
-  private final SortedMap<LinkName, Answer> answers = new TreeMap<>();
-  private final SortedMap<LinkName, Long> answeredMono = new TreeMap<>();
-  private final SortedMap<LinkName, Deque<Bytes>> unsent = new TreeMap<>();
-  private long burstMono = Long.MIN_VALUE;
-  private final SortedSet<LinkName> yielded = new TreeSet<>();
-  private final Map<Bytes, Boolean> nonces = BoundedMap.fifo(NONCES_MAX);
-  private final TokenBucket checks = new TokenBucket(64, 8);
+  private final SortedMap<LinkName, ScheduledAnswer> scheduledAnswerByLink = new TreeMap<>();
+  private final SortedMap<LinkName, Long> lastAnswerMonoByLink = new TreeMap<>();
+  private final SortedMap<LinkName, Deque<Bytes>> unsentMessagesByLink = new TreeMap<>();
+  private long nextBurstMono = Long.MIN_VALUE;
+  private final SortedSet<LinkName> suppressedLinks = new TreeSet<>();
+  private final Map<Bytes, Boolean> seenNonces = BoundedMap.fifo(NONCES_MAX);
+  private final TokenBucket verificationLimiter = new TokenBucket(64, 8);
 
-  private record Received(LinkName link, EnrolMessage message) {}
+  private record ReceivedMessage(LinkName link, EnrolMessage message) {}
 
   /** A scheduled answer and the roster version that it starts from. */
-  private record Answer(long atMono, int fromVersion) {}
+  private record ScheduledAnswer(long atMono, int fromVersion) {}
 
   /** Creates a resender. {@code authority} is the author of the roster's entries. */
   public RosterResender(
@@ -132,102 +133,106 @@ public final class RosterResender {
   }
 
   /** Queues a request or an answer; a full inbox drops it. Thread-safe. */
-  public void received(LinkName link, EnrolMessage message) {
-    boolean unused = inbox.offer(new Received(link, message));
+  public void onMessage(LinkName link, EnrolMessage message) {
+    boolean unused = inbox.offer(new ReceivedMessage(link, message));
   }
 
   /** Whether this node has recently requested the roster and is listening for the answer. */
   public boolean awaitsAnswer() {
-    return awaitMono != NEVER;
+    return answerDeadlineMono != NEVER;
   }
 
   /**
    * Whether this node had to request the roster, which means that its peers already use the new
    * key.
    */
-  boolean isLate() {
-    return late;
+  boolean hasCaughtUpByRequest() {
+    return caughtUpByRequest;
   }
 
   /**
    * Resets the request state after a local key change. Unreadable frames may now come from members
    * with the old key.
    */
-  void keyChanged(long nowMono) {
-    others = false;
-    late = false;
-    pauseMillis = PAUSE_MILLIS;
-    askMono = NEVER;
-    askedMono = nowMono;
+  void onKeyChanged(long nowMono) {
+    sawUnreadableFrames = false;
+    caughtUpByRequest = false;
+    backoffMillis = BACKOFF_MILLIS;
+    nextRequestMono = NEVER;
+    lastRequestMono = nowMono;
   }
 
   /** Handles a message and sends what is due; returns when to call again. */
-  long attend(RosterPort port, SwarmNode node, Now now) {
+  long process(RosterPort port, SwarmNode node, Now now) {
     long mono = now.monoMillis();
-    boolean gone = node.roster().revoked().containsKey(node.self());
-    if (gone && !removed) {
+    boolean revoked = node.roster().revoked().containsKey(node.self());
+    if (revoked && !removed) {
       port.reportRemoval(node.roster().version());
     }
-    removed = gone;
-    Received received = inbox.poll();
-    if (received != null && checks.take(1, mono)) {
-      take(received, port, node, mono);
+    removed = revoked;
+    ReceivedMessage received = inbox.poll();
+    if (received != null && verificationLimiter.take(1, mono)) {
+      handleMessage(received, port, node, mono);
     }
-    ask(port, node, mono);
-    answer(port, node, mono);
+    requestIfDue(port, node, mono);
+    queueDueAnswers(port, node, mono);
     sendBurst(port, mono);
     return inbox.isEmpty() ? dueMono() : mono;
   }
 
   private long dueMono() {
-    long due = Math.min(Math.min(askMono, awaitMono), unsent.isEmpty() ? NEVER : burstMono);
-    for (Answer answer : answers.values()) {
+    long due =
+        Math.min(
+            Math.min(nextRequestMono, answerDeadlineMono),
+            unsentMessagesByLink.isEmpty() ? NEVER : nextBurstMono);
+    for (ScheduledAnswer answer : scheduledAnswerByLink.values()) {
       due = Math.min(due, answer.atMono());
     }
     return due;
   }
 
-  private void take(Received received, RosterPort port, SwarmNode node, long mono) {
+  private void handleMessage(ReceivedMessage received, RosterPort port, SwarmNode node, long mono) {
     if (received.message() instanceof EnrolMessage.KeyRequest request) {
-      takeRequest(received.link(), request, node, mono);
+      handleRequest(received.link(), request, node, mono);
     } else if (received.message() instanceof EnrolMessage.KeyAnswer answer) {
-      takeAnswer(received.link(), answer, port, node, mono);
+      handleAnswer(received.link(), answer, port, node, mono);
     }
   }
 
-  private void takeRequest(
+  private void handleRequest(
       LinkName link, EnrolMessage.KeyRequest request, SwarmNode node, long mono) {
     RosterState roster = node.roster();
     boolean hasAsMany =
         request.rosterVersion() >= roster.version() && request.rosterItems() >= roster.items();
     // After two changes during a partition, both sides have equal versions but different keys.
-    boolean apart = others && request.rosterVersion() == roster.version();
-    if ((hasAsMany && !apart)
+    boolean diverged = sawUnreadableFrames && request.rosterVersion() == roster.version();
+    if ((hasAsMany && !diverged)
         || request.author().equals(node.self())
-        || nonces.containsKey(request.nonce())
+        || seenNonces.containsKey(request.nonce())
         || !roster.vouchesFor(request.author())
         || !requests.isValid(request, roster.publicKey(request.author()).orElseThrow())) {
       return;
     }
-    nonces.put(request.nonce(), true);
-    long earliest = answeredMono.getOrDefault(link, -ANSWER_PAUSE_MILLIS) + ANSWER_PAUSE_MILLIS;
-    long atMono = Math.max(earliest, mono + random.nextLong(ANSWER_WAIT_MILLIS));
+    seenNonces.put(request.nonce(), true);
+    long earliest =
+        lastAnswerMonoByLink.getOrDefault(link, -ANSWER_INTERVAL_MILLIS) + ANSWER_INTERVAL_MILLIS;
+    long atMono = Math.max(earliest, mono + random.nextLong(ANSWER_JITTER_MILLIS));
     // Equal versions mean that the version with the newest key was written twice, for example by an
     // authority restored from a backup.
     int from =
         request.rosterVersion() == roster.version()
             ? roster.versionOfNewestKey()
             : request.rosterVersion();
-    answers.merge(
+    scheduledAnswerByLink.merge(
         link,
-        new Answer(atMono, from),
-        (a, b) -> new Answer(a.atMono(), Math.min(a.fromVersion(), b.fromVersion())));
+        new ScheduledAnswer(atMono, from),
+        (a, b) -> new ScheduledAnswer(a.atMono(), Math.min(a.fromVersion(), b.fromVersion())));
   }
 
   /** Imports new roster entries, and drops the whole message if one of them is invalid. */
-  private void takeAnswer(
+  private void handleAnswer(
       LinkName link, EnrolMessage.KeyAnswer answer, RosterPort port, SwarmNode node, long mono) {
-    List<Entry> fresh = new ArrayList<>();
+    List<Entry> newEntries = new ArrayList<>();
     for (Bytes canonical : answer.entries()) {
       if (!(codec.decode(canonical) instanceof Decoded.Accepted<Entry> decoded)
           || !(decoded.value().body() instanceof Body.RosterItem)
@@ -236,18 +241,19 @@ public final class RosterResender {
       }
       if (!node.ledger().reader().contains(decoded.value().id())) {
         if (!node.roster().valid(decoded.value())) {
-          boolean unused = checks.take(8, mono);
+          boolean unused = verificationLimiter.take(8, mono);
           return;
         }
-        fresh.add(decoded.value());
+        newEntries.add(decoded.value());
       }
     }
-    if (fresh.isEmpty() && answer.rosterVersion() >= node.roster().version()) {
-      yieldTo(link);
-    } else if (!fresh.isEmpty()) {
-      LOG.info("link={} roster_entries={} roster={}", link, fresh.size(), answer.rosterVersion());
-      late = true;
-      port.importEntries(fresh);
+    if (newEntries.isEmpty() && answer.rosterVersion() >= node.roster().version()) {
+      suppressAnswer(link);
+    } else if (!newEntries.isEmpty()) {
+      LOG.info(
+          "link={} roster_entries={} roster={}", link, newEntries.size(), answer.rosterVersion());
+      caughtUpByRequest = true;
+      port.importEntries(newEntries);
     }
   }
 
@@ -255,40 +261,41 @@ public final class RosterResender {
    * Cancels a scheduled answer because another member has sent it. If the request is repeated, this
    * node answers too.
    */
-  private void yieldTo(LinkName link) {
-    if (answers.containsKey(link) && yielded.add(link)) {
-      answers.remove(link);
+  private void suppressAnswer(LinkName link) {
+    if (scheduledAnswerByLink.containsKey(link) && suppressedLinks.add(link)) {
+      scheduledAnswerByLink.remove(link);
     }
   }
 
-  private void ask(RosterPort port, SwarmNode node, long mono) {
+  private void requestIfDue(RosterPort port, SwarmNode node, long mono) {
     long count = node.rejections().counts().getOrDefault(FrameCodec.WRONG_MAC, 0L);
-    if (count != unreadable) {
-      unreadable = count;
-      others = true;
-      if (askMono == NEVER) {
-        boolean quiet = mono - askedMono > 2 * pauseMillis;
-        pauseMillis = quiet ? PAUSE_MILLIS : pauseMillis;
-        askMono = Math.max(mono + FIRST_PAUSE_MILLIS, askedMono + pauseMillis);
-        if (!removed && (pauseMillis > PAUSE_MILLIS || node.ledger().operator(node.self()))) {
-          introduce(port, node);
+    if (count != unreadableFrameCount) {
+      unreadableFrameCount = count;
+      sawUnreadableFrames = true;
+      if (nextRequestMono == NEVER) {
+        boolean quiet = mono - lastRequestMono > 2 * backoffMillis;
+        backoffMillis = quiet ? BACKOFF_MILLIS : backoffMillis;
+        nextRequestMono =
+            Math.max(mono + FIRST_REQUEST_DELAY_MILLIS, lastRequestMono + backoffMillis);
+        if (!removed && (backoffMillis > BACKOFF_MILLIS || node.ledger().operator(node.self()))) {
+          sendMembershipProof(port, node);
         }
       }
     }
     if (removed) {
-      askMono = NEVER;
+      nextRequestMono = NEVER;
     }
-    if (mono >= awaitMono) {
-      awaitMono = NEVER;
+    if (mono >= answerDeadlineMono) {
+      answerDeadlineMono = NEVER;
     }
-    if (mono >= askMono) {
-      awaitMono = mono + AWAIT_MILLIS;
-      askMono = NEVER;
-      askedMono = mono;
-      pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
+    if (mono >= nextRequestMono) {
+      answerDeadlineMono = mono + ANSWER_TIMEOUT_MILLIS;
+      nextRequestMono = NEVER;
+      lastRequestMono = mono;
+      backoffMillis = Math.min(BACKOFF_MILLIS_MAX, 2 * backoffMillis);
       int version = (int) node.roster().version();
       LOG.info("frames=unreadable action=ask-for-roster after_version={}", version);
-      port.postAll(EnrolWire.encode(requests.make(version, node.roster().items(), random)));
+      port.postAll(EnrolWire.encode(requests.create(version, node.roster().items(), random)));
     }
   }
 
@@ -296,7 +303,7 @@ public final class RosterResender {
    * Proves that this node is a member, because peers answer only members that they know. They do
    * not know one that another authority admitted, or that has taken over with the recovery file.
    */
-  private static void introduce(RosterPort port, SwarmNode node) {
+  private static void sendMembershipProof(RosterPort port, SwarmNode node) {
     List<Bytes> own =
         node.roster().ownAdmission(node.ledger().reader()).stream().map(Entry::canonical).toList();
     if (!own.isEmpty()) {
@@ -305,14 +312,14 @@ public final class RosterResender {
     }
   }
 
-  private void answer(RosterPort port, SwarmNode node, long mono) {
-    for (LinkName link : List.copyOf(answers.keySet())) {
-      Answer answer = answers.get(link);
+  private void queueDueAnswers(RosterPort port, SwarmNode node, long mono) {
+    for (LinkName link : List.copyOf(scheduledAnswerByLink.keySet())) {
+      ScheduledAnswer answer = scheduledAnswerByLink.get(link);
       if (mono >= answer.atMono()) {
-        answers.remove(link);
-        yielded.remove(link);
-        answeredMono.put(link, mono);
-        List<Entry> entries = missing(node, answer.fromVersion());
+        scheduledAnswerByLink.remove(link);
+        suppressedLinks.remove(link);
+        lastAnswerMonoByLink.put(link, mono);
+        List<Entry> entries = missingEntries(node, answer.fromVersion());
         port.frameBytesMax(link)
             .ifPresent(bytes -> queue(link, bytes, (int) node.roster().version(), entries));
       }
@@ -323,7 +330,7 @@ public final class RosterResender {
    * Returns the entries for a member whose roster is at this version. Those of that version come
    * last: the member lacks some only if two authorities wrote it.
    */
-  private static List<Entry> missing(SwarmNode node, int version) {
+  private static List<Entry> missingEntries(SwarmNode node, int version) {
     LedgerReader reader = node.ledger().reader();
     List<Entry> entries = new ArrayList<>(node.roster().read(reader, version + 1, ANSWER_ENTRIES));
     if (version > 0) {
@@ -333,33 +340,33 @@ public final class RosterResender {
   }
 
   private void queue(LinkName link, int frameBytesMax, int version, List<Entry> entries) {
-    int bytesMax = frameBytesMax - ANSWER_BYTES;
+    int bytesMax = frameBytesMax - ANSWER_OVERHEAD_BYTES;
     Deque<Bytes> messages = new ArrayDeque<>();
     List<Bytes> message = new ArrayList<>();
     int bytes = 0;
     for (Entry entry : entries) {
-      int more = entry.canonical().size() + FIELD_BYTES;
-      if (bytes + more > bytesMax && !message.isEmpty()) {
+      int entryBytes = entry.canonical().size() + ENTRY_OVERHEAD_BYTES;
+      if (bytes + entryBytes > bytesMax && !message.isEmpty()) {
         messages.add(EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
         message.clear();
         bytes = 0;
       }
       message.add(entry.canonical());
-      bytes += more;
+      bytes += entryBytes;
     }
     if (!message.isEmpty()) {
       messages.add(EnrolWire.encode(new EnrolMessage.KeyAnswer(version, message)));
     }
-    unsent.put(link, messages);
+    unsentMessagesByLink.put(link, messages);
     LOG.info("link={} action=send-roster entries={} roster={}", link, entries.size(), version);
   }
 
   private void sendBurst(RosterPort port, long mono) {
-    if (unsent.isEmpty() || mono < burstMono) {
+    if (unsentMessagesByLink.isEmpty() || mono < nextBurstMono) {
       return;
     }
-    burstMono = mono + BURST_PAUSE_MILLIS;
-    unsent.forEach(
+    nextBurstMono = mono + BURST_PAUSE_MILLIS;
+    unsentMessagesByLink.forEach(
         (link, messages) -> {
           int bytes = 0;
           while (bytes < BURST_BYTES && !messages.isEmpty()) {
@@ -367,6 +374,6 @@ public final class RosterResender {
             port.post(link, messages.remove());
           }
         });
-    unsent.values().removeIf(Deque::isEmpty);
+    unsentMessagesByLink.values().removeIf(Deque::isEmpty);
   }
 }

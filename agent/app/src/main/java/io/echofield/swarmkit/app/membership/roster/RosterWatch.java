@@ -21,16 +21,16 @@ import java.util.stream.Collectors;
 public final class RosterWatch implements AfterCommitHook {
   // Set at construction.
   private final SwarmKeys keys;
-  private final RosterResender router;
+  private final RosterResender resender;
 
   // State observed at the previous call.
-  private int items = -1;
-  private Optional<Boolean> encrypted = Optional.empty();
-  private List<Member> members = List.of();
+  private int lastItemCount = -1;
+  private Optional<Boolean> wasEncrypted = Optional.empty();
+  private List<Member> lastMembers = List.of();
 
-  public RosterWatch(SwarmKeys keys, RosterResender router) {
+  public RosterWatch(SwarmKeys keys, RosterResender resender) {
     this.keys = keys;
-    this.router = router;
+    this.resender = resender;
   }
 
   @Override
@@ -40,31 +40,31 @@ public final class RosterWatch implements AfterCommitHook {
 
   /** Applies any roster change, and returns the monotonic time of the next call. */
   public long attend(RosterPort port, SwarmNode node, Now now) {
-    if (node.roster().items() != items) {
-      items = node.roster().items();
-      follow(port, node.roster(), now.monoMillis());
+    if (node.roster().items() != lastItemCount) {
+      lastItemCount = node.roster().items();
+      applyRoster(port, node.roster(), now.monoMillis());
     }
     if (keys.switchIfDue(now.monoMillis())) {
-      router.keyChanged(now.monoMillis());
-      port.introduceAgain();
-    } else if (encrypted.filter(before -> before != keys.get().encrypted()).isPresent()) {
-      port.introduceAgain();
+      resender.onKeyChanged(now.monoMillis());
+      port.resendRetained();
+    } else if (wasEncrypted.filter(before -> before != keys.get().encrypted()).isPresent()) {
+      port.resendRetained();
     }
-    encrypted = Optional.of(keys.get().encrypted());
-    return Math.min(keys.switchMono(), router.attend(port, node, now));
+    wasEncrypted = Optional.of(keys.get().encrypted());
+    return Math.min(keys.switchDueMono(), resender.process(port, node, now));
   }
 
-  private void follow(RosterPort port, RosterState roster, long nowMono) {
-    if (keys.follow(roster, nowMono) && router.isLate()) {
-      keys.switchAtOnce();
+  private void applyRoster(RosterPort port, RosterState roster, long nowMono) {
+    if (keys.updateFrom(roster, nowMono) && resender.hasCaughtUpByRequest()) {
+      keys.endOverlap();
     }
-    gone(roster).forEach(port::clear);
-    members = roster.members();
+    formerNames(roster).forEach(port::clearRetained);
+    lastMembers = roster.members();
   }
 
   /** Returns the names that no member has any more. */
-  private List<NodeId> gone(RosterState roster) {
+  private List<NodeId> formerNames(RosterState roster) {
     Set<NodeId> names = roster.members().stream().map(Member::name).collect(Collectors.toSet());
-    return members.stream().map(Member::name).filter(name -> !names.contains(name)).toList();
+    return lastMembers.stream().map(Member::name).filter(name -> !names.contains(name)).toList();
   }
 }

@@ -29,7 +29,7 @@ public final class RosterWriter {
     this.keys = keys;
   }
 
-  private record Start(RosterComposer.Base base, RosterChange change) {}
+  private record PreparedChange(RosterComposer.Base base, RosterChange change) {}
 
   /**
    * Writes the next version of the roster, which then spreads like every entry.
@@ -40,20 +40,21 @@ public final class RosterWriter {
    */
   public synchronized long change(Function<SwarmNode, RosterChange> change) throws KeyException {
     try {
-      Start start =
+      PreparedChange prepared =
           driver
               .query(
                   node ->
-                      new Start(
-                          composer.base(node.roster(), node.ledger(), keys), change.apply(node)))
+                      new PreparedChange(
+                          composer.readBase(node.roster(), node.ledger(), keys),
+                          change.apply(node)))
               .join();
       HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
-      List<Entry> entries = composer.compose(start.base(), start.change(), now);
+      List<Entry> entries = composer.compose(prepared.base(), prepared.change(), now);
       Reply.Result result = driver.command(new Command.ImportEntries(entries)).join();
       if (result instanceof Reply.Refused refused) {
         throw new KeyException("cannot change the roster: " + refused.reason());
       }
-      return start.base().version() + 1;
+      return prepared.base().version() + 1;
     } catch (CompletionException e) {
       throw new KeyException("cannot change the roster: " + e.getCause().getMessage(), e);
     }

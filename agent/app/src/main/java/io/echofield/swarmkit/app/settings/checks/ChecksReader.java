@@ -23,15 +23,15 @@ public final class ChecksReader {
   /**
    * The scale of a remaining capacity, such as battery charge or free space. Low values are bad.
    */
-  private static final Scale CHARGE = new Scale(0, 100, ValueReader.PER_CENT, -1);
+  private static final Scale PER_CENT_REMAINING = new Scale(0, 100, ValueReader.PER_CENT, -1);
 
   private static final Scale LOAD = new Scale(0, 1_000, "", 1);
   private static final Scale CELSIUS =
       new Scale(-60, 126, ValueReader.BLANKS + "°?[\\s\\p{Zs}]*+C", 1);
-  private static final List<String> OF_OTHER_VERSIONS =
+  private static final List<String> UNSUPPORTED_CHECKS =
       List.of("clock", "link", "process", "unit", "systemd", "file_age");
 
-  private static final Set<String> HALVES = Set.of("degraded", "critical");
+  private static final Set<String> THRESHOLD_KEYS = Set.of("degraded", "critical");
 
   private ChecksReader() {}
 
@@ -49,68 +49,79 @@ public final class ChecksReader {
    * @param paths reads a path
    */
   public static void read(Section checks, Layer layer, Function<String, Decoded<Path>> paths) {
-    HostThresholds usual = HostThresholds.DEFAULT;
-    read(checks, SettingKey.CHECK_MEMORY, "memory", usual.memoryPct(), PER_CENT, layer);
-    read(checks, SettingKey.CHECK_LOAD, "load", usual.loadPerCore(), LOAD, layer);
-    read(checks, SettingKey.CHECK_BATTERY, "battery", usual.batteryPct(), CHARGE, layer);
-    checks.section("temperature").ifPresent(check -> temperature(check, layer));
-    Limit diskFree = usual.diskFreePct();
+    HostThresholds defaults = HostThresholds.DEFAULT;
+    read(checks, SettingKey.CHECK_MEMORY, "memory", defaults.memoryPct(), PER_CENT, layer);
+    read(checks, SettingKey.CHECK_LOAD, "load", defaults.loadPerCore(), LOAD, layer);
+    read(
+        checks,
+        SettingKey.CHECK_BATTERY,
+        "battery",
+        defaults.batteryPct(),
+        PER_CENT_REMAINING,
+        layer);
+    checks.section("temperature").ifPresent(check -> readTemperature(check, layer));
+    Limit diskFree = defaults.diskFreePct();
     Optional<Section> disk = checks.section("disk");
     if (disk.isPresent()) {
       diskFree = limit(disk.get(), diskFree);
-      layer.put(SettingKey.CHECK_DISK, diskFree, disk.get().at());
+      layer.put(SettingKey.CHECK_DISK, diskFree, disk.get().origin());
     }
     NamedChecksReader named = new NamedChecksReader(new SubjectForms(paths, diskFree));
     for (ResourceUsage.Resource resource : ResourceUsage.Resource.values()) {
-      checks.section(resource.key()).ifPresent(check -> usage(resource, check, named));
+      checks.section(resource.key()).ifPresent(check -> readUsage(resource, check, named));
     }
-    disk.ifPresent(below -> named.read(SubjectForms.Kind.DISK, below, HALVES));
+    disk.ifPresent(section -> named.read(SubjectForms.Kind.DISK, section, THRESHOLD_KEYS));
     for (SubjectForms.Kind kind : SubjectForms.Kind.values()) {
       if (kind != SubjectForms.Kind.DISK) {
-        checks.section(kind.key()).ifPresent(below -> named.read(kind, below, Set.of()));
+        checks.section(kind.key()).ifPresent(section -> named.read(kind, section, Set.of()));
       }
     }
-    layer.put(SettingKey.CHECKS_NAMED, named.ordered(checks), checks.at());
-    OF_OTHER_VERSIONS.forEach(checks::unsupported);
+    layer.put(SettingKey.CHECKS_NAMED, named.sortByDependency(checks), checks.origin());
+    UNSUPPORTED_CHECKS.forEach(checks::rejectUnsupported);
     checks.finish();
   }
 
   private static void read(
-      Section checks, SettingKey<Limit> key, String name, Limit usual, Scale scale, Layer layer) {
+      Section checks,
+      SettingKey<Limit> key,
+      String name,
+      Limit defaults,
+      Scale scale,
+      Layer layer) {
     Optional<Section> section = checks.section(name);
     if (section.isPresent()) {
-      layer.put(key, limit(section.get(), usual, scale), section.get().at());
+      layer.put(key, limit(section.get(), defaults, scale), section.get().origin());
       section.get().finish();
     }
   }
 
-  private static void usage(
+  private static void readUsage(
       ResourceUsage.Resource resource, Section check, NamedChecksReader named) {
     Limit limit = limit(check, resource.defaultLimit(), PER_CENT);
-    named.add(resource.key(), new ResourceUsage(resource, Optional.of(limit)), check.at());
+    named.add(resource.key(), new ResourceUsage(resource, Optional.of(limit)), check.origin());
     check.finish();
   }
 
-  private static void temperature(Section check, Layer layer) {
+  private static void readTemperature(Section check, Layer layer) {
     Limit limit = limit(check, HostThresholds.DEFAULT.temperatureC(), CELSIUS);
-    layer.put(SettingKey.CHECK_TEMPERATURE, limit, check.at());
+    layer.put(SettingKey.CHECK_TEMPERATURE, limit, check.origin());
     layer.put(
         SettingKey.CHECK_SENSORS_IGNORED,
-        check.texts("ignore", Bounds.SENSORS_MAX, ValueReader::someText));
+        check.valueList("ignore", Bounds.SENSORS_MAX, ValueReader::someText));
     check.finish();
   }
 
   /** Reads the thresholds for a disk's free space. A missing threshold takes its default. */
-  static Limit limit(Section disk, Limit usual) {
-    return limit(disk, usual, CHARGE);
+  static Limit limit(Section disk, Limit defaults) {
+    return limit(disk, defaults, PER_CENT_REMAINING);
   }
 
-  private static Limit limit(Section check, Limit usual, Scale scale) {
-    long degraded = half(check, "degraded", usual.degradedMilli(), scale);
-    long critical = half(check, "critical", usual.criticalMilli(), scale);
+  private static Limit limit(Section check, Limit defaults, Scale scale) {
+    long degraded = readThreshold(check, "degraded", defaults.degradedMilli(), scale);
+    long critical = readThreshold(check, "critical", defaults.criticalMilli(), scale);
     if (Long.compare(critical, degraded) * scale.direction() < 0) {
-      check.fault(
-          check.at(),
+      check.reportError(
+          check.origin(),
           check.name("critical")
               + ": must not be "
               + (scale.direction() > 0 ? "below" : "above")
@@ -123,9 +134,9 @@ public final class ChecksReader {
     return new Limit(degraded, critical);
   }
 
-  private static long half(Section check, String key, long usual, Scale scale) {
+  private static long readThreshold(Section check, String key, long defaults, Scale scale) {
     return check
-        .given(key, text -> ValueReader.decimal(text, scale.min(), scale.max(), scale.unit()))
-        .orElse(usual);
+        .parse(key, text -> ValueReader.decimal(text, scale.min(), scale.max(), scale.unit()))
+        .orElse(defaults);
   }
 }

@@ -35,7 +35,7 @@ final class NamedChecksReader {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]*");
 
   /** Reserved check names: built-in readings begin with these words. */
-  private static final Set<String> TAKEN =
+  private static final Set<String> RESERVED_NAMES =
       Set.of("battery", "disk", "links", "load", "mem", "memory", "temp", "temperature");
 
   private final Map<String, SourcedValue<NamedCheck>> checks = new LinkedHashMap<>();
@@ -49,11 +49,11 @@ final class NamedChecksReader {
   void read(SubjectForms.Kind kind, Section section, Set<String> otherKeys) {
     for (Yaml.Entry entry : section.entries()) {
       if (!otherKeys.contains(entry.key()) && entry.value() instanceof Yaml.Nothing) {
-        section.noValue(entry, missing(kind, section, entry));
+        section.reportMissingValue(entry, missingValueAdvice(kind, section, entry));
       } else if (!otherKeys.contains(entry.key())) {
-        Optional<String> fault = nameFault(kind, entry.key());
+        Optional<String> fault = nameError(kind, entry.key());
         if (fault.isPresent()) {
-          section.fault(entry.at(), section.name(entry.key()) + ": " + fault.get());
+          section.reportError(entry.at(), section.name(entry.key()) + ": " + fault.get());
         } else {
           read(kind, section, entry)
               .ifPresent(
@@ -65,10 +65,10 @@ final class NamedChecksReader {
 
   /** Adds a check whose name is given by its key. */
   void add(String name, NamedCheck.Subject subject, Origin at) {
-    checks.put(name, new SourcedValue<>(plain(name, subject), at));
+    checks.put(name, new SourcedValue<>(withDefaults(name, subject), at));
   }
 
-  private static NamedCheck plain(String name, NamedCheck.Subject subject) {
+  private static NamedCheck withDefaults(String name, NamedCheck.Subject subject) {
     return new NamedCheck(
         name,
         subject,
@@ -82,25 +82,26 @@ final class NamedChecksReader {
    * Returns advice for a check without a value, which may really be the cut-off end of the
    * preceding value.
    */
-  private static String missing(SubjectForms.Kind kind, Section section, Yaml.Entry entry) {
+  private static String missingValueAdvice(
+      SubjectForms.Kind kind, Section section, Yaml.Entry entry) {
     boolean isName = NAME.matcher(entry.key()).matches();
     Optional<String> cut =
         kind == SubjectForms.Kind.DISK
             ? Optional.empty()
-            : section.cutValue(entry, kind == SubjectForms.Kind.REACH);
+            : section.splitValueAdvice(entry, kind == SubjectForms.Kind.REACH);
     if (isName) {
-      return kind.missing()
+      return kind.missingValueAdvice()
           + cut.filter(list -> kind == SubjectForms.Kind.REACH).map(", but "::concat).orElse("");
     }
     return cut.orElseGet(() -> "write a name before it: " + Wording.shown("NAME: " + entry.key()));
   }
 
-  private Optional<String> nameFault(SubjectForms.Kind kind, String key) {
+  private Optional<String> nameError(SubjectForms.Kind kind, String key) {
     if (!NAME.matcher(key).matches()) {
       return Optional.of("a name must match " + NAME + "; rename it");
     }
     String name = nameOf(key);
-    if (TAKEN.contains(name)) {
+    if (RESERVED_NAMES.contains(name)) {
       return Optional.of("this name is reserved for a built-in reading; choose another");
     }
     SourcedValue<NamedCheck> other = checks.get(name);
@@ -123,7 +124,9 @@ final class NamedChecksReader {
   private Optional<NamedCheck> read(SubjectForms.Kind kind, Section section, Yaml.Entry entry) {
     String key = section.name(entry.key());
     if (!(entry.value() instanceof Yaml.Mapping)) {
-      return forms.brief(kind, section, entry).map(subject -> plain(nameOf(entry.key()), subject));
+      return forms
+          .readShortForm(kind, section, entry)
+          .map(subject -> withDefaults(nameOf(entry.key()), subject));
     }
     Section terms = section.section(key, entry.value()).orElseThrow();
     OptionalLong interval =
@@ -132,8 +135,8 @@ final class NamedChecksReader {
         millis(terms.duration("timeout", TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX));
     Optional<String> after =
         terms.value("after", Decoded.Accepted::new).map(other -> nameOf(other.value()));
-    Optional<QuietHours> pause = terms.given("pause", QuietHours::parse);
-    Optional<NamedCheck.Subject> subject = forms.full(kind, entry.key(), terms);
+    Optional<QuietHours> pause = terms.parse("pause", QuietHours::parse);
+    Optional<NamedCheck.Subject> subject = forms.readLongForm(kind, entry.key(), terms);
     terms.finishWithValues();
     return subject.map(
         what -> new NamedCheck(nameOf(entry.key()), what, interval, timeout, after, pause));
@@ -152,7 +155,7 @@ final class NamedChecksReader {
    * Returns all checks, sorted so that each follows its {@code after} dependency. Reports cyclic
    * and unknown dependencies.
    */
-  List<SourcedValue<NamedCheck>> ordered(Section section) {
+  List<SourcedValue<NamedCheck>> sortByDependency(Section section) {
     List<SourcedValue<NamedCheck>> ordered = new ArrayList<>();
     Set<String> placed = new TreeSet<>();
     List<SourcedValue<NamedCheck>> left = new ArrayList<>(checks.values());
@@ -170,7 +173,7 @@ final class NamedChecksReader {
     }
     for (SourcedValue<NamedCheck> check : left) {
       String after = check.value().after().orElseThrow();
-      section.fault(
+      section.reportError(
           check.origin(),
           section.name(check.value().name())
               + ": after: "

@@ -30,7 +30,7 @@ final class ServiceForms {
   private static final long START_MILLIS_MAX = 3_600_000;
 
   /** A percent-encoded asterisk, which hides a wildcard from the path parser. */
-  private static final String ANY = "%2A";
+  private static final String ESCAPED_WILDCARD = "%2A";
 
   private static final Pattern WITHIN = Pattern.compile("(?s)(.+?)(?<!\\s)\\s++within\\s++(.+)");
 
@@ -41,17 +41,17 @@ final class ServiceForms {
   }
 
   /** Reads the short form: a liveness probe for the service with the same name as the check. */
-  Optional<NamedCheck.Subject> brief(Section section, Yaml.Entry entry) {
+  Optional<NamedCheck.Subject> readShortForm(Section section, Yaml.Entry entry) {
     return section
-        .value(section.name(entry.key()), entry.value(), this::proof)
-        .map(proof -> new LocalService(entry.key(), proof.value(), LocalService.START_MILLIS));
+        .value(section.name(entry.key()), entry.value(), this::parseProbe)
+        .map(probe -> new LocalService(entry.key(), probe.value(), LocalService.START_MILLIS));
   }
 
   /** Reads the long form: a mapping with keys such as {@code url} or {@code log}. */
-  Optional<NamedCheck.Subject> full(String key, Section keys) {
-    String name = keys.given("name", ServiceForms::name).orElse(key);
-    Optional<SourcedValue<ServiceProbe>> url = keys.value("url", ServiceForms::answer);
-    Optional<SourcedValue<Path>> log = keys.value("log", this::file);
+  Optional<NamedCheck.Subject> readLongForm(String key, Section keys) {
+    String name = keys.parse("name", ServiceForms::name).orElse(key);
+    Optional<SourcedValue<ServiceProbe>> url = keys.value("url", ServiceForms::parseNetworkProbe);
+    Optional<SourcedValue<Path>> log = keys.value("log", this::parsePathPattern);
     Optional<SourcedValue<Long>> within =
         keys.duration("within", SPAN_MILLIS_MIN, WITHIN_MILLIS_MAX);
     long start =
@@ -60,14 +60,15 @@ final class ServiceForms {
             .orElse(LocalService.START_MILLIS);
     if (keys.entry("log").isPresent() != keys.entry("within").isPresent()
         || (log.isPresent() && url.isPresent())) {
-      keys.fault(keys.at(), keys.name() + ": give url, or log and within, or none of them");
+      keys.reportError(
+          keys.origin(), keys.name() + ": give url, or log and within, or none of them");
       return Optional.empty();
     }
-    ServiceProbe proof = url.map(SourcedValue::value).orElseGet(ServiceProbe.Running::new);
+    ServiceProbe probe = url.map(SourcedValue::value).orElseGet(ServiceProbe.Running::new);
     if (log.isPresent() && within.isPresent()) {
-      proof = new ServiceProbe.WrittenFile(log.get().value(), within.get().value());
+      probe = new ServiceProbe.WrittenFile(log.get().value(), within.get().value());
     }
-    return Optional.of(new LocalService(name, proof, start));
+    return Optional.of(new LocalService(name, probe, start));
   }
 
   private static Decoded<String> name(String text) {
@@ -79,30 +80,32 @@ final class ServiceForms {
                 + "; write it without a path");
   }
 
-  private Decoded<ServiceProbe> proof(String text) {
+  private Decoded<ServiceProbe> parseProbe(String text) {
     if (text.equals("running")) {
       return new Decoded.Accepted<>(new ServiceProbe.Running());
     }
     Matcher within = WITHIN.matcher(text.strip());
     if (!within.matches()) {
-      return answer(text);
+      return parseNetworkProbe(text);
     }
     return Decoding.flatMap(
         ValueReader.duration(within.group(2), SPAN_MILLIS_MIN, WITHIN_MILLIS_MAX),
         span ->
-            Decoding.map(file(within.group(1)), path -> new ServiceProbe.WrittenFile(path, span)));
+            Decoding.map(
+                parsePathPattern(within.group(1)),
+                path -> new ServiceProbe.WrittenFile(path, span)));
   }
 
   /** Parses a path that, unlike other paths, may contain wildcards. */
-  private Decoded<Path> file(String text) {
+  private Decoded<Path> parsePathPattern(String text) {
     return paths
-        .apply(text.replace("*", ANY))
+        .apply(text.replace("*", ESCAPED_WILDCARD))
         .fold(
-            path -> new Decoded.Accepted<>(Path.of(path.toString().replace(ANY, "*"))),
-            reason -> new Decoded.Rejected<>(reason.replace(ANY, "*")));
+            path -> new Decoded.Accepted<>(Path.of(path.toString().replace(ESCAPED_WILDCARD, "*"))),
+            reason -> new Decoded.Rejected<>(reason.replace(ESCAPED_WILDCARD, "*")));
   }
 
-  private static Decoded<ServiceProbe> answer(String text) {
+  private static Decoded<ServiceProbe> parseNetworkProbe(String text) {
     if (Target.parse(text) instanceof Decoded.Accepted<Target> target
         && target.value().port() > 0) {
       return new Decoded.Accepted<>(new ServiceProbe.Answer(target.value()));

@@ -53,16 +53,16 @@ final class SubjectForms {
     SERVICE(LocalService.LONGEST_SUFFIX, "write a liveness probe, or running");
 
     private final String longestSuffix;
-    private final String missing;
+    private final String missingValueAdvice;
 
-    Kind(String longestSuffix, String missing) {
+    Kind(String longestSuffix, String missingValueAdvice) {
       this.longestSuffix = longestSuffix;
-      this.missing = missing;
+      this.missingValueAdvice = missingValueAdvice;
     }
 
     /** Returns the advice for a check of this kind that has a name but no value. */
-    String missing() {
-      return missing;
+    String missingValueAdvice() {
+      return missingValueAdvice;
     }
 
     /** Returns this kind's key in the configuration. */
@@ -77,34 +77,35 @@ final class SubjectForms {
   }
 
   /** Reads the short form of a target: a single value or, for {@code reach}, a list. */
-  Optional<NamedCheck.Subject> brief(Kind kind, Section section, Yaml.Entry entry) {
+  Optional<NamedCheck.Subject> readShortForm(Kind kind, Section section, Yaml.Entry entry) {
     String name = section.name(entry.key());
     return switch (kind) {
-      case REACH -> reach(section.texts(name, entry.value(), TARGETS_MAX, Target::parse).value());
+      case REACH ->
+          reach(section.valueList(name, entry.value(), TARGETS_MAX, Target::parse).value());
       case DISK ->
           section
               .value(name, entry.value(), paths)
               .map(path -> new ExtraDisk(path.value(), Optional.empty(), diskFree));
       case PLUGIN -> section.value(name, entry.value(), Plugin::parse).map(SourcedValue::value);
-      case SERVICE -> services.brief(section, entry);
+      case SERVICE -> services.readShortForm(section, entry);
     };
   }
 
   /** Reads the long form of a target, which is a mapping. */
-  Optional<NamedCheck.Subject> full(Kind kind, String name, Section keys) {
+  Optional<NamedCheck.Subject> readLongForm(Kind kind, String name, Section keys) {
     return switch (kind) {
       case REACH ->
-          needed(keys, "any", keys.texts("any", TARGETS_MAX, Target::parse))
+          require(keys, "any", keys.valueList("any", TARGETS_MAX, Target::parse))
               .flatMap(SubjectForms::reach);
       case DISK -> {
         Limit limit = ChecksReader.limit(keys, diskFree);
         Optional<Boolean> mount = keys.flag("mount").map(SourcedValue::value);
-        yield needed(keys, "path", keys.value("path", paths))
+        yield require(keys, "path", keys.value("path", paths))
             .map(path -> new ExtraDisk(path, mount, limit));
       }
       case PLUGIN ->
-          needed(keys, "command", keys.value("command", Plugin::parse)).map(kept -> kept);
-      case SERVICE -> services.full(name, keys);
+          require(keys, "command", keys.value("command", Plugin::parse)).map(kept -> kept);
+      case SERVICE -> services.readLongForm(name, keys);
     };
   }
 
@@ -112,9 +113,10 @@ final class SubjectForms {
     return targets.isEmpty() ? Optional.empty() : Optional.of(new ReachTargets(targets));
   }
 
-  private static <T> Optional<T> needed(Section keys, String key, Optional<SourcedValue<T>> value) {
+  private static <T> Optional<T> require(
+      Section keys, String key, Optional<SourcedValue<T>> value) {
     if (value.isEmpty() && keys.entry(key).isEmpty()) {
-      keys.fault(keys.at(), keys.name(key) + ": is missing; add it");
+      keys.reportError(keys.origin(), keys.name(key) + ": is missing; add it");
     }
     return value.map(SourcedValue::value);
   }

@@ -20,37 +20,39 @@ final class ActionText {
    * unknown.
    */
   static String of(Action action) {
-    SortedMap<String, String> given = given(action);
+    SortedMap<String, String> parameters = effectiveParameters(action);
     return switch (action.handler()) {
-      case RestartHandler.NAME -> "restart " + given.get("service");
-      case ProgramHandler.NAME -> "run " + given.get("command");
+      case RestartHandler.NAME -> "restart " + parameters.get("service");
+      case ProgramHandler.NAME -> "run " + parameters.get("command");
       case PowerHandler.REBOOT -> "reboot";
       case PowerHandler.POWEROFF -> "power off";
       case ActionCatalog.CLEAN_DIRECTORY ->
           "delete files"
-              + older(given.get("older_than"))
+              + olderThanClause(parameters.get("older_than"))
               + " in "
-              + given.get("path")
-              + (given.getOrDefault("recursive", "").equals("true") ? " and its subfolders" : "")
-              + (given.containsKey("until")
-                  ? " until " + given.get("until") + " % of the disk is free"
+              + parameters.get("path")
+              + (parameters.getOrDefault("recursive", "").equals("true")
+                  ? " and its subfolders"
+                  : "")
+              + (parameters.containsKey("until")
+                  ? " until " + parameters.get("until") + " % of the disk is free"
                   : "");
-      case ActionCatalog.NOTIFY -> "tell \"" + given.getOrDefault("text", "") + "\"";
+      case ActionCatalog.NOTIFY -> "tell \"" + parameters.getOrDefault("text", "") + "\"";
       case ActionCatalog.COLLECT_DIAGNOSTICS -> "collect diagnostics";
       default -> action.name().text();
     };
   }
 
   /** The parameters with which a rule calls an action. */
-  static SortedMap<String, String> given(Action action) {
-    SortedMap<String, String> given = new TreeMap<>(action.fixed());
+  static SortedMap<String, String> effectiveParameters(Action action) {
+    SortedMap<String, String> parameters = new TreeMap<>(action.fixed());
     for (Parameter parameter : action.variable()) {
-      parameter.defaultValue().ifPresent(value -> given.put(parameter.name(), value));
+      parameter.defaultValue().ifPresent(value -> parameters.put(parameter.name(), value));
     }
-    return given;
+    return parameters;
   }
 
-  private static String older(String span) {
+  private static String olderThanClause(String span) {
     return span == null
         ? ""
         : " older than "

@@ -40,155 +40,169 @@ final class AlertPreflight {
    *
    * @param configuration the file that has the setting
    */
-  static List<String> ofDestinations(NoticeSetting notices, Optional<Path> configuration) {
-    List<String> lines = new ArrayList<>();
-    for (Destination to : notices.to()) {
-      to.headers().values().stream()
+  static List<String> checkDestinations(NoticeSetting notices, Optional<Path> configuration) {
+    List<String> warnings = new ArrayList<>();
+    for (Destination destination : notices.to()) {
+      destination.headers().values().stream()
           .filter(value -> value.startsWith(Destination.FILE))
           .map(AddressFile::path)
-          .forEach(file -> onlyLine(file, "the header's value", lines));
-      if (to.kind() == Destination.Kind.PROGRAM) {
-        program(to, lines);
-      } else if (to.kind() == Destination.Kind.URL && to.address().startsWith(Destination.FILE)) {
-        Path file = AddressFile.path(to.address());
-        file(file, "one address in each line", lines)
-            .forEach(line -> inFile(file, line, to, lines).ifPresent(at -> use(at, to, lines)));
-        readers(file, lines);
-      } else if (to.kind() == Destination.Kind.URL) {
-        parsed(to.address())
-            .ifPresent(address -> inConfiguration(address, to, configuration, lines));
+          .forEach(file -> readSingleLine(file, "the header's value", warnings));
+      if (destination.kind() == Destination.Kind.PROGRAM) {
+        checkProgram(destination, warnings);
+      } else if (destination.kind() == Destination.Kind.URL
+          && destination.address().startsWith(Destination.FILE)) {
+        Path file = AddressFile.path(destination.address());
+        readLines(file, "one address in each line", warnings)
+            .forEach(
+                line ->
+                    parseFileLine(file, line, destination, warnings)
+                        .ifPresent(at -> checkUsage(at, destination, warnings)));
+        checkPermissions(file, warnings);
+      } else if (destination.kind() == Destination.Kind.URL) {
+        tryParse(destination.address())
+            .ifPresent(
+                address -> checkInlineAddress(address, destination, configuration, warnings));
       }
     }
-    return lines.stream().distinct().toList();
+    return warnings.stream().distinct().toList();
   }
 
   /** Returns warnings about {@code notices.alive}. */
-  static List<String> ofAlive(NoticeSetting notices) {
-    List<String> lines = new ArrayList<>();
+  static List<String> checkHeartbeat(NoticeSetting notices) {
+    List<String> warnings = new ArrayList<>();
     String url = notices.alive().orElse("");
     Destination call = new Destination(Destination.Kind.URL, url, "GET", new TreeMap<>(), "");
-    Optional<Address> address = parsed(url);
+    Optional<Address> address = tryParse(url);
     if (url.startsWith(Destination.FILE)) {
       Path file = AddressFile.path(url);
-      address = onlyLine(file, "the URL", lines).flatMap(line -> inFile(file, line, call, lines));
+      address =
+          readSingleLine(file, "the URL", warnings)
+              .flatMap(line -> parseFileLine(file, line, call, warnings));
     }
-    address.ifPresent(at -> use(at, call, lines));
-    return lines;
+    address.ifPresent(at -> checkUsage(at, call, warnings));
+    return warnings;
   }
 
-  private static Optional<Address> parsed(String text) {
+  private static Optional<Address> tryParse(String text) {
     return Address.parse(text).fold(Optional::of, reason -> Optional.empty());
   }
 
-  private static void inConfiguration(
-      Address address, Destination to, Optional<Path> configuration, List<String> lines) {
-    if (address.hasLogin() && configuration.filter(AlertPreflight::isOpen).isPresent()) {
-      lines.add(
+  private static void checkInlineAddress(
+      Address address,
+      Destination destination,
+      Optional<Path> configuration,
+      List<String> warnings) {
+    if (address.hasLogin() && configuration.filter(AlertPreflight::isWorldReadable).isPresent()) {
+      warnings.add(
           "everybody on this machine can read the password for "
-              + to.name()
+              + destination.name()
               + " here; write the address into a file, and file:/PATH here");
     }
-    use(address, to, lines);
+    checkUsage(address, destination, warnings);
   }
 
   /** Returns the address in a line of a file; empty if the destination cannot use it. */
-  private static Optional<Address> inFile(
-      Path file, AddressFile.Line line, Destination to, List<String> lines) {
-    Optional<String> fault = Address.parse(line.text()).fold(good -> fault(good, to), Optional::of);
-    fault.ifPresent(why -> lines.add(file + ":" + line.line() + ": an address " + why));
-    return parsed(line.text()).filter(good -> fault.isEmpty());
+  private static Optional<Address> parseFileLine(
+      Path file, AddressFile.Line line, Destination destination, List<String> warnings) {
+    Optional<String> fault =
+        Address.parse(line.text()).fold(good -> fault(good, destination), Optional::of);
+    fault.ifPresent(why -> warnings.add(file + ":" + line.line() + ": an address " + why));
+    return tryParse(line.text()).filter(good -> fault.isEmpty());
   }
 
-  private static Optional<String> fault(Address address, Destination to) {
+  private static Optional<String> fault(Address address, Destination destination) {
     if (address.service() == Address.Service.WEBHOOK) {
       return Template.urlFault(address.url());
     }
-    return to.equals(Destination.of(Destination.Kind.URL, to.address()))
+    return destination.equals(Destination.of(Destination.Kind.URL, destination.address()))
         ? Optional.empty()
         : Optional.of(
             "must begin with https:// or http:// here; move others to a file of their own");
   }
 
   /** Adds warnings about a valid address, such as an unencrypted login or a missing template. */
-  private static void use(Address address, Destination to, List<String> lines) {
+  private static void checkUsage(Address address, Destination destination, List<String> warnings) {
     boolean logsIn =
         address.hasLogin()
-            || to.headers().keySet().stream().anyMatch(LOGIN_HEADER.asMatchPredicate());
+            || destination.headers().keySet().stream().anyMatch(LOGIN_HEADER.asMatchPredicate());
     boolean isMail = address.service() == Address.Service.MAIL;
     if (logsIn && !isMail && !address.tls() && !address.isLocal()) {
-      lines.add(
+      warnings.add(
           "the password or token for "
               + address.name()
               + " crosses the network unencrypted; if the server has TLS, write "
               + (address.service() == Address.Service.NTFY ? "ntfy://" : "https://"));
     }
-    boolean usualJson =
+    boolean sendsDefaultJson =
         address.service() == Address.Service.WEBHOOK
-            && to.template().isEmpty()
-            && !to.method().equals("GET");
+            && destination.template().isEmpty()
+            && !destination.method().equals("GET");
     String place = address.host().toLowerCase(Locale.ROOT) + "/" + address.path();
-    if (usualJson && place.startsWith("ntfy.sh/")) {
-      lines.add("ntfy shows the JSON of a webhook as it is; write ntfy://ntfy.sh/TOPIC");
-    } else if (usualJson && NEEDS_TEMPLATE.matcher(place).matches()) {
-      lines.add(address.name() + " expects its own JSON format; give it a template");
+    if (sendsDefaultJson && place.startsWith("ntfy.sh/")) {
+      warnings.add("ntfy shows the JSON of a webhook as it is; write ntfy://ntfy.sh/TOPIC");
+    } else if (sendsDefaultJson && NEEDS_TEMPLATE.matcher(place).matches()) {
+      warnings.add(address.name() + " expects its own JSON format; give it a template");
     }
   }
 
   /** Returns the first line of a file, and warns if the file has more lines. */
   @CanIgnoreReturnValue
-  private static Optional<AddressFile.Line> onlyLine(
-      Path file, String content, List<String> lines) {
-    List<AddressFile.Line> all = file(file, content + " into it", lines);
+  private static Optional<AddressFile.Line> readSingleLine(
+      Path file, String content, List<String> warnings) {
+    List<AddressFile.Line> all = readLines(file, content + " into it", warnings);
     if (all.size() > 1) {
-      lines.add(file + ":" + all.get(1).line() + ": this line is ignored; keep only " + content);
+      warnings.add(file + ":" + all.get(1).line() + ": this line is ignored; keep only " + content);
     }
-    readers(file, lines);
+    checkPermissions(file, warnings);
     return all.stream().findFirst();
   }
 
-  private static void program(Destination to, List<String> lines) {
+  private static void checkProgram(Destination destination, List<String> warnings) {
     String program =
-        CommandLine.read(to.address()).fold(line -> line.words().get(0), reason -> to.address());
-    ProgramPreflight.fault(program)
-        .ifPresent(why -> lines.add("cannot send alerts to the " + to.name() + ": " + why));
+        CommandLine.read(destination.address())
+            .fold(line -> line.words().get(0), reason -> destination.address());
+    ProgramPreflight.checkExecutable(program)
+        .ifPresent(
+            why -> warnings.add("cannot send alerts to the " + destination.name() + ": " + why));
   }
 
   /** Returns the valid lines of an address file, and adds a warning for each problem. */
-  private static List<AddressFile.Line> file(Path file, String content, List<String> lines) {
+  private static List<AddressFile.Line> readLines(
+      Path file, String content, List<String> warnings) {
     List<AddressFile.Line> all;
     try {
       all = AddressFile.read(file);
     } catch (FileText.TooLongException e) {
-      lines.add(AddressFile.tooLong(file));
+      warnings.add(AddressFile.tooLong(file));
       return List.of();
     } catch (IOException e) {
       // Debian gives each user a group of the same name.
-      String rights =
+      String fixCommand =
           "sudo chgrp "
               + ThisUser.name()
               + " "
               + ShellWord.of(file)
               + " && sudo chmod 640 "
               + ShellWord.of(file);
-      lines.add(
+      warnings.add(
           Files.notExists(file)
               ? "there is no file "
                   + file
                   + " on this machine; write the address into it, then type: "
-                  + rights
-              : ThisUser.name() + " cannot read " + file + "; type: " + rights);
+                  + fixCommand
+              : ThisUser.name() + " cannot read " + file + "; type: " + fixCommand);
       return List.of();
     }
     if (all.isEmpty()) {
-      lines.add(file + " is empty; write " + content);
+      warnings.add(file + " is empty; write " + content);
     }
-    all.forEach(line -> line.fault(file).ifPresent(lines::add));
+    all.forEach(line -> line.fault(file).ifPresent(warnings::add));
     return all.stream().filter(line -> line.fault(file).isEmpty()).toList();
   }
 
-  private static void readers(Path file, List<String> lines) {
-    if (isOpen(file)) {
-      lines.add(
+  private static void checkPermissions(Path file, List<String> warnings) {
+    if (isWorldReadable(file)) {
+      warnings.add(
           "everybody on this machine can read "
               + file
               + "; type: sudo chmod o= "
@@ -196,7 +210,7 @@ final class AlertPreflight {
     }
   }
 
-  private static boolean isOpen(Path file) {
+  private static boolean isWorldReadable(Path file) {
     try {
       return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException | UnsupportedOperationException e) {

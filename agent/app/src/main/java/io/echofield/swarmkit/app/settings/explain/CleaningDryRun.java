@@ -29,7 +29,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class CleaningDryRun {
   /** Total timeout for all folders, since a disk may be slow or hang. */
-  private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   /** Extra time that the handler gets beyond its deadline. */
   private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -37,8 +37,8 @@ public final class CleaningDryRun {
   private static final String UNTIL = "until";
 
   private final Settings settings;
-  private final long deadlineNanos = System.nanoTime() + NANOS_MAX;
-  private final Map<ActionName, Optional<Told>> told = new TreeMap<>();
+  private final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+  private final Map<ActionName, Optional<Preview>> previewByAction = new TreeMap<>();
 
   /** Reads nothing yet; the timeout starts now. */
   public CleaningDryRun(Settings settings) {
@@ -51,31 +51,31 @@ public final class CleaningDryRun {
    * @param isRefused whether the handler refuses to clean, or fails
    * @param text a whole sentence, or the reason without a full stop
    */
-  public record Told(boolean isRefused, String text) {}
+  public record Preview(boolean isRefused, String text) {}
 
   /**
    * Returns the dry-run result of an action; empty if it is not a cleaning action or its folder
    * does not exist.
    */
-  public Optional<Told> of(ActionName name) {
-    return told.computeIfAbsent(
+  public Optional<Preview> of(ActionName name) {
+    return previewByAction.computeIfAbsent(
         name,
         asked ->
             settings.remediation().actions().stream()
                 .filter(action -> action.name().equals(asked))
                 .filter(action -> action.handler().equals(CleanDirectoryHandler.NAME))
                 .findFirst()
-                .flatMap(this::rehearsed));
+                .flatMap(this::dryRun));
   }
 
-  private Optional<Told> rehearsed(Action action) {
+  private Optional<Preview> dryRun(Action action) {
     SortedMap<String, String> parameters =
         new ActionCatalog(List.of(action))
             .check(action.name(), Map.of())
-            .fold(TreeMap::new, reason -> new TreeMap<>(ActionText.given(action)));
+            .fold(TreeMap::new, reason -> new TreeMap<>(ActionText.effectiveParameters(action)));
     // Ignore "until": a disk with enough free space now would hide what is deleted once it fills
     // up.
-    boolean isPart = parameters.remove(UNTIL) != null;
+    boolean mayStopEarly = parameters.remove(UNTIL) != null;
     Path folder = Path.of(parameters.getOrDefault("path", "/"));
     if (ThisUser.isBlindTo(folder) || (Files.isDirectory(folder) && !Files.isReadable(folder))) {
       return Optional.of(unknown(ThisUser.name() + " may not read " + folder));
@@ -83,34 +83,34 @@ public final class CleaningDryRun {
     if (!Files.isDirectory(folder)) {
       return Optional.empty();
     }
-    Told told = run(folder, parameters, isPart);
-    if (told.isRefused()) {
-      return Optional.of(told);
+    Preview preview = run(folder, parameters, mayStopEarly);
+    if (preview.isRefused()) {
+      return Optional.of(preview);
     }
     return Optional.of(
         CleanableFolder.rehearsal(parameters, settings.dataDir())
-            .map(why -> new Told(false, told.text() + " Dry run only: " + why + "."))
-            .orElse(told));
+            .map(why -> new Preview(false, preview.text() + " Dry run only: " + why + "."))
+            .orElse(preview));
   }
 
   /**
    * Runs the handler on a separate thread, since a call to a lost network disk may never return.
    *
-   * @param isPart whether the action may stop before it has deleted all matching files
+   * @param mayStopEarly whether the action may stop before it has deleted all matching files
    */
-  private Told run(Path folder, SortedMap<String, String> parameters, boolean isPart) {
+  private Preview run(Path folder, SortedMap<String, String> parameters, boolean mayStopEarly) {
     FutureTask<Optional<String>> result = new FutureTask<>(() -> clean(parameters));
     Daemons.start("rehearsal", result);
     long left = deadlineNanos - System.nanoTime() + GRACE_NANOS;
     try {
-      return new Told(
+      return new Preview(
           false,
           result
               .get(Math.max(0, left), TimeUnit.NANOSECONDS)
-              .map(files -> "It would delete " + (isPart ? "at most " : "") + files + ".")
+              .map(files -> "It would delete " + (mayStopEarly ? "at most " : "") + files + ".")
               .orElse("It would delete nothing in " + folder + " now."));
     } catch (ExecutionException e) {
-      return new Told(true, String.valueOf(e.getCause().getMessage()));
+      return new Preview(true, String.valueOf(e.getCause().getMessage()));
     } catch (TimeoutException e) {
       return unknown(folder + " takes too long to read");
     } catch (InterruptedException e) {
@@ -119,8 +119,8 @@ public final class CleaningDryRun {
     }
   }
 
-  private static Told unknown(String why) {
-    return new Told(false, "What it would delete is not known: " + why + ".");
+  private static Preview unknown(String why) {
+    return new Preview(false, "What it would delete is not known: " + why + ".");
   }
 
   private Optional<String> clean(SortedMap<String, String> parameters) throws RemedyException {

@@ -26,12 +26,12 @@ public final class ClientKeyFaults {
    * Returns an error for each link whose certificate or key is invalid. Unreadable files are left
    * to {@link Preflight}, since they may be meant for another machine.
    */
-  public static List<Fault> of(Settings settings, Map<String, EffectiveSetting> chosen) {
+  public static List<Fault> of(Settings settings, Map<String, EffectiveSetting> effectiveByKey) {
     List<Fault> faults = new ArrayList<>();
     for (LinkSetting link : settings.links()) {
       Optional<String> why = fault(LinkSecrets.client(link));
       if (why.isPresent()) {
-        Origin at = chosen.get("links." + link.name()).origin();
+        Origin at = effectiveByKey.get("links." + link.name()).origin();
         faults.add(new Fault(at, "the link " + link.name() + " cannot log in: " + why.get()));
       }
     }

@@ -36,16 +36,16 @@ public final class DryRunSettings implements DryRuns {
 
   /** Returns the problems of rules that act but need a confirmation for one of their actions. */
   public static List<Reason> problems(Settings settings) {
-    DryRunSettings rehearsals = new DryRunSettings(settings);
+    DryRunSettings dryRuns = new DryRunSettings(settings);
     List<Reason> problems = new ArrayList<>();
     for (Rule rule : settings.remediation().rules()) {
-      RemedyMode mode = rehearsals.mode(rule.name()).orElse(settings.remediation().mode());
+      RemedyMode mode = dryRuns.mode(rule.name()).orElse(settings.remediation().mode());
       if (mode == RemedyMode.OFF || mode == RemedyMode.DRY_RUN) {
         continue;
       }
       for (Action action : settings.remediation().actions()) {
         if (rule.steps().contains(action.name())) {
-          rehearsals
+          dryRuns
               .unconfirmed(action, action.fixed())
               .ifPresent(
                   why ->

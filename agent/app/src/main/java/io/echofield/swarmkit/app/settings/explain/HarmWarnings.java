@@ -29,20 +29,21 @@ import java.util.stream.Stream;
  * rule teaches people to ignore all of them.
  */
 final class HarmWarnings {
-  private static final long DAY = 86_400_000;
+  private static final long DAY_MILLIS = 86_400_000;
 
   /**
    * The handlers that should never run on a healthy machine. Commands are excluded, since they may
    * serve any purpose.
    */
-  private static final Set<String> REPAIRS =
+  private static final Set<String> REPAIR_HANDLERS =
       Set.of(
           RestartHandler.NAME,
           PowerHandler.REBOOT,
           PowerHandler.POWEROFF,
           ActionCatalog.CLEAN_DIRECTORY);
 
-  private static final Set<String> POWER = Set.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
+  private static final Set<String> POWER_HANDLERS =
+      Set.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
   /**
    * Maximum reboots a day, as allowed by the shortest default interval between reboots. More are
@@ -51,7 +52,7 @@ final class HarmWarnings {
   private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART.get(0));
 
   private final Settings settings;
-  private final HealthyReadings healthy;
+  private final HealthyReadings healthyReadings;
   private final Function<ActionName, Optional<Action>> actions;
   private final PrecautionPolicy policy;
 
@@ -62,11 +63,11 @@ final class HarmWarnings {
    */
   HarmWarnings(
       Settings settings,
-      HealthyReadings healthy,
+      HealthyReadings healthyReadings,
       Function<ActionName, Optional<Action>> actions,
       PrecautionPolicy policy) {
     this.settings = settings;
-    this.healthy = healthy;
+    this.healthyReadings = healthyReadings;
     this.actions = actions;
     this.policy = policy;
   }
@@ -76,19 +77,21 @@ final class HarmWarnings {
     List<String> lines = new ArrayList<>();
     List<Action> repairs = repairs(rule);
     Optional<Action> first =
-        repairs.stream().findFirst().filter(action -> REPAIRS.contains(action.handler()));
-    if (first.isPresent() && healthy.meet(rule)) {
-      return List.of(needless(rule, first.get()));
+        repairs.stream().findFirst().filter(action -> REPAIR_HANDLERS.contains(action.handler()));
+    if (first.isPresent() && healthyReadings.alwaysTriggers(rule)) {
+      return List.of(firesWhenHealthyWarning(rule, first.get()));
     }
-    first.flatMap(action -> hasty(rule, action)).ifPresent(lines::add);
+    first.flatMap(action -> singleSampleWarning(rule, action)).ifPresent(lines::add);
     first
-        .filter(action -> POWER.contains(action.handler()))
-        .flatMap(action -> tooEarly(rule, action).or(() -> instead(rule, repairs)))
+        .filter(action -> POWER_HANDLERS.contains(action.handler()))
+        .flatMap(
+            action ->
+                earlyShutdownWarning(rule, action).or(() -> rebootForServiceWarning(rule, repairs)))
         .ifPresent(lines::add);
     repairs.stream()
         .filter(action -> action.handler().equals(PowerHandler.REBOOT))
         .findFirst()
-        .flatMap(this::loop)
+        .flatMap(this::rebootLoopWarning)
         .ifPresent(lines::add);
     return lines;
   }
@@ -101,7 +104,7 @@ final class HarmWarnings {
         .toList();
   }
 
-  private static String needless(Rule rule, Action action) {
+  private static String firesWhenHealthyWarning(Rule rule, Action action) {
     String condition = rule.terms().stream().map(Term::text).collect(Collectors.joining(" and "));
     return "this rule would "
         + effect(action)
@@ -123,7 +126,7 @@ final class HarmWarnings {
     if (up.isPresent()) {
       return Optional.of(Term.down(up.get().check(), term.hold()).text());
     }
-    Comparison turned =
+    Comparison reversed =
         switch (term.comparison()) {
           case LESS -> Comparison.GREATER;
           case GREATER -> Comparison.LESS;
@@ -135,7 +138,7 @@ final class HarmWarnings {
             && (!term.reading().endsWith("_pct") || term.thresholdMilli() < 100_000);
     return isPossible
         ? Optional.of(
-            term.reading() + " " + turned.symbol() + " " + Reading.decimal(term.thresholdMilli()))
+            term.reading() + " " + reversed.symbol() + " " + Reading.decimal(term.thresholdMilli()))
         : Optional.empty();
   }
 
@@ -143,9 +146,9 @@ final class HarmWarnings {
    * Warns if a rule acts on a single sample of a noisy reading: a network reply may be lost, and
    * load has peaks.
    */
-  private Optional<String> hasty(Rule rule, Action action) {
+  private Optional<String> singleSampleWarning(Rule rule, Action action) {
     Term trouble = rule.trouble();
-    boolean jumps =
+    boolean isNoisy =
         trouble.reading().equals("load1")
             || settings.checks().named().stream()
                 .filter(check -> check.subject().kind().equals("reach"))
@@ -154,7 +157,7 @@ final class HarmWarnings {
                     name ->
                         trouble.reading().equals(name + "_ms")
                             || trouble.reading().equals(name + Term.UP));
-    return jumps
+    return isNoisy
             && rule.terms().stream().allMatch(term -> term.hold().equals(Hold.NOW))
             && !action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)
         ? Optional.of(
@@ -172,8 +175,8 @@ final class HarmWarnings {
    * Warns if a rule reboots or powers off the machine before another rule could repair the same
    * failure.
    */
-  private Optional<String> tooEarly(Rule rule, Action action) {
-    return milder(rule)
+  private Optional<String> earlyShutdownWarning(Rule rule, Action action) {
+    return milderRules(rule)
         .filter(other -> millis(rule.trouble().hold()) <= millis(other.trouble().hold()))
         .flatMap(other -> firstRepair(other).stream())
         .findFirst()
@@ -190,14 +193,16 @@ final class HarmWarnings {
    * Returns the other rules with the same trigger whose first repair is neither a reboot nor a
    * power-off.
    */
-  private Stream<Rule> milder(Rule rule) {
+  private Stream<Rule> milderRules(Rule rule) {
     return settings.remediation().rules().stream()
         .filter(other -> !other.name().equals(rule.name()))
         .filter(other -> isSame(rule.trouble(), other.trouble()))
         .filter(other -> rule.terms().size() == 1 && other.terms().size() == 1)
         .filter(
             other ->
-                firstRepair(other).filter(step -> !POWER.contains(step.handler())).isPresent());
+                firstRepair(other)
+                    .filter(step -> !POWER_HANDLERS.contains(step.handler()))
+                    .isPresent());
   }
 
   private Optional<Action> firstRepair(Rule rule) {
@@ -215,12 +220,12 @@ final class HarmWarnings {
   }
 
   /** Warns if a reboot is the only repair for a service that could simply be restarted. */
-  private Optional<String> instead(Rule rule, List<Action> repairs) {
+  private Optional<String> rebootForServiceWarning(Rule rule, List<Action> repairs) {
     Term trouble = rule.trouble();
     boolean onlyReboots =
         rule.terms().size() == 1
             && repairs.stream().allMatch(action -> action.handler().equals(PowerHandler.REBOOT))
-            && milder(rule).findAny().isEmpty();
+            && milderRules(rule).findAny().isEmpty();
     if (!onlyReboots) {
       return Optional.empty();
     }
@@ -240,7 +245,7 @@ final class HarmWarnings {
   }
 
   /** Warns if the configured rate limits permit a reboot loop. */
-  private Optional<String> loop(Action reboot) {
+  private Optional<String> rebootLoopWarning(Action reboot) {
     long most =
         policy.precautions(reboot).limits().stream()
             .mapToLong(HarmWarnings::perDay)
@@ -256,6 +261,6 @@ final class HarmWarnings {
   }
 
   private static long perDay(Allowance limit) {
-    return limit.times() * Math.max(1, DAY / limit.millis());
+    return limit.times() * Math.max(1, DAY_MILLIS / limit.millis());
   }
 }

@@ -19,8 +19,8 @@ final class HealthyReadings {
    * that a rule about an unusual value, such as too little use of memory, does not hold for all of
    * them.
    */
-  private record Span(long low, long high) {
-    boolean isWhere(Term term) {
+  private record Range(long low, long high) {
+    boolean alwaysSatisfies(Term term) {
       return low <= high
           && term.comparison().holds(low * 1_000, term.thresholdMilli())
           && term.comparison().holds(high * 1_000, term.thresholdMilli());
@@ -28,18 +28,18 @@ final class HealthyReadings {
   }
 
   /** The empty range, for readings that exist only in an abnormal state. */
-  private static final Span NONE = new Span(1, 0);
+  private static final Range NONE = new Range(1, 0);
 
-  private static final Span UP = new Span(1, 1);
-  private static final Span FREE_PERCENT = new Span(50, 100);
-  private static final Span USED_PERCENT = new Span(0, 50);
-  private static final Span FREE_MB = new Span(1_000, 1_000_000_000);
+  private static final Range UP = new Range(1, 1);
+  private static final Range FREE_PERCENT = new Range(50, 100);
+  private static final Range USED_PERCENT = new Range(0, 50);
+  private static final Range FREE_MB = new Range(1_000, 1_000_000_000);
 
-  private static final Map<String, Span> USUAL =
+  private static final Map<String, Range> BUILT_IN_RANGES =
       Map.ofEntries(
-          Map.entry("battery_pct", new Span(70, 100)),
-          Map.entry("charger_up", new Span(0, 1)),
-          Map.entry("cpu_pct", new Span(1, 50)),
+          Map.entry("battery_pct", new Range(70, 100)),
+          Map.entry("charger_up", new Range(0, 1)),
+          Map.entry("cpu_pct", new Range(1, 50)),
           Map.entry("disk_free_mb", FREE_MB),
           Map.entry("disk_free_pct", FREE_PERCENT),
           Map.entry("disk_inodes_free_pct", FREE_PERCENT),
@@ -50,34 +50,35 @@ final class HealthyReadings {
           Map.entry("heap_pct", NONE),
           Map.entry("ledger_disk_full", NONE),
           Map.entry("ledger_disk_pct", NONE),
-          Map.entry("links", new Span(1, 16)),
-          Map.entry("links_up", new Span(1, 16)),
-          Map.entry("load1", new Span(0, 1)),
-          Map.entry("mem_pct", new Span(10, 60)),
+          Map.entry("links", new Range(1, 16)),
+          Map.entry("links_up", new Range(1, 16)),
+          Map.entry("load1", new Range(0, 1)),
+          Map.entry("mem_pct", new Range(10, 60)),
           Map.entry("repairs_week", NONE),
           Map.entry("key_files_lost", NONE),
           Map.entry("ledger_files_lost", NONE),
           Map.entry("store_failed", NONE),
           Map.entry("store_full", NONE),
-          Map.entry("swap_pct", new Span(0, 10)),
-          Map.entry("temp_c", new Span(20, 50)),
-          Map.entry("undervoltage", new Span(0, 0)),
+          Map.entry("swap_pct", new Range(0, 10)),
+          Map.entry("temp_c", new Range(20, 50)),
+          Map.entry("undervoltage", new Range(0, 0)),
           Map.entry(DueRepairs.READING, NONE),
           Map.entry(Turn.READING, NONE));
 
-  private static final Map<String, Span> OF_ALL = Map.of("_up", UP, "_waits", NONE, "_pause", NONE);
+  private static final Map<String, Range> COMMON_RANGE_BY_SUFFIX =
+      Map.of("_up", UP, "_waits", NONE, "_pause", NONE);
 
   /** The healthy ranges, by kind of check and then by suffix of the reading. */
-  private static final Map<String, Map<String, Span>> OF_KIND =
+  private static final Map<String, Map<String, Range>> RANGES_BY_KIND =
       Map.of(
           "service",
           Map.of(
               "_procs",
-              new Span(1, 1_000),
+              new Range(1, 1_000),
               "_mb",
-              new Span(1, 100_000),
+              new Range(1, 100_000),
               "_starts",
-              new Span(0, 1),
+              new Range(0, 1),
               "_starting",
               NONE,
               "_slow",
@@ -87,7 +88,7 @@ final class HealthyReadings {
           "usage",
           Map.of(),
           "reach",
-          Map.of("_ms", new Span(1, 50)),
+          Map.of("_ms", new Range(1, 50)),
           "disk",
           Map.of(
               "_pct", USED_PERCENT,
@@ -95,30 +96,31 @@ final class HealthyReadings {
               "_free_mb", FREE_MB,
               "_inodes_free_pct", FREE_PERCENT));
 
-  private final SortedMap<String, Span> spans = new TreeMap<>(USUAL);
+  private final SortedMap<String, Range> rangeByReading = new TreeMap<>(BUILT_IN_RANGES);
 
   /** The readings of a machine with these checks. */
   HealthyReadings(List<NamedCheck> checks) {
     for (NamedCheck check : checks) {
-      OF_ALL.forEach((end, span) -> spans.put(check.name() + end, span));
-      OF_KIND
+      COMMON_RANGE_BY_SUFFIX.forEach(
+          (suffix, range) -> rangeByReading.put(check.name() + suffix, range));
+      RANGES_BY_KIND
           .getOrDefault(check.subject().kind(), Map.of())
-          .forEach((end, span) -> spans.put(check.name() + end, span));
+          .forEach((suffix, range) -> rangeByReading.put(check.name() + suffix, range));
     }
   }
 
   /** Returns whether a check defines its own reading names in addition to {@code NAME_up}. */
-  static boolean isOpen(NamedCheck check) {
-    return !OF_KIND.containsKey(check.subject().kind());
+  static boolean hasCustomReadings(NamedCheck check) {
+    return !RANGES_BY_KIND.containsKey(check.subject().kind());
   }
 
   Set<String> names() {
-    return Collections.unmodifiableSet(spans.keySet());
+    return Collections.unmodifiableSet(rangeByReading.keySet());
   }
 
   /** Whether a rule's condition certainly holds on a healthy machine. */
-  boolean meet(Rule rule) {
+  boolean alwaysTriggers(Rule rule) {
     return rule.terms().stream()
-        .allMatch(term -> spans.getOrDefault(term.reading(), NONE).isWhere(term));
+        .allMatch(term -> rangeByReading.getOrDefault(term.reading(), NONE).alwaysSatisfies(term));
   }
 }

@@ -30,12 +30,12 @@ public final class OrderSentences {
   }
 
   /** Returns a line for each script that is not run, and each order that lacks root privileges. */
-  static List<String> obstacles(Settings settings) {
+  static List<String> warnings(Settings settings) {
     Orders orders = OrderRegistry.read(settings);
     List<String> lines = new ArrayList<>();
     orders.faults().values().forEach(fault -> lines.add("a script is not run: " + fault));
     for (Action order : orders.actions()) {
-      RootActions.obstacle(order)
+      RootActions.unavailableReason(order)
           .ifPresent(why -> lines.add("the order " + order.name() + " will fail: " + why));
     }
     return lines;

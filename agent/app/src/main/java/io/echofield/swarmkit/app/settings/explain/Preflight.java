@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  */
 public final class Preflight {
   /** Maximum number of sensor names in a message. A board may have dozens of sensors. */
-  private static final int NAMES_MAX = 12;
+  private static final int SENSOR_NAMES_MAX = 12;
 
   private final Predicate<Path> isUnprotected;
   private final ServicePreflight services;
@@ -76,43 +76,45 @@ public final class Preflight {
   }
 
   /** Returns the warnings, in the order of the configuration. */
-  public List<String> lines(
-      Settings settings, Map<String, EffectiveSetting> chosen, Optional<Path> file) {
+  public List<String> warnings(
+      Settings settings, Map<String, EffectiveSetting> effectiveByKey, Optional<Path> file) {
     List<String> lines = new ArrayList<>();
     BiConsumer<String, String> add =
-        (key, line) -> lines.add(chosen.get(key).origin().text() + ": " + line);
-    dataFolder(settings).forEach(line -> add.accept(SettingKey.DATA_DIR.name(), line));
+        (key, line) -> lines.add(effectiveByKey.get(key).origin().text() + ": " + line);
+    checkDataFolder(settings).forEach(line -> add.accept(SettingKey.DATA_DIR.name(), line));
     for (LinkSetting link : settings.links()) {
-      link(link)
+      checkLink(link)
           .map(why -> why + "; the link " + link.name() + " stays down until this is fixed")
           .ifPresent(line -> add.accept("links." + link.name(), line));
     }
     settings
         .proxy()
         .passwordFile()
-        .flatMap(Preflight::unreadable)
+        .flatMap(Preflight::checkPasswordFile)
         .map(why -> why + "; the proxy cannot be used until this is fixed")
         .ifPresent(line -> add.accept(SettingKey.PROXY_PASSWORD.name(), line));
-    sensors(settings).ifPresent(line -> add.accept(SettingKey.CHECK_SENSORS_IGNORED.name(), line));
-    services.lines(settings).forEach(add);
-    ProgramPreflight.lines(settings).forEach(add);
+    checkSensors(settings)
+        .ifPresent(line -> add.accept(SettingKey.CHECK_SENSORS_IGNORED.name(), line));
+    services.warnings(settings).forEach(add);
+    ProgramPreflight.warnings(settings).forEach(add);
     for (Action action : settings.remediation().actions()) {
       String key = "remediation.actions." + action.name();
-      if (!chosen.get(key).origin().equals(Origin.DEFAULT)) {
-        cleaning(action, settings.dataDir()).ifPresent(why -> add.accept(key, action.name() + why));
+      if (!effectiveByKey.get(key).origin().equals(Origin.DEFAULT)) {
+        checkCleaning(action, settings.dataDir())
+            .ifPresent(why -> add.accept(key, action.name() + why));
       }
     }
-    lines.addAll(OrderSentences.obstacles(settings));
-    lines.addAll(ScheduleCheck.withScripts(settings).warnings(chosen));
+    lines.addAll(OrderSentences.warnings(settings));
+    lines.addAll(ScheduleCheck.withScripts(settings).warnings(effectiveByKey));
     CollectPreflight.check(settings, add);
-    AlertPreflight.ofDestinations(settings.notices(), file)
+    AlertPreflight.checkDestinations(settings.notices(), file)
         .forEach(line -> add.accept(SettingKey.NOTICES_TO.name(), line));
-    AlertPreflight.ofAlive(settings.notices())
-        .forEach(line -> add.accept(SettingKey.ALIVE.name(), line));
+    AlertPreflight.checkHeartbeat(settings.notices())
+        .forEach(line -> add.accept(SettingKey.NOTICES_ALIVE.name(), line));
     return lines;
   }
 
-  private List<String> dataFolder(Settings settings) {
+  private List<String> checkDataFolder(Settings settings) {
     List<String> lines = new ArrayList<>();
     Path folder = settings.dataDir();
     Path nearest = FileErrors.nearestFolder(folder);
@@ -134,7 +136,7 @@ public final class Preflight {
   }
 
   /** Returns a warning if an ignored sensor does not exist on this machine. */
-  private Optional<String> sensors(Settings settings) {
+  private Optional<String> checkSensors(Settings settings) {
     Collection<String> known = TemperatureCheck.sensorNames(sys);
     List<String> missing =
         settings.checks().ignoredSensors().stream().filter(name -> !known.contains(name)).toList();
@@ -145,13 +147,13 @@ public final class Preflight {
         known.isEmpty()
             ? "it has none"
             : "available sensors: "
-                + known.stream().limit(NAMES_MAX).collect(Collectors.joining(", "));
+                + known.stream().limit(SENSOR_NAMES_MAX).collect(Collectors.joining(", "));
     return Optional.of(
         "there is no sensor " + String.join(" or ", missing) + " on this machine; " + names);
   }
 
   /** Returns why a cleaning action cannot use its folder, worded to follow the action's name. */
-  private static Optional<String> cleaning(Action action, Path data) {
+  private static Optional<String> checkCleaning(Action action, Path data) {
     // Skip as-root actions, whose folder may be visible only to root.
     if (!action.handler().equals(CleanDirectoryHandler.NAME)
         || ProgramHandler.isAsRoot(action.fixed())) {
@@ -173,9 +175,11 @@ public final class Preflight {
   }
 
   /** Why a link cannot work for this user, with what to do. */
-  private static Optional<String> link(LinkSetting link) {
+  private static Optional<String> checkLink(LinkSetting link) {
     Optional<String> secret =
-        LinkSecrets.passwordFile(link).flatMap(Preflight::unreadable).or(() -> clientFile(link));
+        LinkSecrets.passwordFile(link)
+            .flatMap(Preflight::checkPasswordFile)
+            .or(() -> checkClientFiles(link));
     if (secret.isPresent()) {
       return secret;
     }
@@ -186,9 +190,9 @@ public final class Preflight {
         : Optional.empty();
   }
 
-  private static Optional<String> unreadable(Path passwordFile) {
+  private static Optional<String> checkPasswordFile(Path passwordFile) {
     if (Files.isReadable(passwordFile)) {
-      return noPassword(passwordFile);
+      return checkPasswordContent(passwordFile);
     }
     return Optional.of(
         Files.exists(passwordFile)
@@ -200,7 +204,7 @@ public final class Preflight {
    * Returns why a password file is unusable. Skips pipes, since reading one would block and consume
    * the agent's password.
    */
-  private static Optional<String> noPassword(Path file) {
+  private static Optional<String> checkPasswordContent(Path file) {
     try {
       if (Files.isRegularFile(file) || Files.isDirectory(file)) {
         String unused = PasswordFile.read(file);
@@ -212,7 +216,7 @@ public final class Preflight {
   }
 
   /** Why a link cannot present its certificate. */
-  private static Optional<String> clientFile(LinkSetting link) {
+  private static Optional<String> checkClientFiles(LinkSetting link) {
     Client client = LinkSecrets.client(link);
     return Stream.concat(client.certificate().stream(), client.key().stream())
         .filter(file -> !Files.isReadable(file))

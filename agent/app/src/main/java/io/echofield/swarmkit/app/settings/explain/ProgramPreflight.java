@@ -26,12 +26,13 @@ import java.util.stream.Stream;
 /** Finds programs that this user cannot run, and actions for which it lacks the permissions. */
 final class ProgramPreflight {
   /** Parameters of actions that name a program. */
-  private static final List<String> PROGRAMS = List.of("command", "program", "mail");
+  private static final List<String> PROGRAM_PARAMETERS = List.of("command", "program", "mail");
 
   /** The Postfix helper that queues mail. It works only if its set-ID bit takes effect. */
   private static final Path POSTDROP = Path.of("/usr/sbin/postdrop");
 
-  private static final List<String> MANAGERS = List.of("systemctl", "service", "invoke-rc.d");
+  private static final List<String> SERVICE_MANAGERS =
+      List.of("systemctl", "service", "invoke-rc.d");
 
   private static final int SET_USER_OR_GROUP = 06000;
   private static final Path STATUS = Path.of("/proc/self/status");
@@ -39,7 +40,7 @@ final class ProgramPreflight {
   private ProgramPreflight() {}
 
   /** Returns warnings by setting key. */
-  static Map<String, String> lines(Settings settings) {
+  static Map<String, String> warnings(Settings settings) {
     Map<String, String> lines = new LinkedHashMap<>();
     for (NamedCheck check : settings.checks().named()) {
       if (check.subject() instanceof LocalService service
@@ -55,7 +56,7 @@ final class ProgramPreflight {
                 + written.file());
       }
       if (check.subject() instanceof Plugin plugin) {
-        fault(plugin.command().get(0))
+        checkExecutable(plugin.command().get(0))
             .ifPresent(
                 why ->
                     lines.put(
@@ -64,8 +65,8 @@ final class ProgramPreflight {
       }
     }
     for (Action action : settings.remediation().actions()) {
-      RootActions.obstacle(action)
-          .or(() -> program(action))
+      RootActions.unavailableReason(action)
+          .or(() -> checkProgram(action))
           .ifPresent(
               why ->
                   lines.put(
@@ -75,20 +76,24 @@ final class ProgramPreflight {
     return lines;
   }
 
-  private static Optional<String> program(Action action) {
+  private static Optional<String> checkProgram(Action action) {
     if (ProgramHandler.isAsRoot(action.fixed())) {
       return CommandLine.read(action.fixed().getOrDefault("command", ""))
-          .fold(ProgramPreflight::notRoots, reason -> Optional.empty());
+          .fold(ProgramPreflight::checkRootOwnership, reason -> Optional.empty());
     }
-    return PROGRAMS.stream()
+    return PROGRAM_PARAMETERS.stream()
         .flatMap(name -> Stream.ofNullable(action.fixed().get(name)))
         .flatMap(
             text -> CommandLine.read(text).fold(Stream::of, reason -> Stream.<CommandLine>of()))
-        .flatMap(line -> fault(line.words().get(0)).or(() -> rights(action, line)).stream())
+        .flatMap(
+            line ->
+                checkExecutable(line.words().get(0))
+                    .or(() -> checkPrivileges(action, line))
+                    .stream())
         .findFirst();
   }
 
-  private static Optional<String> notRoots(CommandLine line) {
+  private static Optional<String> checkRootOwnership(CommandLine line) {
     try {
       RootFiles.checkCommand(line.words());
       return Optional.empty();
@@ -99,7 +104,7 @@ final class ProgramPreflight {
     }
   }
 
-  static Optional<String> fault(String program) {
+  static Optional<String> checkExecutable(String program) {
     try {
       Program.check(program);
       return Optional.empty();
@@ -109,10 +114,10 @@ final class ProgramPreflight {
   }
 
   /** Returns a warning if an action's command needs privileges that this process lacks. */
-  private static Optional<String> rights(Action action, CommandLine line) {
+  private static Optional<String> checkPrivileges(Action action, CommandLine line) {
     Path program = Path.of(line.words().get(0));
     boolean isMail = action.fixed().containsKey("mail");
-    if (gainsNoRights() && (givesRights(program) || (isMail && givesRights(POSTDROP)))) {
+    if (hasNoNewPrivs() && (isSetuidOrSetgid(program) || (isMail && isSetuidOrSetgid(POSTDROP)))) {
       return Optional.of(
           program
               + " needs privileges that the service does not have; "
@@ -120,13 +125,13 @@ final class ProgramPreflight {
     }
     boolean manages =
         program.startsWith("/etc/init.d")
-            || MANAGERS.contains(String.valueOf(program.getFileName()));
+            || SERVICE_MANAGERS.contains(String.valueOf(program.getFileName()));
     return manages && !ThisUser.isRoot()
         ? Optional.of("only root may do that; write {restart: NAME}, or as: root")
         : Optional.empty();
   }
 
-  private static boolean givesRights(Path program) {
+  private static boolean isSetuidOrSetgid(Path program) {
     try {
       return ((Integer) Files.getAttribute(program, "unix:mode") & SET_USER_OR_GROUP) != 0;
     } catch (IOException e) {
@@ -134,7 +139,7 @@ final class ProgramPreflight {
     }
   }
 
-  private static boolean gainsNoRights() {
+  private static boolean hasNoNewPrivs() {
     return KernelFiles.whole(STATUS).lines().anyMatch(line -> line.matches("NoNewPrivs:\\s*1"));
   }
 }

@@ -20,7 +20,7 @@ public final class RuleEvaluation {
    * Explanations, by suffix, of the status readings that an inactive check reports instead of its
    * normal readings.
    */
-  private static final Map<String, String> IDLE =
+  private static final Map<String, String> IDLE_TEXT_BY_SUFFIX =
       Map.of(
           "_stopped", "was stopped, so rules leave it alone",
           "_starting", "is starting",
@@ -29,7 +29,7 @@ public final class RuleEvaluation {
           "_waits", "is not evaluated now");
 
   /** Rounding step for displayed values, in thousandths. */
-  private static final long ROUNDED_MILLI = 100;
+  private static final long ROUNDING_STEP_MILLI = 100;
 
   /** Value of {@code NAME_up} while all is well. */
   private static final long UP_MILLI = 1_000;
@@ -37,20 +37,21 @@ public final class RuleEvaluation {
   private final List<String> checks;
   private final SortedMap<String, Reading> readings = new TreeMap<>();
   private final SortedMap<String, String> reasons;
-  private final Map<String, String> silent;
+  private final Map<String, String> errorByCheck;
 
   /**
    * Creates an evaluation of the given readings.
    *
    * @param checks the configured checks
-   * @param silent why checks gave no readings, by their names: {@code failed: no such program}
+   * @param errorByCheck why checks gave no readings, by their names: {@code failed: no such
+   *     program}
    */
-  public RuleEvaluation(List<NamedCheck> checks, Findings found, Map<String, String> silent) {
+  public RuleEvaluation(List<NamedCheck> checks, Findings found, Map<String, String> errorByCheck) {
     this.checks = checks.stream().map(NamedCheck::name).toList();
     found.details().forEach(reading -> readings.put(reading.name(), reading));
     found.readings().forEach(reading -> readings.put(reading.name(), reading));
     this.reasons = found.reasons();
-    this.silent = Map.copyOf(silent);
+    this.errorByCheck = Map.copyOf(errorByCheck);
   }
 
   /**
@@ -59,85 +60,88 @@ public final class RuleEvaluation {
    * @param holds whether the condition is true; empty if that depends on a missing reading
    * @param text the readings that decide: {@code web is up}
    */
-  public record Now(Optional<Boolean> holds, String text) {
+  public record Result(Optional<Boolean> holds, String text) {
     /** Returns the whole sentence: {@code Not true now: web is up.} */
     public String sentence() {
       String start =
-          holds.map(is -> is ? "True now: " : "Not true now: ").orElse("Not known now: ");
+          holds.map(isTrue -> isTrue ? "True now: " : "Not true now: ").orElse("Not known now: ");
       return start + text + ".";
     }
   }
 
-  public Now of(Rule rule) {
-    List<String> against = new ArrayList<>();
+  public Result of(Rule rule) {
+    List<String> falseTerms = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
-    List<String> all = new ArrayList<>();
+    List<String> trueTerms = new ArrayList<>();
     for (Term term : rule.terms()) {
       Reading reading = readings.get(term.reading());
-      if (reading == null || owner(term).filter(silent::containsKey).isPresent()) {
-        unknown.add(missing(term));
+      if (reading == null || owner(term).filter(errorByCheck::containsKey).isPresent()) {
+        unknown.add(explainMissing(term));
       } else if (holds(term, reading.milli())) {
-        all.add(value(term, reading));
+        trueTerms.add(describeValue(term, reading));
       } else {
-        against.add(value(term, reading) + distance(term, reading));
+        falseTerms.add(describeValue(term, reading) + distance(term, reading));
       }
     }
-    if (!against.isEmpty()) {
-      return new Now(Optional.of(false), String.join(" and ", against));
+    if (!falseTerms.isEmpty()) {
+      return new Result(Optional.of(false), String.join(" and ", falseTerms));
     }
     return unknown.isEmpty()
-        ? new Now(Optional.of(true), String.join(" and ", all))
-        : new Now(Optional.empty(), String.join(" and ", unknown));
+        ? new Result(Optional.of(true), String.join(" and ", trueTerms))
+        : new Result(Optional.empty(), String.join(" and ", unknown));
   }
 
   private static boolean holds(Term term, long milli) {
     return term.comparison().holds(milli, term.thresholdMilli());
   }
 
-  private static boolean isOfCheck(Term term) {
+  private static boolean isUpDownTerm(Term term) {
     return CheckTerm.of(term).isPresent();
   }
 
-  private static String check(Term term) {
+  private static String checkName(Term term) {
     return CheckTerm.of(term).orElseThrow().check();
   }
 
   /**
    * Describes a reading, such as {@code web is down (no process)} or {@code disk_free_pct is 7}.
    */
-  private String value(Term term, Reading reading) {
-    if (!isOfCheck(term)) {
-      return term.reading() + " is " + shown(term, reading.milli());
+  private String describeValue(Term term, Reading reading) {
+    if (!isUpDownTerm(term)) {
+      return term.reading() + " is " + formatValue(term, reading.milli());
     }
     String reason = Optional.ofNullable(reasons.get(reading.name())).orElse("");
     String state = reading.milli() >= UP_MILLI ? " is up" : " is down";
-    return check(term) + state + (reason.isEmpty() ? "" : " (" + reason + ")");
+    return checkName(term) + state + (reason.isEmpty() ? "" : " (" + reason + ")");
   }
 
   /** How far a number is from making the term true. */
   private static String distance(Term term, Reading reading) {
-    if (isOfCheck(term)) {
+    if (isUpDownTerm(term)) {
       return "";
     }
-    long far = Math.abs(reading.milli() - term.thresholdMilli());
+    long difference = Math.abs(reading.milli() - term.thresholdMilli());
     boolean mustFall =
         term.comparison() == Comparison.LESS || term.comparison() == Comparison.LESS_OR_EQUAL;
-    if (far == 0) {
+    if (difference == 0) {
       return ", just at the limit";
     }
-    return ", " + Reading.decimal(rounded(far)) + (mustFall ? " above" : " below") + " the limit";
+    return ", "
+        + Reading.decimal(rounded(difference))
+        + (mustFall ? " above" : " below")
+        + " the limit";
   }
 
   /** Formats a value, rounded unless rounding would change the term's result. */
-  private static String shown(Term term, long milli) {
+  private static String formatValue(Term term, long milli) {
     long rounded = rounded(milli);
     return Reading.decimal(holds(term, rounded) == holds(term, milli) ? rounded : milli);
   }
 
   private static long rounded(long milli) {
-    return Math.abs(milli) < 10 * ROUNDED_MILLI
+    return Math.abs(milli) < 10 * ROUNDING_STEP_MILLI
         ? milli
-        : Math.round((double) milli / ROUNDED_MILLI) * ROUNDED_MILLI;
+        : Math.round((double) milli / ROUNDING_STEP_MILLI) * ROUNDING_STEP_MILLI;
   }
 
   /** Returns the check that gives a reading; empty if it is a built-in one. */
@@ -148,18 +152,19 @@ public final class RuleEvaluation {
   }
 
   /** Says why a reading is missing. */
-  private String missing(Term term) {
+  private String explainMissing(Term term) {
     return owner(term)
-        .flatMap(check -> failed(check).or(() -> idle(check)))
+        .flatMap(check -> explainFailure(check).or(() -> explainIdle(check)))
         .orElse("there is no reading " + term.reading());
   }
 
-  private Optional<String> failed(String check) {
-    return Optional.ofNullable(silent.get(check)).map(why -> "the check " + check + " " + why);
+  private Optional<String> explainFailure(String check) {
+    return Optional.ofNullable(errorByCheck.get(check))
+        .map(why -> "the check " + check + " " + why);
   }
 
-  private Optional<String> idle(String check) {
-    return IDLE.entrySet().stream()
+  private Optional<String> explainIdle(String check) {
+    return IDLE_TEXT_BY_SUFFIX.entrySet().stream()
         .filter(idle -> readings.containsKey(check + idle.getKey()))
         .map(idle -> check + " " + idle.getValue())
         .findFirst();

@@ -27,20 +27,20 @@ import java.util.stream.Stream;
 
 /** Explains the rules of a configuration in sentences. Has no side effects. */
 public final class RuleSentences {
-  private static final long HOUR = 3_600_000;
+  private static final long HOUR_MILLIS = 3_600_000;
 
   private final Settings settings;
   private final PrecautionPolicy policy;
   private final Plugins plugins = Plugins.find();
   private final RuleWarnings warnings;
-  private final HarmWarnings harm;
+  private final HarmWarnings harmWarnings;
 
   public RuleSentences(Settings settings) {
     this.settings = settings;
     this.policy = new PrecautionPolicy(settings.remediation().repairs().limits());
     HealthyReadings healthy = new HealthyReadings(settings.checks().named());
     this.warnings = new RuleWarnings(settings.checks().named(), healthy, plugins);
-    this.harm = new HarmWarnings(settings, healthy, this::action, policy);
+    this.harmWarnings = new HarmWarnings(settings, healthy, this::action, policy);
   }
 
   /**
@@ -52,14 +52,14 @@ public final class RuleSentences {
    * @param warnings the reasons why the rule may never fire or never help
    * @param dangers the ways in which the rule may do harm
    */
-  public record Told(
+  public record Explanation(
       String rule,
       String condition,
       String sentence,
       String limits,
       List<String> warnings,
       List<String> dangers) {
-    public Told {
+    public Explanation {
       warnings = List.copyOf(warnings);
       dangers = List.copyOf(dangers);
     }
@@ -79,19 +79,19 @@ public final class RuleSentences {
   }
 
   /** Returns an explanation of each rule, in configuration order. */
-  public List<Told> rules() {
-    return settings.remediation().rules().stream().map(this::told).toList();
+  public List<Explanation> rules() {
+    return settings.remediation().rules().stream().map(this::explain).toList();
   }
 
-  private Told told(Rule rule) {
+  private Explanation explain(Rule rule) {
     List<Action> steps = rule.steps().stream().flatMap(step -> action(step).stream()).toList();
-    return new Told(
+    return new Explanation(
         rule.name(),
         rule.condition(),
-        when(rule) + ": " + steps(rule) + "." + ownMode(rule),
+        whenClause(rule) + ": " + steps(rule) + "." + ownMode(rule),
         limits(rule),
         warnings.of(rule, steps),
-        harm.of(rule));
+        harmWarnings.of(rule));
   }
 
   /** Returns a sentence about the rule's own mode; empty if it uses the node's mode. */
@@ -121,10 +121,10 @@ public final class RuleSentences {
                 byLimit
                     .computeIfAbsent(precautions(step).limits(), limit -> new LinkedHashSet<>())
                     .add(action(step).map(RuleSentences::name).orElse(step.text())));
-    Set<String> usual = byLimit.remove(Precautions.USUAL);
+    Set<String> withDefaultLimit = byLimit.remove(Precautions.USUAL);
     List<String> parts = new ArrayList<>();
     byLimit.forEach((limit, names) -> parts.add(String.join(" and ", names) + " " + text(limit)));
-    if (usual != null) {
+    if (withDefaultLimit != null) {
       parts.add((parts.isEmpty() ? "each action " : "any other action ") + text(Precautions.USUAL));
     }
     return parts.isEmpty()
@@ -140,7 +140,7 @@ public final class RuleSentences {
   }
 
   /** The limit that all rules share; empty if none of them repairs anything. */
-  public Optional<String> together() {
+  public Optional<String> sharedLimit() {
     boolean repairs =
         settings.remediation().rules().stream()
             .flatMap(rule -> rule.steps().stream())
@@ -152,7 +152,7 @@ public final class RuleSentences {
             : "at most "
                 + all.times()
                 + " repairs"
-                + per(all.millis())
+                + periodText(all.millis())
                 + ", then one for each rule; one at a time";
     return repairs ? Optional.of("All rules together: " + most + ".") : Optional.empty();
   }
@@ -178,7 +178,7 @@ public final class RuleSentences {
     };
   }
 
-  private String when(Rule rule) {
+  private String whenClause(Rule rule) {
     List<String> terms = new ArrayList<>();
     rule.terms().forEach(term -> terms.add(text(term)));
     return "When " + String.join(" and ", terms);
@@ -223,7 +223,7 @@ public final class RuleSentences {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < rule.steps().size(); i++) {
       if (i > 0) {
-        text.append(between(rule, rule.steps().get(i - 1), rule.steps().get(i)));
+        text.append(stepSeparator(rule, rule.steps().get(i - 1), rule.steps().get(i)));
       }
       ActionName step = rule.steps().get(i);
       text.append(action(step).map(ActionText::of).orElse(step.text()));
@@ -231,7 +231,7 @@ public final class RuleSentences {
     return text.toString();
   }
 
-  private String between(Rule rule, ActionName before, ActionName after) {
+  private String stepSeparator(Rule rule, ActionName before, ActionName after) {
     if (!precautions(before).changes()) {
       return ", then ";
     }
@@ -271,16 +271,16 @@ public final class RuleSentences {
             case 1 -> "once";
             default -> limit.times() + (texts.isEmpty() ? " times" : "");
           };
-      texts.add(limit.times() == 0 ? times : times + per(limit.millis()));
+      texts.add(limit.times() == 0 ? times : times + periodText(limit.millis()));
     }
     return String.join(", ", texts);
   }
 
-  private static String per(long millis) {
-    if (millis == HOUR) {
+  private static String periodText(long millis) {
+    if (millis == HOUR_MILLIS) {
       return " an hour";
     }
-    return millis == 24 * HOUR ? " a day" : " in " + Spans.exact(millis);
+    return millis == 24 * HOUR_MILLIS ? " a day" : " in " + Spans.exact(millis);
   }
 
   private Precautions precautions(ActionName name) {

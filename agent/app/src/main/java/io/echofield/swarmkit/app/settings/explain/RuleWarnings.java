@@ -18,10 +18,10 @@ import java.util.TreeSet;
 /** Finds what keeps a rule from ever firing, or from helping. */
 final class RuleWarnings {
   private final Plugins plugins;
-  private final Set<String> names;
+  private final Set<String> readingNames;
 
   /** The reading prefixes of checks that define their own reading names. */
-  private final Set<String> open = new TreeSet<>();
+  private final Set<String> customPrefixes = new TreeSet<>();
 
   /** Names of the checks of disks, of which {@code disk} is built in. */
   private final Set<String> disks = new TreeSet<>(Set.of("disk"));
@@ -29,13 +29,13 @@ final class RuleWarnings {
   /** Prepares the warnings for rules that see these checks. */
   RuleWarnings(List<NamedCheck> checks, HealthyReadings healthy, Plugins plugins) {
     this.plugins = plugins;
-    this.names = healthy.names();
+    this.readingNames = healthy.names();
     for (NamedCheck check : checks) {
       if (check.subject().kind().equals("disk")) {
         disks.add(check.name());
       }
-      if (HealthyReadings.isOpen(check)) {
-        open.add(check.name() + "_");
+      if (HealthyReadings.hasCustomReadings(check)) {
+        customPrefixes.add(check.name() + "_");
       }
     }
   }
@@ -51,9 +51,9 @@ final class RuleWarnings {
     steps.forEach(action -> known.add(action.name()));
     rule.steps().stream()
         .filter(step -> !known.contains(step))
-        .map(step -> "no action `" + step + "`; " + String.join("; ", plugins.leftOut()))
+        .map(step -> "no action `" + step + "`; " + String.join("; ", plugins.describeSkipped()))
         .forEach(lines::add);
-    lines.addAll(earlyEnds(rule, steps));
+    lines.addAll(earlyStopWarnings(rule, steps));
     return lines;
   }
 
@@ -65,23 +65,25 @@ final class RuleWarnings {
     List<String> lines = new ArrayList<>();
     for (Term term : rule.terms()) {
       String name = term.reading();
-      if (!names.contains(name) && open.stream().noneMatch(name::startsWith)) {
+      if (!readingNames.contains(name) && customPrefixes.stream().noneMatch(name::startsWith)) {
         String never =
-            plugins.any()
+            plugins.hasAny()
                 ? "`; unless a plugin does, this rule never fires; "
                 : "`, so this rule never fires; ";
-        lines.add("no check gives `" + name + never + next(name));
+        lines.add("no check gives `" + name + never + adviceFor(name));
       }
     }
     return lines;
   }
 
-  private String next(String name) {
+  private String adviceFor(String name) {
     if (name.equals("cpu")) {
       return "CPU usage is `cpu_pct`";
     }
     String nearest =
-        Wording.misspelt(name, names).map(near -> "the nearest is `" + near + "`").orElse("");
+        Wording.misspelt(name, readingNames)
+            .map(near -> "the nearest is `" + near + "`")
+            .orElse("");
     if (!name.endsWith(Term.UP)) {
       return nearest.isEmpty() ? "echofield health run shows all readings" : nearest;
     }
@@ -96,18 +98,19 @@ final class RuleWarnings {
    * Returns a warning for each term that is still true when a cleaning action reaches its {@code
    * until} target.
    */
-  private List<String> earlyEnds(Rule rule, List<Action> steps) {
+  private List<String> earlyStopWarnings(Rule rule, List<Action> steps) {
     List<String> lines = new ArrayList<>();
     for (Action action : steps) {
       if (!action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)) {
         continue;
       }
       Optional<String> until =
-          Optional.ofNullable(ActionText.given(action).get("until"))
+          Optional.ofNullable(ActionText.effectiveParameters(action).get("until"))
               .filter(text -> text.matches("[0-9]{1,3}"));
       for (Term term : until.isPresent() ? rule.terms() : List.<Term>of()) {
-        OptionalLong then = reading(term.reading(), Long.parseLong(until.orElseThrow()));
-        if (then.isPresent() && term.comparison().holds(then.getAsLong(), term.thresholdMilli())) {
+        OptionalLong valueAtTarget = reading(term.reading(), Long.parseLong(until.orElseThrow()));
+        if (valueAtTarget.isPresent()
+            && term.comparison().holds(valueAtTarget.getAsLong(), term.thresholdMilli())) {
           lines.add(
               "`until: "
                   + until.get()

@@ -28,9 +28,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class ServicePreflight {
   /** Total timeout for inspecting services. The remaining ones are skipped. */
-  private static final long LOOK_SECONDS_MAX = 10;
+  private static final long TIMEOUT_SECONDS = 10;
 
-  private static final String CHECKS = "health.checks.service.";
+  private static final String CHECK_KEY_PREFIX = "health.checks.service.";
 
   private final Services services;
   private final Interfaces interfaces;
@@ -40,7 +40,7 @@ final class ServicePreflight {
    *
    * @param key the key of the setting that first names the service
    */
-  private record Use(String key, List<String> lacks) {}
+  private record ServiceUse(String key, List<String> consequences) {}
 
   ServicePreflight(Services services, Interfaces interfaces) {
     // Do not run init scripts: users expect that only the configuration is checked.
@@ -49,14 +49,14 @@ final class ServicePreflight {
   }
 
   /** Returns warnings, by the keys of the settings that name the services. */
-  Map<String, String> lines(Settings settings) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOOK_SECONDS_MAX);
-    Map<String, Use> absent = new LinkedHashMap<>();
-    Map<String, Use> unseen = new LinkedHashMap<>();
-    for (Map.Entry<String, Use> use : uses(settings).entrySet()) {
+  Map<String, String> warnings(Settings settings) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    Map<String, ServiceUse> absent = new LinkedHashMap<>();
+    Map<String, ServiceUse> unseen = new LinkedHashMap<>();
+    for (Map.Entry<String, ServiceUse> use : uses(settings).entrySet()) {
       Optional<Optional<Service>> seen =
           System.nanoTime() - deadline < 0
-              ? answer(() -> services.look(use.getKey(), deadline))
+              ? tryQuery(() -> services.look(use.getKey(), deadline))
               : Optional.empty();
       if (seen.isPresent() && seen.get().isEmpty()) {
         absent.put(use.getKey(), use.getValue());
@@ -66,7 +66,7 @@ final class ServicePreflight {
     }
     Collection<String> known = new ArrayList<>();
     if (!absent.isEmpty()) {
-      answer(() -> services.names(deadline)).ifPresent(known::addAll);
+      tryQuery(() -> services.names(deadline)).ifPresent(known::addAll);
     }
     Map<String, String> lines = new LinkedHashMap<>();
     absent.forEach(
@@ -76,11 +76,11 @@ final class ServicePreflight {
                 "there is no service "
                     + name
                     + " on this machine, so "
-                    + String.join(" and ", use.lacks())
-                    + nearest(name, known)));
+                    + String.join(" and ", use.consequences())
+                    + suggestName(name, known)));
     unseen.forEach(
         (name, use) -> {
-          if (use.key().startsWith(CHECKS)) {
+          if (use.key().startsWith(CHECK_KEY_PREFIX)) {
             lines.put(
                 use.key(),
                 "/etc/init.d/"
@@ -117,15 +117,15 @@ final class ServicePreflight {
         .toList();
   }
 
-  private Map<String, Use> uses(Settings settings) {
-    Map<String, Use> uses = new LinkedHashMap<>();
+  private Map<String, ServiceUse> uses(Settings settings) {
+    Map<String, ServiceUse> uses = new LinkedHashMap<>();
     for (NamedCheck check : settings.checks().named()) {
       if (check.subject() instanceof LocalService local) {
-        String lack =
+        String consequence =
             local.proof() instanceof ServiceProbe.Running
                 ? "the check " + check.name() + " cannot run"
                 : "the check " + check.name() + " only uses its liveness probe";
-        add(uses, local.service(), CHECKS + check.name(), lack);
+        add(uses, local.service(), CHECK_KEY_PREFIX + check.name(), consequence);
       }
     }
     for (Action action : settings.remediation().actions()) {
@@ -138,18 +138,21 @@ final class ServicePreflight {
     return uses;
   }
 
-  private static void add(Map<String, Use> uses, String name, String key, String lack) {
-    uses.computeIfAbsent(name, first -> new Use(key, new ArrayList<>())).lacks().add(lack);
+  private static void add(
+      Map<String, ServiceUse> uses, String name, String key, String consequence) {
+    uses.computeIfAbsent(name, first -> new ServiceUse(key, new ArrayList<>()))
+        .consequences()
+        .add(consequence);
   }
 
-  private interface Question<T> {
-    T ask() throws IOException, InterruptedException;
+  private interface Query<T> {
+    T run() throws IOException, InterruptedException;
   }
 
   /** Runs a query against the service manager; returns empty if it fails. */
-  private static <T> Optional<T> answer(Question<T> question) {
+  private static <T> Optional<T> tryQuery(Query<T> query) {
     try {
-      return Optional.of(question.ask());
+      return Optional.of(query.run());
     } catch (IOException e) {
       return Optional.empty();
     } catch (InterruptedException e) {
@@ -160,10 +163,10 @@ final class ServicePreflight {
 
   private boolean hidesStops(String name, long deadlineNanos) {
     return System.nanoTime() - deadlineNanos < 0
-        && answer(() -> services.hidesStops(name, deadlineNanos)).orElse(false);
+        && tryQuery(() -> services.hidesStops(name, deadlineNanos)).orElse(false);
   }
 
-  private static String nearest(String name, Collection<String> known) {
+  private static String suggestName(String name, Collection<String> known) {
     return Wording.misspelt(name, known)
         .or(() -> known.stream().filter(other -> other.startsWith(name)).findFirst())
         .map(near -> "; the nearest is " + near)

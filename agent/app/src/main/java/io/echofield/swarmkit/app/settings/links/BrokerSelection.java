@@ -24,18 +24,18 @@ public final class BrokerSelection {
   static final int LINKS_MAX = 2;
 
   /** A link that is down for this time is removed. */
-  static final long AWAY_MILLIS = 30_000;
+  static final long DOWN_MILLIS_MAX = 30_000;
 
   /**
    * Initial backoff before probing a broker again that did not answer or belongs to another swarm.
    */
-  static final long REST_MILLIS = 15_000;
+  static final long BACKOFF_MILLIS = 15_000;
 
   /** Maximum backoff for a broker of this swarm. The backoff doubles after each failure. */
-  static final long REST_MILLIS_MAX = 60_000;
+  static final long BACKOFF_MILLIS_MAX = 60_000;
 
   /** Maximum backoff for a third-party broker. */
-  static final long STRANGER_REST_MILLIS_MAX = 1_800_000;
+  static final long THIRD_PARTY_BACKOFF_MILLIS_MAX = 1_800_000;
 
   /** Maximum number of remembered brokers. The swarm's brokers evict third-party ones. */
   static final int BROKERS_MAX = 64;
@@ -54,88 +54,94 @@ public final class BrokerSelection {
    *
    * @param id the broker's ID, which is the same on all nodes; the lowest is preferred
    * @param owner the display name of the broker's machine
-   * @param stranger whether it still has to prove that it belongs to the swarm
+   * @param thirdParty whether it still has to prove that it belongs to the swarm
    * @param pin the pin of the broker's key; empty if it has none
-   * @param form the link's URL, with {@code %s} in place of the address
-   * @param places its addresses, at least one
+   * @param urlFormat the link's URL, with {@code %s} in place of the address
+   * @param addresses its addresses, at least one
    */
   public record Candidate(
-      String id, NodeId owner, boolean stranger, Bytes pin, String form, List<HostPort> places)
+      String id,
+      NodeId owner,
+      boolean thirdParty,
+      Bytes pin,
+      String urlFormat,
+      List<HostPort> addresses)
       implements Comparable<Candidate> {
     public Candidate {
-      places = List.copyOf(places);
+      addresses = List.copyOf(addresses);
     }
 
     /** Returns the link to one of its addresses. */
-    public String link(HostPort place) {
-      return form.formatted(place.text());
+    public String link(HostPort address) {
+      return urlFormat.formatted(address.text());
     }
 
     /** Orders brokers of the swarm before others. */
     @Override
     public int compareTo(Candidate other) {
-      return stranger == other.stranger
+      return thirdParty == other.thirdParty
           ? id.compareTo(other.id)
-          : Boolean.compare(stranger, other.stranger);
+          : Boolean.compare(thirdParty, other.thirdParty);
     }
   }
 
   /** A link to create. */
-  public record Wanted(LinkName name, String link) {}
+  public record NewLink(LinkName name, String link) {}
 
   /**
    * The probe and the link changes that the caller must carry out.
    *
-   * @param examine a broker to probe; report the result to {@link #examined}
+   * @param brokerToProbe a broker to probe; report the result to {@link #onProbeResult}
    */
-  public record Step(Optional<Candidate> examine, List<Wanted> begin, List<LinkName> end) {}
+  public record Step(
+      Optional<Candidate> brokerToProbe, List<NewLink> linksToOpen, List<LinkName> linksToClose) {}
 
   /** What is known about a broker. */
-  private static final class Known {
+  private static final class TrackedBroker {
     private Candidate candidate;
 
     /** The address at which the broker answered; empty until a probe succeeds. */
-    private Optional<HostPort> good = Optional.empty();
+    private Optional<HostPort> verifiedAddress = Optional.empty();
 
     private Optional<LinkName> link = Optional.empty();
     private long upMillis;
-    private int rests;
-    private long dueMillis = Long.MIN_VALUE;
+    private int failures;
+    private long nextProbeMillis = Long.MIN_VALUE;
 
-    Known(Candidate candidate) {
+    TrackedBroker(Candidate candidate) {
       this.candidate = candidate;
     }
 
     /** Updates the announcement. A change, such as a new address, cancels the backoff. */
-    void seen(Candidate now) {
+    void update(Candidate now) {
       if (!now.equals(candidate)) {
         candidate = now;
-        dueMillis = Long.MIN_VALUE;
+        nextProbeMillis = Long.MIN_VALUE;
         if (link.isEmpty()) {
-          good = Optional.empty();
+          verifiedAddress = Optional.empty();
         }
       }
     }
 
     boolean hasMoved() {
-      return good.filter(candidate.places()::contains).isEmpty();
+      return verifiedAddress.filter(candidate.addresses()::contains).isEmpty();
     }
 
-    void rest(long nowMillis) {
-      long max = candidate.stranger() ? STRANGER_REST_MILLIS_MAX : REST_MILLIS_MAX;
-      rests++;
-      dueMillis = nowMillis + Backoff.delayMillis(rests, REST_MILLIS, max);
+    void backOff(long nowMillis) {
+      long max = candidate.thirdParty() ? THIRD_PARTY_BACKOFF_MILLIS_MAX : BACKOFF_MILLIS_MAX;
+      failures++;
+      nextProbeMillis = nowMillis + Backoff.delayMillis(failures, BACKOFF_MILLIS, max);
     }
   }
 
   // In-memory state, collected since the node started.
-  private final SortedMap<LinkName, String> names = new TreeMap<>();
-  private final SortedMap<String, Known> known = new TreeMap<>();
-  private Optional<String> examining = Optional.empty();
+  private final SortedMap<LinkName, String> brokerIdByLinkName = new TreeMap<>();
+  private final SortedMap<String, TrackedBroker> brokerById = new TreeMap<>();
+  private Optional<String> probingId = Optional.empty();
 
   /** Creates a selection that avoids the given link names. */
   public BrokerSelection(Collection<LinkName> taken) {
-    taken.forEach(name -> names.put(name, ""));
+    taken.forEach(name -> brokerIdByLinkName.put(name, ""));
   }
 
   /**
@@ -145,86 +151,89 @@ public final class BrokerSelection {
    * @param covered the IDs of the brokers that another link already connects to
    * @param up the links to discovered brokers that are up
    */
-  public Step look(
+  public Step poll(
       Collection<Candidate> seen,
       Collection<String> covered,
       Collection<LinkName> up,
       long nowMillis) {
-    SortedMap<String, Candidate> here = new TreeMap<>();
+    SortedMap<String, Candidate> candidates = new TreeMap<>();
     seen.stream()
         .filter(one -> !covered.contains(one.id()))
         .filter(this::remember)
-        .forEach(one -> here.put(one.id(), one));
-    here.keySet().retainAll(known.keySet());
-    List<LinkName> end = new ArrayList<>();
-    for (Map.Entry<String, Known> entry : known.entrySet()) {
-      Known broker = entry.getValue();
+        .forEach(one -> candidates.put(one.id(), one));
+    candidates.keySet().retainAll(brokerById.keySet());
+    List<LinkName> linksToClose = new ArrayList<>();
+    for (Map.Entry<String, TrackedBroker> entry : brokerById.entrySet()) {
+      TrackedBroker broker = entry.getValue();
       if (broker.link.isPresent()
-          && isOver(broker, covered.contains(entry.getKey()), up, nowMillis)) {
-        end.add(broker.link.get());
+          && shouldClose(broker, covered.contains(entry.getKey()), up, nowMillis)) {
+        linksToClose.add(broker.link.get());
         broker.link = Optional.empty();
-        broker.good = Optional.empty();
+        broker.verifiedAddress = Optional.empty();
       } else if (broker.link.isPresent()) {
         // Keep a linked broker even if it is no longer announced.
-        here.put(entry.getKey(), broker.candidate);
+        candidates.put(entry.getKey(), broker.candidate);
       }
     }
-    return choose(here.values().stream().sorted().toList(), up, nowMillis, end);
+    return choose(candidates.values().stream().sorted().toList(), up, nowMillis, linksToClose);
   }
 
-  private static boolean isOver(
-      Known broker, boolean isCovered, Collection<LinkName> up, long nowMillis) {
+  private static boolean shouldClose(
+      TrackedBroker broker, boolean isCovered, Collection<LinkName> up, long nowMillis) {
     if (broker.link.filter(up::contains).isPresent()) {
       broker.upMillis = nowMillis;
-      broker.rests = 0;
+      broker.failures = 0;
       return isCovered;
     }
-    return isCovered || broker.hasMoved() || nowMillis - broker.upMillis >= AWAY_MILLIS;
+    return isCovered || broker.hasMoved() || nowMillis - broker.upMillis >= DOWN_MILLIS_MAX;
   }
 
   /** Selects brokers from the candidates, which must be sorted with the preferred ones first. */
   private Step choose(
-      List<Candidate> here, Collection<LinkName> up, long nowMillis, List<LinkName> end) {
-    List<Wanted> begin = new ArrayList<>();
-    Optional<Candidate> examine = Optional.empty();
-    int good = 0;
+      List<Candidate> candidates,
+      Collection<LinkName> up,
+      long nowMillis,
+      List<LinkName> linksToClose) {
+    List<NewLink> linksToOpen = new ArrayList<>();
+    Optional<Candidate> brokerToProbe = Optional.empty();
+    int selected = 0;
     boolean allUp = true;
-    for (Candidate candidate : here) {
-      Known broker = known.get(candidate.id());
-      if (good == LINKS_MAX) {
+    for (Candidate candidate : candidates) {
+      TrackedBroker broker = brokerById.get(candidate.id());
+      if (selected == LINKS_MAX) {
         if (broker.link.isPresent() && allUp) {
-          end.add(broker.link.get());
+          linksToClose.add(broker.link.get());
           broker.link = Optional.empty();
         }
-      } else if (broker.good.isPresent()) {
-        good++;
+      } else if (broker.verifiedAddress.isPresent()) {
+        selected++;
         if (broker.link.isEmpty()) {
           LinkName name = nameOf(candidate);
           broker.link = Optional.of(name);
           broker.upMillis = nowMillis;
-          begin.add(new Wanted(name, candidate.link(broker.good.get())));
+          linksToOpen.add(new NewLink(name, candidate.link(broker.verifiedAddress.get())));
         }
         allUp &= broker.link.filter(up::contains).isPresent();
-      } else if (examining.isEmpty() && nowMillis >= broker.dueMillis) {
-        examine = Optional.of(candidate);
-        examining = Optional.of(candidate.id());
+      } else if (probingId.isEmpty() && nowMillis >= broker.nextProbeMillis) {
+        brokerToProbe = Optional.of(candidate);
+        probingId = Optional.of(candidate.id());
       }
     }
-    return new Step(examine, begin, end);
+    return new Step(brokerToProbe, linksToOpen, linksToClose);
   }
 
   /**
-   * Records the result of the probe that {@link #look} requested.
+   * Records the result of the probe that {@link #poll} requested.
    *
-   * @param place an address where it answered correctly; empty if there is none
+   * @param address an address where it answered correctly; empty if there is none
    */
-  public void examined(Candidate candidate, Optional<HostPort> place, long nowMillis) {
-    examining = Optional.empty();
-    Known broker = known.get(candidate.id());
+  public void onProbeResult(Candidate candidate, Optional<HostPort> address, long nowMillis) {
+    probingId = Optional.empty();
+    TrackedBroker broker = brokerById.get(candidate.id());
     if (broker != null) {
-      broker.good = place.filter(broker.candidate.places()::contains);
-      if (broker.good.isEmpty()) {
-        broker.rest(nowMillis);
+      broker.verifiedAddress = address.filter(broker.candidate.addresses()::contains);
+      if (broker.verifiedAddress.isEmpty()) {
+        broker.backOff(nowMillis);
       }
     }
   }
@@ -233,9 +242,11 @@ public final class BrokerSelection {
    * Returns whether a broker has not passed a probe. For a broker of this swarm, a probe must also
    * have failed.
    */
-  public boolean isUnproven(Candidate candidate) {
-    Known broker = known.get(candidate.id());
-    return broker != null && broker.good.isEmpty() && (candidate.stranger() || broker.rests > 0);
+  public boolean isUnverified(Candidate candidate) {
+    TrackedBroker broker = brokerById.get(candidate.id());
+    return broker != null
+        && broker.verifiedAddress.isEmpty()
+        && (candidate.thirdParty() || broker.failures > 0);
   }
 
   /**
@@ -243,27 +254,27 @@ public final class BrokerSelection {
    * a third-party one.
    */
   private boolean remember(Candidate candidate) {
-    Known broker = known.get(candidate.id());
+    TrackedBroker broker = brokerById.get(candidate.id());
     if (broker != null) {
-      broker.seen(candidate);
+      broker.update(candidate);
       return true;
     }
-    if (names.size() >= NAMES_MAX) {
+    if (brokerIdByLinkName.size() >= NAMES_MAX) {
       return false;
     }
-    if (known.size() >= BROKERS_MAX) {
+    if (brokerById.size() >= BROKERS_MAX) {
       Optional<String> spare =
-          known.entrySet().stream()
+          brokerById.entrySet().stream()
               .filter(entry -> entry.getValue().link.isEmpty())
-              .filter(entry -> entry.getValue().candidate.stranger())
+              .filter(entry -> entry.getValue().candidate.thirdParty())
               .map(Map.Entry::getKey)
               .findFirst();
-      if (candidate.stranger() || spare.isEmpty()) {
+      if (candidate.thirdParty() || spare.isEmpty()) {
         return false;
       }
-      known.remove(spare.get());
+      brokerById.remove(spare.get());
     }
-    known.put(candidate.id(), new Known(candidate));
+    brokerById.put(candidate.id(), new TrackedBroker(candidate));
     return true;
   }
 
@@ -273,8 +284,8 @@ public final class BrokerSelection {
     LinkName name =
         LinkName.unused(
             wanted.substring(0, Math.min(NodeId.CHARACTERS_MAX, wanted.length())),
-            each -> !names.getOrDefault(each, candidate.id()).equals(candidate.id()));
-    names.put(name, candidate.id());
+            each -> !brokerIdByLinkName.getOrDefault(each, candidate.id()).equals(candidate.id()));
+    brokerIdByLinkName.put(name, candidate.id());
     return name;
   }
 }

@@ -23,12 +23,12 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
    * The syntax of an HTTP link. Group 1 is an s for TLS, 2 the user, 3 or 4 the host, 5 the port, 6
    * the path, 7 the rest.
    */
-  private static final Pattern FORM =
+  private static final Pattern URL_PATTERN =
       Pattern.compile(
           "http(s?)://(?:([^@/?#]+)@)?(?:\\[([0-9a-fA-F:.]{2,45})]|([A-Za-z0-9._-]{1,253}))"
               + "(?::([0-9]{1,5}))?((?:/[A-Za-z0-9._~%!$&'()*+,;=:-]*+)*+)(?:\\?([^#]*))?");
 
-  static boolean isOne(String text) {
+  static boolean hasHttpScheme(String text) {
     return text.startsWith("http://") || text.startsWith("https://");
   }
 
@@ -37,7 +37,7 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
    * password.
    */
   static Decoded<HttpUri> parse(String text) {
-    Matcher form = FORM.matcher(text);
+    Matcher form = URL_PATTERN.matcher(text);
     if (!form.matches()) {
       return new Decoded.Rejected<>(
           "must be the address of a node"
@@ -45,31 +45,33 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
               + "; write it like https://192.0.2.7:8480");
     }
     boolean tls = !form.group(1).isEmpty();
-    int usual = tls ? HttpLinkSetting.TLS_PORT_DEFAULT : HttpLinkSetting.PORT_DEFAULT;
-    int port = form.group(5) == null ? usual : Integer.parseInt(form.group(5));
+    int defaultPort = tls ? HttpLinkSetting.TLS_PORT_DEFAULT : HttpLinkSetting.PORT_DEFAULT;
+    int port = form.group(5) == null ? defaultPort : Integer.parseInt(form.group(5));
     if (port < 1 || port > HostPort.PORT_MAX) {
       return new Decoded.Rejected<>(
           "must have a port from 1 to 65535, not " + port + "; correct it");
     }
     if (form.group(2) != null && form.group(2).contains(":")) {
-      return new Decoded.Rejected<>(UriOptions.HOLDS_PASSWORD);
+      return new Decoded.Rejected<>(UriOptions.PASSWORD_IN_URL_ERROR);
     }
     String host = form.group(3) == null ? form.group(4) : form.group(3);
     String path = form.group(6).replaceFirst("(?<!/)/++$", "");
     return Decoding.map(
-        UriOptions.parse(form.group(2), form.group(7), LinkOptions.OF_HTTP),
+        UriOptions.parse(form.group(2), form.group(7), LinkOptions.HTTP_OPTIONS),
         address -> new HttpUri(tls, host, port, path, address));
   }
 
   /** Builds a link that may still lack a name, or rejects contradictory options. */
-  Decoded<LinkDraft> draft(LinkOptions beside, LinkOptions.Paths paths, Origin at, String subject) {
-    return Decoding.flatMap(beside.with(address, paths), options -> draft(options, at, subject));
+  Decoded<LinkDraft> draft(
+      LinkOptions siblingOptions, LinkOptions.Paths paths, Origin origin, String subject) {
+    return Decoding.flatMap(
+        siblingOptions.with(address, paths), options -> draft(options, origin, subject));
   }
 
-  private Decoded<LinkDraft> draft(LinkOptions options, Origin at, String subject) {
-    Optional<String> ofLogin = options.contradiction(tls, "https");
-    if (ofLogin.isPresent()) {
-      return new Decoded.Rejected<>(ofLogin.get());
+  private Decoded<LinkDraft> draft(LinkOptions options, Origin origin, String subject) {
+    Optional<String> loginError = options.contradiction(tls, "https");
+    if (loginError.isPresent()) {
+      return new Decoded.Rejected<>(loginError.get());
     }
     // The JDK's HTTP client does not support custom ALPN names.
     if (options.has(LinkOptions.ALPN)) {
@@ -81,7 +83,7 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
     }
     return new Decoded.Accepted<>(
         new LinkDraft(
-            at,
+            origin,
             subject,
             options.get(LinkOptions.NAME),
             LinkDraft.proposal(host),

@@ -22,23 +22,25 @@ import java.util.function.Function;
  *
  * @param name the name that the user gave, if any
  * @param proposal the name to use if the user gave none; a number is appended if it is taken
- * @param subject the prefix of error messages: empty, or a key followed by a colon
+ * @param errorPrefix the prefix of error messages: empty, or a key followed by a colon
  */
 public record LinkDraft(
-    Origin at,
-    String subject,
+    Origin origin,
+    String errorPrefix,
     Optional<LinkName> name,
     String proposal,
-    Function<LinkName, LinkSetting> make) {
+    Function<LinkName, LinkSetting> factory) {
 
-  public static LinkDraft drop(Origin at, String subject, Optional<LinkName> name, Path folder) {
-    return new LinkDraft(at, subject, name, "drop", chosen -> new DropLinkSetting(chosen, folder));
+  public static LinkDraft drop(
+      Origin origin, String errorPrefix, Optional<LinkName> name, Path folder) {
+    return new LinkDraft(
+        origin, errorPrefix, name, "drop", chosen -> new DropLinkSetting(chosen, folder));
   }
 
   /** Returns a copy whose name is only a default, so that another link can take that name. */
   public LinkDraft renamable() {
     String wanted = name.map(LinkName::text).orElse(proposal);
-    return new LinkDraft(at, subject, Optional.empty(), wanted, make);
+    return new LinkDraft(origin, errorPrefix, Optional.empty(), wanted, factory);
   }
 
   /** Derives a default link name from a host name. */
@@ -47,34 +49,37 @@ public record LinkDraft(
   }
 
   /** Assigns a name to each link. Reports duplicate names and duplicate addresses as errors. */
-  public static List<SourcedValue<LinkSetting>> named(List<LinkDraft> drafts, Faults faults) {
+  public static List<SourcedValue<LinkSetting>> assignNames(List<LinkDraft> drafts, Faults faults) {
     Set<LinkName> taken = new TreeSet<>();
     for (LinkDraft draft : drafts) {
       if (draft.name.isPresent() && !taken.add(draft.name.get())) {
         faults.add(
-            draft.at,
-            draft.subject + "two links are called `" + draft.name.get() + "`; rename one of them");
+            draft.origin,
+            draft.errorPrefix
+                + "two links are called `"
+                + draft.name.get()
+                + "`; rename one of them");
       }
     }
-    Map<String, LinkName> places = new HashMap<>();
+    Map<String, LinkName> nameByAddress = new HashMap<>();
     List<SourcedValue<LinkSetting>> links = new ArrayList<>();
     for (LinkDraft draft : drafts) {
       LinkSetting link =
-          draft.make.apply(
+          draft.factory.apply(
               draft.name.orElseGet(
                   () -> LinkName.unused(draft.proposal, name -> !taken.add(name))));
-      LinkName other = places.putIfAbsent(link.address(), link.name());
+      LinkName other = nameByAddress.putIfAbsent(link.address(), link.name());
       if (other != null) {
         faults.add(
-            draft.at,
-            draft.subject
+            draft.origin,
+            draft.errorPrefix
                 + "links `"
                 + other
                 + "` and `"
                 + link.name()
                 + "` have the same address; remove one of them");
       }
-      links.add(new SourcedValue<>(link, draft.at));
+      links.add(new SourcedValue<>(link, draft.origin));
     }
     return links;
   }

@@ -22,7 +22,7 @@ import java.util.function.Function;
 public final class LinkListReader {
   private static final List<String> KINDS = List.of("mqtt", "files", "http", MeshtasticUri.KIND);
 
-  private static final List<String> KINDS_OF_OTHER_VERSIONS = List.of("bundle");
+  private static final List<String> UNSUPPORTED_KINDS = List.of("bundle");
 
   private final Path base;
   private final Path home;
@@ -38,7 +38,7 @@ public final class LinkListReader {
       Section root, Path base, Path home, Faults faults) {
     LinkListReader reader = new LinkListReader(base, home);
     Optional<SourcedValue<List<Yaml>>> items = root.items("links", Bounds.LINKS_MAX);
-    items.ifPresent(list -> reader.list(root, list.value()));
+    items.ifPresent(list -> reader.readLinks(root, list.value()));
     Optional<SourcedValue<Path>> folder =
         root.value("sync_path", root.tolerant("sync_path", reader::path));
     folder.ifPresent(
@@ -48,40 +48,42 @@ public final class LinkListReader {
     return items
         .map(SourcedValue::origin)
         .or(() -> folder.map(SourcedValue::origin))
-        .map(origin -> new SourcedValue<>(LinkDraft.named(reader.drafts, faults), origin));
+        .map(origin -> new SourcedValue<>(LinkDraft.assignNames(reader.drafts, faults), origin));
   }
 
-  private void list(Section root, List<Yaml> items) {
+  private void readLinks(Section root, List<Yaml> items) {
     for (int i = 0; i < items.size(); i++) {
-      root.section("links[" + i + "]", items.get(i)).ifPresent(this::link);
+      root.section("links[" + i + "]", items.get(i)).ifPresent(this::readLink);
     }
   }
 
-  private void link(Section link) {
-    Optional<LinkName> name = link.given("name", LinkTexts::name);
+  private void readLink(Section link) {
+    Optional<LinkName> name = link.parse("name", LinkTexts::name);
     Optional<SourcedValue<MqttUri>> mqtt = broker(link);
     Optional<SourcedValue<Path>> files = link.value("files", link.tolerant("files", this::path));
-    KINDS_OF_OTHER_VERSIONS.forEach(link::unsupported);
-    if (isThere(link, "mqtt")) {
-      mqtt(link, name, mqtt);
+    UNSUPPORTED_KINDS.forEach(link::rejectUnsupported);
+    if (hasKey(link, "mqtt")) {
+      readMqtt(link, name, mqtt);
     }
-    if (isThere(link, "http")) {
-      http(link, name);
+    if (hasKey(link, "http")) {
+      readHttp(link, name);
     }
-    if (isThere(link, MeshtasticUri.KIND)) {
-      meshtastic(link, name);
+    if (hasKey(link, MeshtasticUri.KIND)) {
+      readMeshtastic(link, name);
     }
-    boolean otherKind = KINDS_OF_OTHER_VERSIONS.stream().anyMatch(kind -> isThere(link, kind));
-    long kinds = KINDS.stream().filter(kind -> isThere(link, kind)).count();
+    boolean otherKind = UNSUPPORTED_KINDS.stream().anyMatch(kind -> hasKey(link, kind));
+    long kinds = KINDS.stream().filter(kind -> hasKey(link, kind)).count();
     if (kinds > 1) {
-      link.fault(link.at(), link.name() + ": a link can have only one transport; make two links");
+      link.reportError(
+          link.origin(), link.name() + ": a link can have only one transport; make two links");
     } else if (kinds == 0 && !otherKind) {
-      link.fault(
-          link.at(), link.name() + ": nothing to link to; give mqtt: mqtt://HOST or files: DIR");
+      link.reportError(
+          link.origin(),
+          link.name() + ": nothing to link to; give mqtt: mqtt://HOST or files: DIR");
     } else {
       files.ifPresent(
           folder ->
-              drafts.add(LinkDraft.drop(link.at(), link.name() + ": ", name, folder.value())));
+              drafts.add(LinkDraft.drop(link.origin(), link.name() + ": ", name, folder.value())));
     }
     link.finish();
   }
@@ -93,36 +95,39 @@ public final class LinkListReader {
 
   /** Reads the key {@code mqtt}, which is one address or a list of addresses. */
   private static Optional<SourcedValue<MqttUri>> broker(Section link) {
-    return link.texts("mqtt", MqttUri.BROKERS_MAX, MqttUri::parse)
+    return link.valueList("mqtt", MqttUri.BROKERS_MAX, MqttUri::parse)
         .filter(uris -> !uris.value().isEmpty())
         .flatMap(
             uris ->
-                accept(link, "mqtt", uris.origin(), MqttUri.together(uris.value()))
+                accept(link, "mqtt", uris.origin(), MqttUri.merge(uris.value()))
                     .map(uri -> new SourcedValue<>(uri, uris.origin())));
   }
 
-  private void mqtt(Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
+  private void readMqtt(
+      Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
     String key = LinkOptions.PASSWORD_FILE.name();
-    LinkOptions beside =
-        LinkOptions.beside(link, name, LinkOptions.OF_MQTT, paths(link.tolerant(key, this::path)));
+    LinkOptions siblingOptions =
+        LinkOptions.fromSiblingKeys(
+            link, name, LinkOptions.MQTT_OPTIONS, paths(link.tolerant(key, this::path)));
     if (uri.isPresent()) {
       String option = link.name("mqtt") + ": " + key;
       LinkOptions.Paths paths = paths(link.tolerant(option, uri.get().origin(), this::path));
       Decoded<LinkDraft> read =
-          MqttDraft.of(uri.get().value(), beside, paths, link.at(), link.name() + ": ");
+          MqttDraft.of(uri.get().value(), siblingOptions, paths, link.origin(), link.name() + ": ");
       accept(link, "mqtt", uri.get().origin(), read).ifPresent(drafts::add);
     }
   }
 
-  private void http(Section link, Optional<LinkName> name) {
+  private void readHttp(Section link, Optional<LinkName> name) {
     LinkOptions.Paths paths = paths(file -> path(file, true));
-    LinkOptions beside = LinkOptions.beside(link, name, LinkOptions.OF_HTTP, paths);
-    link.given(
+    LinkOptions siblingOptions =
+        LinkOptions.fromSiblingKeys(link, name, LinkOptions.HTTP_OPTIONS, paths);
+    link.parse(
             "http",
             text ->
                 Decoding.flatMap(
                     HttpUri.parse(text),
-                    uri -> uri.draft(beside, paths, link.at(), link.name() + ": ")))
+                    uri -> uri.draft(siblingOptions, paths, link.origin(), link.name() + ": ")))
         .ifPresent(drafts::add);
   }
 
@@ -130,8 +135,8 @@ public final class LinkListReader {
     return new LinkOptions.Paths(base, home, password);
   }
 
-  private void meshtastic(Section link, Optional<LinkName> name) {
-    Optional<RadioAddress> radio = link.given(MeshtasticUri.KIND, MeshtasticUri::address);
+  private void readMeshtastic(Section link, Optional<LinkName> name) {
+    Optional<RadioAddress> radio = link.parse(MeshtasticUri.KIND, MeshtasticUri::address);
     // Read the other keys even if the address is invalid, so that they are not reported as unknown.
     LinkDraft draft =
         MeshtasticUri.draft(radio.orElse(new RadioAddress.Usb()), name, link, link.name() + ": ");
@@ -143,12 +148,12 @@ public final class LinkListReader {
   /** Returns the parsed value, or reports the rejection as an error of the given key. */
   private static <T> Optional<T> accept(Section link, String key, Origin at, Decoded<T> read) {
     if (read instanceof Decoded.Rejected<T> rejected) {
-      link.fault(at, link.name(key) + ": " + rejected.reason());
+      link.reportError(at, link.name(key) + ": " + rejected.reason());
     }
     return read.fold(Optional::of, reason -> Optional.empty());
   }
 
-  private static boolean isThere(Section link, String key) {
+  private static boolean hasKey(Section link, String key) {
     return link.entry(key).isPresent();
   }
 }

@@ -24,47 +24,50 @@ import java.util.stream.Stream;
  * The options of a link, given in its URL's query or as sibling keys in the file. Paths are
  * absolute.
  */
-record LinkOptions(Map<Part<?>, Object> given) {
+record LinkOptions(Map<Option<?>, Object> valueByOption) {
   static final LinkOptions NONE = new LinkOptions(Map.of());
 
-  private static final List<Part<?>> DECLARED = new ArrayList<>();
+  private static final List<Option<?>> DECLARED = new ArrayList<>();
 
-  static final Part<LinkName> NAME = new Part<>("name", (text, paths) -> LinkTexts.name(text));
-  static final Part<String> USER_NAME =
-      new Part<>("username", (text, paths) -> ValueReader.someText(text));
-  static final Part<Path> PASSWORD_FILE =
-      file("password_file", (text, paths) -> paths.password().apply(text));
-  static final Part<Boolean> SWARM = part("swarm", ValueReader::flag);
-  static final Part<Path> CA_FILE =
-      file("ca_file", (text, paths) -> LinkTexts.caFile(text, paths.base(), paths.home()));
-  static final Part<Bytes> PIN = part("pin", LinkTexts::pin);
+  static final Option<LinkName> NAME = new Option<>("name", (text, paths) -> LinkTexts.name(text));
+  static final Option<String> USER_NAME =
+      new Option<>("username", (text, paths) -> ValueReader.someText(text));
+  static final Option<Path> PASSWORD_FILE =
+      declareWithPaths("password_file", (text, paths) -> paths.password().apply(text));
+  static final Option<Boolean> SWARM = declare("swarm", ValueReader::flag);
+  static final Option<Path> CA_FILE =
+      declareWithPaths(
+          "ca_file", (text, paths) -> LinkTexts.caFile(text, paths.base(), paths.home()));
+  static final Option<Bytes> PIN = declare("pin", LinkTexts::pin);
 
   // The certificate and key are read at each connection, so the link itself reports their errors.
-  static final Part<Path> CLIENT_CERT = file("client_cert", (text, paths) -> paths.read(text));
-  static final Part<Path> CLIENT_KEY = file("client_key", (text, paths) -> paths.read(text));
+  static final Option<Path> CLIENT_CERT =
+      declareWithPaths("client_cert", (text, paths) -> paths.read(text));
+  static final Option<Path> CLIENT_KEY =
+      declareWithPaths("client_key", (text, paths) -> paths.read(text));
 
-  static final Part<String> ALPN = part("alpn", LinkTexts::alpn);
-  static final Part<String> CLIENT_ID = part("client_id", LinkTexts::clientId);
-  static final Part<String> TOPIC_PREFIX = part("topic_prefix", ValueReader::topicPrefix);
-  static final Part<Profile> PROFILE = part("profile", LinkTexts::profile);
-  static final Part<Integer> FRAME_BYTES = part("frame_bytes", LinkTexts::frameBytes);
-  static final Part<Integer> RATE = part("rate", LinkTexts::rate);
-  static final Part<Integer> AIRTIME = part("airtime", LinkTexts::airtime);
+  static final Option<String> ALPN = declare("alpn", LinkTexts::alpn);
+  static final Option<String> CLIENT_ID = declare("client_id", LinkTexts::clientId);
+  static final Option<String> TOPIC_PREFIX = declare("topic_prefix", ValueReader::topicPrefix);
+  static final Option<Profile> PROFILE = declare("profile", LinkTexts::profile);
+  static final Option<Integer> FRAME_BYTES = declare("frame_bytes", LinkTexts::frameBytes);
+  static final Option<Integer> RATE = declare("rate", LinkTexts::rate);
+  static final Option<Integer> AIRTIME = declare("airtime", LinkTexts::airtime);
 
   /** Whether the link is metered. An empty tariff means an explicit {@code metered: false}. */
-  static final Part<Optional<Tariff>> METERED = part("metered", LinkTexts::metered);
+  static final Option<Optional<Tariff>> METERED = declare("metered", LinkTexts::metered);
 
-  static final Part<Boolean> DOCUMENTS = part("documents", ValueReader::flag);
+  static final Option<Boolean> DOCUMENTS = declare("documents", ValueReader::flag);
 
   /** The options of an MQTT link besides its name and user, in the order in which they are read. */
-  static final List<Part<?>> OF_MQTT = List.copyOf(DECLARED);
+  static final List<Option<?>> MQTT_OPTIONS = List.copyOf(DECLARED);
 
   /** The options of an HTTP link besides its name and user. All others are rejected as unknown. */
-  static final List<Part<?>> OF_HTTP =
+  static final List<Option<?>> HTTP_OPTIONS =
       List.of(PASSWORD_FILE, CA_FILE, PIN, CLIENT_CERT, CLIENT_KEY, ALPN, METERED);
 
   /** A link option, which may appear in the URL's query or as a sibling key. */
-  record Part<T>(String name, BiFunction<String, Paths, Decoded<T>> reader) {}
+  record Option<T>(String name, BiFunction<String, Paths, Decoded<T>> reader) {}
 
   /**
    * The context for resolving paths. {@code password} parses the path of a password file, for which
@@ -76,32 +79,33 @@ record LinkOptions(Map<Part<?>, Object> given) {
     }
   }
 
-  private static <T> Part<T> part(String name, Function<String, Decoded<T>> reader) {
-    return file(name, (text, paths) -> reader.apply(text));
+  private static <T> Option<T> declare(String name, Function<String, Decoded<T>> reader) {
+    return declareWithPaths(name, (text, paths) -> reader.apply(text));
   }
 
-  private static <T> Part<T> file(String name, BiFunction<String, Paths, Decoded<T>> reader) {
-    Part<T> part = new Part<>(name, reader);
-    DECLARED.add(part);
-    return part;
+  private static <T> Option<T> declareWithPaths(
+      String name, BiFunction<String, Paths, Decoded<T>> reader) {
+    Option<T> option = new Option<>(name, reader);
+    DECLARED.add(option);
+    return option;
   }
 
   /**
    * Reads the options given as sibling keys of an address. An invalid one is reported and treated
    * as missing.
    */
-  static LinkOptions beside(
-      Section link, Optional<LinkName> name, List<Part<?>> parts, Paths paths) {
-    Map<Part<?>, Object> given = new HashMap<>();
-    name.ifPresent(value -> given.put(NAME, value));
-    for (Part<?> part : Stream.concat(Stream.of(USER_NAME), parts.stream()).toList()) {
-      read(link, part, paths).ifPresent(value -> given.put(part, value));
+  static LinkOptions fromSiblingKeys(
+      Section link, Optional<LinkName> name, List<Option<?>> parts, Paths paths) {
+    Map<Option<?>, Object> valueByOption = new HashMap<>();
+    name.ifPresent(value -> valueByOption.put(NAME, value));
+    for (Option<?> option : Stream.concat(Stream.of(USER_NAME), parts.stream()).toList()) {
+      read(link, option, paths).ifPresent(value -> valueByOption.put(option, value));
     }
-    return new LinkOptions(given);
+    return new LinkOptions(valueByOption);
   }
 
-  private static <T> Optional<T> read(Section link, Part<T> part, Paths paths) {
-    return link.given(part.name(), text -> part.reader().apply(text, paths));
+  private static <T> Optional<T> read(Section link, Option<T> option, Paths paths) {
+    return link.parse(option.name(), text -> option.reader().apply(text, paths));
   }
 
   /**
@@ -109,39 +113,39 @@ record LinkOptions(Map<Part<?>, Object> given) {
    * already set.
    */
   Decoded<LinkOptions> with(UriOptions address, Paths paths) {
-    Map<Part<?>, Object> all = new HashMap<>();
+    Map<Option<?>, Object> all = new HashMap<>();
     address.userName().ifPresent(user -> all.put(USER_NAME, user));
     List<String> faults = new ArrayList<>();
-    for (Part<?> part : address.parts()) {
-      Decoded<?> read = part.reader().apply(address.values().get(part.name()), paths);
+    for (Option<?> option : address.parts()) {
+      Decoded<?> read = option.reader().apply(address.values().get(option.name()), paths);
       if (read instanceof Decoded.Accepted<?> good) {
-        all.put(part, good.value());
+        all.put(option, good.value());
       } else if (read instanceof Decoded.Rejected<?> bad) {
-        faults.add(part.name() + ": " + bad.reason());
+        faults.add(option.name() + ": " + bad.reason());
       }
     }
     if (all.keySet().stream().anyMatch(this::has)) {
       faults.add("an option is set both in the address and as a key; remove one");
     }
-    all.putAll(given);
+    all.putAll(valueByOption);
     return Decoding.unless(faults.stream().findFirst(), new LinkOptions(all));
   }
 
-  boolean has(Part<?> part) {
-    return given.containsKey(part);
+  boolean has(Option<?> option) {
+    return valueByOption.containsKey(option);
   }
 
   @SuppressWarnings("unchecked") // Each value comes from the parser of its own option.
-  <T> Optional<T> get(Part<T> part) {
-    return Optional.ofNullable((T) given.get(part));
+  <T> Optional<T> get(Option<T> option) {
+    return Optional.ofNullable((T) valueByOption.get(option));
   }
 
-  boolean ofRadio() {
+  boolean isRadio() {
     return get(PROFILE).filter(Profile.RADIO::equals).isPresent();
   }
 
   Optional<Tariff> tariff() {
-    return get(METERED).flatMap(said -> said);
+    return get(METERED).flatMap(tariff -> tariff);
   }
 
   /**

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /** Parses link addresses and option values, from the command line and from files. */
 public final class LinkTexts {
-  private static final String FILE = "file:";
+  private static final String FILE_SCHEME = "file:";
 
   /** A key pin: 32 bytes in unpadded Base64url. */
   private static final Pattern PIN = Pattern.compile("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]");
@@ -34,7 +34,7 @@ public final class LinkTexts {
       Pattern.compile("([0-9]{1,8}(?:\\.[0-9]{1,3})?)\\s*(?:(k)?(?:bps|bit/s))?");
 
   /** A monthly data budget. Group 1 is the number, and group 2 the unit prefix: k, m or g. */
-  private static final Pattern AMOUNT =
+  private static final Pattern MONTHLY_BUDGET =
       Pattern.compile(
           "([0-9]{1,9}(?:\\.[0-9]{1,3})?)[\\s\\p{Zs}]*([kmg])b"
               + "(?:\\s*/\\s*month|\\s+(?:an?|per|each|every)\\s+month|\\s+monthly)?");
@@ -44,7 +44,7 @@ public final class LinkTexts {
   private static final int RATE_MAX = 10_000_000;
 
   /** A percent-encoded byte in a URL. */
-  private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
+  private static final Pattern PERCENT_ENCODED = Pattern.compile("%[0-9A-Fa-f]{2}");
 
   private LinkTexts() {}
 
@@ -101,7 +101,7 @@ public final class LinkTexts {
     if (yes.isPresent()) {
       return new Decoded.Accepted<>(yes.get() ? Optional.of(Tariff.OPEN) : Optional.empty());
     }
-    Matcher form = AMOUNT.matcher(text.strip().toLowerCase(Locale.ROOT));
+    Matcher form = MONTHLY_BUDGET.matcher(text.strip().toLowerCase(Locale.ROOT));
     if (form.matches()) {
       int digits =
           switch (form.group(2)) {
@@ -146,18 +146,18 @@ public final class LinkTexts {
   }
 
   /** Parses the value of {@code --link}, such as {@code mqtt://HOST} or {@code file:DIR}. */
-  public static Decoded<LinkDraft> uri(String text, Origin at, Path base, Path home) {
-    if (text.startsWith(FILE)) {
-      return file(text.substring(FILE.length()), at, base, home);
+  public static Decoded<LinkDraft> uri(String text, Origin origin, Path base, Path home) {
+    if (text.startsWith(FILE_SCHEME)) {
+      return file(text.substring(FILE_SCHEME.length()), origin, base, home);
     }
     if (text.startsWith(MeshtasticUri.KIND + ":")) {
-      return MeshtasticUri.flag(text.substring(MeshtasticUri.KIND.length() + 1), at);
+      return MeshtasticUri.parseOption(text.substring(MeshtasticUri.KIND.length() + 1), origin);
     }
-    if (HttpUri.isOne(text)) {
+    if (HttpUri.hasHttpScheme(text)) {
       LinkOptions.Paths paths =
           new LinkOptions.Paths(base, home, file -> PathText.read(file, base, home));
       return Decoding.flatMap(
-          HttpUri.parse(text), uri -> uri.draft(LinkOptions.NONE, paths, at, ""));
+          HttpUri.parse(text), uri -> uri.draft(LinkOptions.NONE, paths, origin, ""));
     }
     if (!text.contains("://")) {
       return new Decoded.Rejected<>(
@@ -167,15 +167,15 @@ public final class LinkTexts {
     LinkOptions.Paths paths =
         new LinkOptions.Paths(base, home, file -> PathText.readOrExisting(file, base, home));
     return Decoding.flatMap(
-        MqttUri.parse(text), uri -> MqttDraft.of(uri, LinkOptions.NONE, paths, at, ""));
+        MqttUri.parse(text), uri -> MqttDraft.of(uri, LinkOptions.NONE, paths, origin, ""));
   }
 
   /** Parses a folder link. Also accepts the {@code file:///DIR} form that browsers use. */
-  private static Decoded<LinkDraft> file(String path, Origin at, Path base, Path home) {
+  private static Decoded<LinkDraft> file(String path, Origin origin, Path base, Path home) {
     if (path.startsWith("//") && !path.startsWith("///")) {
       return new Decoded.Rejected<>("must name a folder of this machine; write file:/DIR");
     }
-    if (path.startsWith("//") && ESCAPED.matcher(path).find()) {
+    if (path.startsWith("//") && PERCENT_ENCODED.matcher(path).find()) {
       return new Decoded.Rejected<>(
           "must be written without percent-encoding, not "
               + Wording.shown(path)
@@ -183,6 +183,6 @@ public final class LinkTexts {
     }
     return Decoding.map(
         PathText.readOrExisting(path.startsWith("//") ? path.substring(2) : path, base, home),
-        folder -> LinkDraft.drop(at, "", Optional.empty(), folder));
+        folder -> LinkDraft.drop(origin, "", Optional.empty(), folder));
   }
 }

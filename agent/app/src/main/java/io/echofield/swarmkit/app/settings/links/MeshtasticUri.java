@@ -32,27 +32,27 @@ final class MeshtasticUri {
   private MeshtasticUri() {}
 
   /** Reads what follows {@code meshtastic:} in a command-line option. */
-  static Decoded<LinkDraft> flag(String text, Origin at) {
+  static Decoded<LinkDraft> parseOption(String text, Origin at) {
     Section noKeys = new Section("", new Yaml.Mapping(at, true, List.of()), new Faults());
     return Decoding.map(
         address(text.replaceFirst("^//", "")), radio -> draft(radio, Optional.empty(), noKeys, ""));
   }
 
   static LinkDraft draft(
-      RadioAddress radio, Optional<LinkName> name, Section link, String subject) {
-    Optional<String> channel = link.given("channel", MeshtasticUri::channel);
+      RadioAddress radio, Optional<LinkName> name, Section link, String errorPrefix) {
+    Optional<String> channel = link.parse("channel", MeshtasticUri::channel);
     int frameBytes =
-        link.given(
+        link.parse(
                 LinkOptions.FRAME_BYTES.name(),
                 text -> ValueReader.whole(text, LinkLimits.FRAME_BYTES_MIN, Modem.FRAME_BYTES_MAX))
             .orElse(MqttLinkSetting.Radio.FRAME_BYTES_DEFAULT);
     OptionalInt airtime =
-        link.given(LinkOptions.AIRTIME.name(), text -> LinkTexts.airtime(text, AIRTIME_PERCENT_MAX))
+        link.parse(LinkOptions.AIRTIME.name(), text -> LinkTexts.airtime(text, AIRTIME_PERCENT_MAX))
             .map(OptionalInt::of)
             .orElse(OptionalInt.empty());
     return new LinkDraft(
-        link.at(),
-        subject,
+        link.origin(),
+        errorPrefix,
         name,
         "radio",
         chosen -> new MeshtasticLinkSetting(chosen, radio, channel, frameBytes, airtime));

@@ -31,16 +31,21 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
 
   /** Builds a link that may still lack a name, or rejects contradictory options. */
   static Decoded<LinkDraft> of(
-      MqttUri uri, LinkOptions beside, LinkOptions.Paths paths, Origin at, String subject) {
+      MqttUri uri,
+      LinkOptions siblingOptions,
+      LinkOptions.Paths paths,
+      Origin origin,
+      String errorPrefix) {
     return Decoding.flatMap(
-        beside.with(uri.options(), paths),
-        options -> new MqttDraft(uri, options).draft(at, subject));
+        siblingOptions.with(uri.options(), paths),
+        options -> new MqttDraft(uri, options).draft(origin, errorPrefix));
   }
 
-  private Decoded<LinkDraft> draft(Origin at, String subject) {
+  private Decoded<LinkDraft> draft(Origin origin, String errorPrefix) {
     String proposal = LinkDraft.proposal(uri.brokers().get(0).host());
     return Decoding.unless(
-        contradiction(), new LinkDraft(at, subject, options.get(NAME), proposal, this::make));
+        contradiction(),
+        new LinkDraft(origin, errorPrefix, options.get(NAME), proposal, this::make));
   }
 
   /** Returns an error with advice if the options contradict each other. */
@@ -52,30 +57,30 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
       return Optional.of(
           "a swarm's account needs neither user name nor password; leave out these or `swarm`");
     }
-    if (isOfSwarm() && (options.has(CLIENT_ID) || options.has(TOPIC_PREFIX))) {
+    if (usesSwarmAccount() && (options.has(CLIENT_ID) || options.has(TOPIC_PREFIX))) {
       return Optional.of(
           "a broker of the swarm itself takes neither `client_id` nor `topic_prefix`; leave them "
               + "out");
     }
-    Optional<String> ofLogin =
+    Optional<String> loginError =
         options.contradiction(tls, uri.webSocketPath().isPresent() ? "wss" : "mqtts");
-    if (ofLogin.isPresent()) {
-      return ofLogin;
+    if (loginError.isPresent()) {
+      return loginError;
     }
     if (pinned && options.has(CA_FILE)) {
       return Optional.of("a broker with a `pin` needs no `ca_file`; leave out one of them");
     }
-    if (!options.ofRadio()
+    if (!options.isRadio()
         && (options.has(FRAME_BYTES) || options.has(RATE) || options.has(AIRTIME))) {
       return Optional.of(
           "`frame_bytes`, `rate` and `airtime` are for a radio; write `profile: radio` too");
     }
-    if (options.ofRadio() && options.tariff().isPresent()) {
+    if (options.isRadio() && options.tariff().isPresent()) {
       return Optional.of(
           "`metered` is for links that cost money, and a radio costs airtime; leave out `metered` "
               + "or `profile: radio`");
     }
-    if (options.ofRadio() && radio().bytesPerSecond() < 1) {
+    if (options.isRadio() && radio().bytesPerSecond() < 1) {
       return Optional.of(
           "this `airtime` leaves less than 1 byte a second at this `rate`; raise one of them");
     }
@@ -88,7 +93,7 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
    * Returns whether the node logs in as a swarm member. A pin implies that, unless a user name or
    * client certificate is given.
    */
-  private boolean isOfSwarm() {
+  private boolean usesSwarmAccount() {
     boolean other = options.has(USER_NAME) || options.has(CLIENT_CERT);
     return options.get(SWARM).orElseGet(() -> options.has(PIN) && !other);
   }
@@ -102,10 +107,10 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
         new MqttLinkSetting.Login(
             options.get(USER_NAME),
             options.get(PASSWORD_FILE),
-            isOfSwarm(),
+            usesSwarmAccount(),
             options.get(CLIENT_ID)),
         options.get(TOPIC_PREFIX).orElse(""),
-        options.ofRadio() ? Optional.of(radio()) : Optional.empty(),
+        options.isRadio() ? Optional.of(radio()) : Optional.empty(),
         options.tariff(),
         options.get(DOCUMENTS).orElse(true));
   }

@@ -28,7 +28,7 @@ record MqttUri(
   static final int BROKERS_MAX = 8;
 
   /** The default WebSocket path. Most brokers use it, and Mosquitto accepts any path. */
-  private static final String PATH_USUAL = "/mqtt";
+  private static final String DEFAULT_PATH = "/mqtt";
 
   private static final Pattern COMMA = Pattern.compile(",");
 
@@ -36,7 +36,7 @@ record MqttUri(
    * The syntax of an MQTT link. Groups: 1 ws for WebSocket, 2 an s for TLS, 3 the user, 4 the
    * hosts, 5 the path, 6 options.
    */
-  private static final Pattern FORM =
+  private static final Pattern URL_PATTERN =
       Pattern.compile("(mqtt|ws)(s?)://(?:([^@/?#]+)@)?([^@/?#]+)(/[^?#\\s]*)?(?:\\?([^#]*))?");
 
   /**
@@ -58,9 +58,9 @@ record MqttUri(
    * Parses an MQTT link. Errors never quote a URI with a user part, which may contain a password.
    */
   static Decoded<MqttUri> parse(String text) {
-    Matcher form = FORM.matcher(text);
+    Matcher form = URL_PATTERN.matcher(text);
     if (!form.matches()) {
-      return notOne(text);
+      return invalidAddress(text);
     }
     boolean webSocket = form.group(1).equals("ws");
     boolean tls = !form.group(2).isEmpty();
@@ -71,16 +71,16 @@ record MqttUri(
               + " the path");
     }
     if (form.group(3) != null && form.group(3).contains(":")) {
-      return new Decoded.Rejected<>(UriOptions.HOLDS_PASSWORD);
+      return new Decoded.Rejected<>(UriOptions.PASSWORD_IN_URL_ERROR);
     }
     List<HostPort> brokers = new ArrayList<>();
     for (String one : COMMA.split(form.group(4), -1)) {
       Matcher broker = BROKER.matcher(ZONE.matcher(one).replaceFirst("%"));
       if (!broker.matches()) {
-        return notOne(text);
+        return invalidAddress(text);
       }
       int port =
-          broker.group(3) == null ? usual(webSocket, tls) : Integer.parseInt(broker.group(3));
+          broker.group(3) == null ? defaultPort(webSocket, tls) : Integer.parseInt(broker.group(3));
       if (port < 1 || port > HostPort.PORT_MAX) {
         return new Decoded.Rejected<>(
             "must have a port from 1 to 65535, not " + port + "; correct it");
@@ -90,15 +90,15 @@ record MqttUri(
     if (brokers.size() > BROKERS_MAX) {
       return new Decoded.Rejected<>("names more than " + BROKERS_MAX + " brokers; leave some out");
     }
-    String pathOrDefault = path.isEmpty() ? PATH_USUAL : path;
+    String pathOrDefault = path.isEmpty() ? DEFAULT_PATH : path;
     Optional<String> webSocketPath = webSocket ? Optional.of(pathOrDefault) : Optional.empty();
     return Decoding.map(
-        UriOptions.parse(form.group(3), form.group(6), LinkOptions.OF_MQTT),
+        UriOptions.parse(form.group(3), form.group(6), LinkOptions.MQTT_OPTIONS),
         options -> new MqttUri(tls, brokers, webSocketPath, options));
   }
 
   /** Merges several URIs into one link. They may differ only in host and port. */
-  static Decoded<MqttUri> together(List<MqttUri> uris) {
+  static Decoded<MqttUri> merge(List<MqttUri> uris) {
     MqttUri first = uris.get(0);
     List<HostPort> brokers = new ArrayList<>();
     for (MqttUri uri : uris) {
@@ -116,14 +116,14 @@ record MqttUri(
             new MqttUri(first.tls, brokers, first.webSocketPath, first.options));
   }
 
-  private static int usual(boolean webSocket, boolean tls) {
+  private static int defaultPort(boolean webSocket, boolean tls) {
     if (webSocket) {
       return tls ? 443 : 80;
     }
     return tls ? MqttLinkSetting.TLS_PORT_DEFAULT : MqttLinkSetting.PORT_DEFAULT;
   }
 
-  private static Decoded<MqttUri> notOne(String text) {
+  private static Decoded<MqttUri> invalidAddress(String text) {
     return new Decoded.Rejected<>(
         "must be an address of a broker"
             + (text.contains("@") ? "" : ", not " + Wording.shown(text))

@@ -26,12 +26,12 @@ public record StoredLink(String text) {
   /**
    * Returns the address without secrets and options, or the text itself if it is not a valid link.
    */
-  public String place() {
+  public String address() {
     return setting().map(LinkSetting::address).orElse(text);
   }
 
   /** Returns the URL scheme, such as {@code mqtts}, {@code https} or {@code file}. */
-  public String kind() {
+  public String scheme() {
     return text.replaceFirst(":.*", "");
   }
 
@@ -40,16 +40,16 @@ public record StoredLink(String text) {
    * pin, scheme and path, which means that the server has moved.
    */
   public boolean replaces(StoredLink earlier) {
-    String here = place();
-    String there = earlier.place();
-    return here.equals(there)
+    String address = address();
+    String earlierAddress = earlier.address();
+    return address.equals(earlierAddress)
         || (pin().isPresent()
             && pin().equals(earlier.pin())
-            && withoutHosts(here).equals(withoutHosts(there)));
+            && withoutHosts(address).equals(withoutHosts(earlierAddress)));
   }
 
-  private static String withoutHosts(String place) {
-    return HOSTS.matcher(place).replaceFirst("");
+  private static String withoutHosts(String address) {
+    return HOSTS.matcher(address).replaceFirst("");
   }
 
   /** Returns whether the link is metered; false if the text is not a valid link. */
@@ -59,13 +59,13 @@ public record StoredLink(String text) {
 
   private Optional<LinkSetting> setting() {
     return LinkTexts.uri(text, Origin.flag("--link"), ROOT, ROOT)
-        .fold(draft -> Optional.of(draft.make().apply(OwnLinks.LOCAL)), why -> Optional.empty());
+        .fold(draft -> Optional.of(draft.factory().apply(OwnLinks.LOCAL)), why -> Optional.empty());
   }
 
   /** Returns the link's host names and IP addresses, without ports. */
   public List<String> hosts() {
     return HOSTS
-        .matcher(place())
+        .matcher(address())
         .results()
         .flatMap(found -> Stream.of(found.group().split(",", -1)))
         .map(host -> host.replaceAll(":[0-9]+$|[\\[\\]]", ""))
@@ -95,13 +95,13 @@ public record StoredLink(String text) {
     StoredLink named =
         name().isPresent()
             ? this
-            : earlier.name().map(same -> named(new LinkName(same))).orElse(this);
+            : earlier.name().map(same -> withName(new LinkName(same))).orElse(this);
     return named.withTariffOf(earlier);
   }
 
   /** Returns whether both links have the same pin and scheme. */
   public boolean hasKeyOf(StoredLink other) {
-    return pin().isPresent() && pin().equals(other.pin()) && kind().equals(other.kind());
+    return pin().isPresent() && pin().equals(other.pin()) && scheme().equals(other.scheme());
   }
 
   /**
@@ -116,7 +116,7 @@ public record StoredLink(String text) {
     if (pin().isPresent()) {
       return this;
     }
-    StoredLink pinned = with("pin=" + pin);
+    StoredLink pinned = withOption("pin=" + pin);
     return pinned.setting().isPresent() ? pinned : this;
   }
 
@@ -124,10 +124,10 @@ public record StoredLink(String text) {
   public StoredLink withTariffOf(StoredLink other) {
     return metered().isPresent()
         ? this
-        : other.metered().map(same -> with("metered=" + same)).orElse(this);
+        : other.metered().map(same -> withOption("metered=" + same)).orElse(this);
   }
 
-  private StoredLink with(String option) {
+  private StoredLink withOption(String option) {
     return new StoredLink(text + (text.contains("?") ? "&" : "?") + option);
   }
 
@@ -137,11 +137,11 @@ public record StoredLink(String text) {
   }
 
   /** Returns this link with the given name. A folder link is returned unchanged. */
-  public StoredLink named(LinkName name) {
-    if (!text.contains("://") || kind().equals("file")) {
+  public StoredLink withName(LinkName name) {
+    if (!text.contains("://") || scheme().equals("file")) {
       return this;
     }
     String bare = NAME.matcher(text).replaceAll("").replaceFirst("[?&]$", "");
-    return new StoredLink(bare).with("name=" + name);
+    return new StoredLink(bare).withOption("name=" + name);
   }
 }

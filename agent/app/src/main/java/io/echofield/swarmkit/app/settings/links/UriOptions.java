@@ -19,8 +19,8 @@ import java.util.TreeSet;
  * @param parts the options that have a value, in the order in which they are read
  */
 record UriOptions(
-    Optional<String> userName, Map<String, String> values, List<LinkOptions.Part<?>> parts) {
-  static final String HOLDS_PASSWORD =
+    Optional<String> userName, Map<String, String> values, List<LinkOptions.Option<?>> parts) {
+  static final String PASSWORD_IN_URL_ERROR =
       "must not hold a password; write it into a file (chmod 600) and name that as password_file";
 
   /**
@@ -30,7 +30,7 @@ record UriOptions(
    * @param user the URL's user part, or null
    * @param query the URL's query, or null
    */
-  static Decoded<UriOptions> parse(String user, String query, List<LinkOptions.Part<?>> known) {
+  static Decoded<UriOptions> parse(String user, String query, List<LinkOptions.Option<?>> known) {
     Map<String, String> values = new TreeMap<>();
     Optional<String> userName;
     try {
@@ -45,15 +45,17 @@ record UriOptions(
     } catch (IllegalArgumentException e) {
       return new Decoded.Rejected<>("must not have a lone %; write it as %25");
     }
-    List<LinkOptions.Part<?>> parts = new ArrayList<>(known);
+    List<LinkOptions.Option<?>> parts = new ArrayList<>(known);
     parts.add(0, LinkOptions.NAME);
-    SortedSet<String> names = new TreeSet<>(parts.stream().map(LinkOptions.Part::name).toList());
+    SortedSet<String> names = new TreeSet<>(parts.stream().map(LinkOptions.Option::name).toList());
     parts.removeIf(part -> !values.containsKey(part.name()));
-    return Decoding.unless(unknown(values, names), new UriOptions(userName, values, parts));
+    return Decoding.unless(
+        unknownOptionError(values, names), new UriOptions(userName, values, parts));
   }
 
   /** Returns an error for the first unknown option, if any. */
-  private static Optional<String> unknown(Map<String, String> options, SortedSet<String> known) {
+  private static Optional<String> unknownOptionError(
+      Map<String, String> options, SortedSet<String> known) {
     return options.keySet().stream()
         .filter(option -> !known.contains(option))
         .findFirst()

@@ -29,7 +29,8 @@ final class ActionReader {
   private static final String HELP = "help";
 
   /** The type of a help text, whose length is limited by the wire format of profiles. */
-  private static final Parameter.Kind LINE = new Parameter.Text(ProfileWire.HELP_BYTES_MAX);
+  private static final Parameter.Kind HELP_TEXT_KIND =
+      new Parameter.Text(ProfileWire.HELP_BYTES_MAX);
 
   private final Section section;
   private final SortedMap<String, String> fixed = new TreeMap<>();
@@ -42,43 +43,43 @@ final class ActionReader {
   /**
    * Reads an action from a section and finishes the section, which collects any errors.
    *
-   * @param handler a key of {@link HandlerForm#ALL}; if the section has this key, its value is the
-   *     main parameter
+   * @param handler a key of {@link HandlerForm#BY_HANDLER}; if the section has this key, its value
+   *     is the main parameter
    */
   static Optional<Action> read(ActionName name, String handler, Section section) {
-    HandlerForm form = HandlerForm.ALL.get(handler);
+    HandlerForm form = HandlerForm.BY_HANDLER.get(handler);
     ActionReader reader = new ActionReader(section);
-    boolean good = true;
+    boolean valid = true;
     for (String parameter : form.parameters().keySet()) {
-      if (parameter.equals(ProgramHandler.AS) && reader.isPlace(parameter, handler)) {
+      if (parameter.equals(ProgramHandler.AS) && reader.isPlaceholder(parameter, handler)) {
         continue;
       }
       boolean isShort =
           form.main().equals(Optional.of(parameter)) && section.entry(handler).isPresent();
       String key = isShort ? handler : parameter;
-      good &= reader.parameter(parameter, key, form.parameters().get(parameter));
+      valid &= reader.readParameter(parameter, key, form.parameters().get(parameter));
     }
     if (handler.equals(ProgramHandler.NAME)) {
-      good &= reader.places();
+      valid &= reader.readPlaceholders();
     }
     for (String needed : form.required()) {
-      boolean there =
+      boolean present =
           reader.fixed.containsKey(needed)
               || reader.variable.stream().anyMatch(one -> one.name().equals(needed))
               || section.entry(needed).isPresent()
               || (form.main().equals(Optional.of(needed)) && section.entry(handler).isPresent());
-      if (!there) {
-        section.fault(
-            section.at(), section.name(needed) + ": is missing; " + handler + " needs it");
-        good = false;
+      if (!present) {
+        section.reportError(
+            section.origin(), section.name(needed) + ": is missing; " + handler + " needs it");
+        valid = false;
       }
     }
     Optional<String> disruptive = Optional.ofNullable(reader.fixed.remove(DISRUPTIVE));
     RiskClass risk = disruptive.equals(Optional.of("false")) ? RiskClass.R1 : form.risk();
-    boolean place = reader.fixed.getOrDefault("command", "").contains("{" + HELP + "}");
-    String help = place ? "" : help(section);
+    boolean helpIsPlaceholder = reader.fixed.getOrDefault("command", "").contains("{" + HELP + "}");
+    String help = helpIsPlaceholder ? "" : help(section);
     section.finish();
-    return good
+    return valid
         ? Optional.of(new Action(name, handler, risk, reader.fixed, reader.variable).withHelp(help))
         : Optional.empty();
   }
@@ -87,7 +88,7 @@ final class ActionReader {
    * Returns whether the command has a placeholder of this name, in which case the key is a
    * parameter and not a setting.
    */
-  private boolean isPlace(String name, String handler) {
+  private boolean isPlaceholder(String name, String handler) {
     return Stream.of(handler, "command")
         .flatMap(key -> section.entry(key).stream())
         .anyMatch(
@@ -99,62 +100,63 @@ final class ActionReader {
   /** Reads the help text, which operators on other machines see. */
   private static String help(Section section) {
     return section
-        .given(
+        .parse(
             HELP,
             text ->
                 Decoding.unless(
-                    LINE.fault(text).map(fault -> fault + "; write one short line"), text))
+                    HELP_TEXT_KIND.fault(text).map(fault -> fault + "; write one short line"),
+                    text))
         .orElse("");
   }
 
   /** Reads one parameter, if present. Returns false if it is invalid. */
-  private boolean parameter(String name, String key, HandlerForm.Form form) {
+  private boolean readParameter(String name, String key, HandlerForm.Form form) {
     Optional<Yaml> value = section.entry(key).map(Yaml.Entry::value);
     if (value.isEmpty()) {
       return true;
     }
     if (value.get() instanceof Yaml.Mapping) {
       Optional<Parameter> parameter =
-          section.section(key).flatMap(below -> variable(name, key, form, below));
+          section.section(key).flatMap(constraints -> readVariable(name, key, form, constraints));
       parameter.ifPresent(variable::add);
       return parameter.isPresent();
     }
-    Section.Versions<String> reader =
+    Section.VersionedParser<String> reader =
         (text, strict) ->
             !strict
                     && form instanceof HandlerForm.Folder
                     && HandlerForm.Folder.literalFault(text).isEmpty()
                 ? new Decoded.Accepted<>(text)
-                : checked(text, form);
-    Optional<SourcedValue<String>> good = section.value(key, section.tolerant(key, reader));
-    good.ifPresent(given -> fixed.put(name, given.value()));
-    return good.isPresent();
+                : validate(text, form);
+    Optional<SourcedValue<String>> valid = section.value(key, section.tolerant(key, reader));
+    valid.ifPresent(given -> fixed.put(name, given.value()));
+    return valid.isPresent();
   }
 
   /** Reads the parameters for the placeholders in a command. */
-  private boolean places() {
+  private boolean readPlaceholders() {
     Optional<CommandLine> command =
         Optional.ofNullable(fixed.get("command"))
             .flatMap(text -> CommandLine.read(text).fold(Optional::of, reason -> Optional.empty()));
-    boolean good = true;
-    for (String place : command.map(CommandLine::places).orElse(new TreeSet<>())) {
-      if (section.entry(place).isEmpty()) {
-        section.fault(
-            section.at(),
-            section.name(place)
+    boolean valid = true;
+    for (String placeholder : command.map(CommandLine::places).orElse(new TreeSet<>())) {
+      if (section.entry(placeholder).isEmpty()) {
+        section.reportError(
+            section.origin(),
+            section.name(placeholder)
                 + ": is missing, but the command has a placeholder for it; write "
-                + place
+                + placeholder
                 + ": {one_of: [a, b]}");
-        good = false;
+        valid = false;
       } else {
-        boolean inPath = command.orElseThrow().placesInPaths().contains(place);
-        good &= parameter(place, place, new HandlerForm.Word(inPath));
+        boolean inPath = command.orElseThrow().placesInPaths().contains(placeholder);
+        valid &= readParameter(placeholder, placeholder, new HandlerForm.Placeholder(inPath));
       }
     }
-    return good;
+    return valid;
   }
 
-  private static Decoded<String> checked(String text, HandlerForm.Form form) {
+  private static Decoded<String> validate(String text, HandlerForm.Form form) {
     return form.fault(text)
         .<Decoded<String>>map(
             fault ->
@@ -162,40 +164,43 @@ final class ActionReader {
         .orElseGet(() -> new Decoded.Accepted<>(form.canonical(text)));
   }
 
-  private Optional<Parameter> variable(
-      String name, String key, HandlerForm.Form form, Section below) {
-    Optional<String> min = below.given("min", ValueReader::someText);
-    Optional<String> max = below.given("max", ValueReader::someText);
-    Optional<SourcedValue<String>> usual = below.value("default", ValueReader::someText);
-    Optional<SourcedValue<List<Yaml>>> choices = below.items("one_of", CHOICES_MAX);
-    below.valued("one_of");
-    String help = help(below);
+  private Optional<Parameter> readVariable(
+      String name, String key, HandlerForm.Form form, Section constraints) {
+    Optional<String> min = constraints.parse("min", ValueReader::someText);
+    Optional<String> max = constraints.parse("max", ValueReader::someText);
+    Optional<SourcedValue<String>> defaultValue =
+        constraints.value("default", ValueReader::someText);
+    Optional<SourcedValue<List<Yaml>>> choices = constraints.items("one_of", CHOICES_MAX);
+    constraints.requireValue("one_of");
+    String help = help(constraints);
     List<String> values = new ArrayList<>();
     for (Yaml choice : choices.map(SourcedValue::value).orElse(List.of())) {
-      below
-          .value(below.name("one_of"), choice, text -> checked(text, form))
-          .ifPresent(good -> values.add(good.value()));
+      constraints
+          .value(constraints.name("one_of"), choice, text -> validate(text, form))
+          .ifPresent(valid -> values.add(valid.value()));
     }
-    below.finish();
+    constraints.finish();
     if (choices.isPresent() && values.size() < choices.get().value().size()) {
       return Optional.empty();
     }
     Decoded<Parameter.Kind> kind =
-        choices.isPresent() && form.isListed()
+        choices.isPresent() && form.allowsChoices()
             ? new Decoded.Accepted<>(new Parameter.OneOf(values))
             : form.variable(min, max);
     return kind.fold(
-        good -> {
-          Optional<String> fault = usual.map(SourcedValue::value).flatMap(good::fault);
+        valid -> {
+          Optional<String> fault = defaultValue.map(SourcedValue::value).flatMap(valid::fault);
           if (fault.isPresent()) {
-            section.fault(
-                usual.get().origin(), below.name("default") + ": " + fault.get() + "; correct it");
+            section.reportError(
+                defaultValue.get().origin(),
+                constraints.name("default") + ": " + fault.get() + "; correct it");
             return Optional.empty();
           }
-          return Optional.of(new Parameter(name, good, usual.map(SourcedValue::value), help));
+          return Optional.of(
+              new Parameter(name, valid, defaultValue.map(SourcedValue::value), help));
         },
         reason -> {
-          section.fault(below.at(), section.name(key) + ": " + reason);
+          section.reportError(constraints.origin(), section.name(key) + ": " + reason);
           return Optional.empty();
         });
   }

@@ -37,18 +37,18 @@ record HandlerForm(
     List<String> required) {
   private static final long SPAN_MILLIS_MAX = 366 * 86_400_000L;
 
-  private static final Form TRUTH = new Plain(new Parameter.Truth());
+  private static final Form BOOLEAN = new Plain(new Parameter.Truth());
 
   private static final Form USER =
-      new Listed(HandlerForm::userFault, "must be fixed; write as: " + ProgramHandler.ROOT);
+      new Choice(HandlerForm::userFault, "must be fixed; write as: " + ProgramHandler.ROOT);
   private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s/@]+(/\\S*)?");
 
   /** The absolute path of a program, with arguments. */
   private static final Form PROGRAM =
-      new Listed(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
+      new Choice(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
 
   /** An MQTT topic outside the swarm's own; {@code SettingsResolver} checks that. */
-  private static final Form TOPIC = new Listed(value -> AlertTopic.fault(value.strip()));
+  private static final Form TOPIC = new Choice(value -> AlertTopic.fault(value.strip()));
 
   private static final HandlerForm CLEAN_DIRECTORY =
       of(
@@ -60,7 +60,7 @@ record HandlerForm(
               "older_than",
               new Ranged(new Parameter.Span(0, SPAN_MILLIS_MAX)),
               "recursive",
-              TRUTH,
+              BOOLEAN,
               ProgramHandler.AS,
               USER,
               CleanableFolder.SURE,
@@ -79,7 +79,7 @@ record HandlerForm(
               "text",
               new Plain(new Parameter.Text(ActionCatalog.NOTIFY_BYTES_MAX)),
               "webhook",
-              new Listed(HandlerForm::addressFault),
+              new Choice(HandlerForm::addressFault),
               "topic",
               TOPIC,
               "mail",
@@ -91,18 +91,26 @@ record HandlerForm(
       of(
           RiskClass.R2,
           "service",
-          Map.of("service", new Listed(HandlerForm::serviceFault)),
+          Map.of("service", new Choice(HandlerForm::serviceFault)),
           "service");
   private static final HandlerForm COMMAND =
       of(
           RiskClass.R2,
           "command",
-          Map.of("command", PROGRAM, "daemon", TRUTH, "disruptive", TRUTH, ProgramHandler.AS, USER),
+          Map.of(
+              "command",
+              PROGRAM,
+              "daemon",
+              BOOLEAN,
+              "disruptive",
+              BOOLEAN,
+              ProgramHandler.AS,
+              USER),
           "command");
   private static final HandlerForm POWER = of(RiskClass.R2, "program", Map.of("program", PROGRAM));
 
   /** The parameter forms of all built-in handlers, by handler name. */
-  static final Map<String, HandlerForm> ALL =
+  static final Map<String, HandlerForm> BY_HANDLER =
       new TreeMap<>(
           Map.of(
               ActionCatalog.CLEAN_DIRECTORY, CLEAN_DIRECTORY,
@@ -136,13 +144,13 @@ record HandlerForm(
     Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max);
 
     /** Whether tasks may choose a value from a list. */
-    default boolean isListed() {
+    default boolean allowsChoices() {
       return true;
     }
   }
 
   /** A form that delegates validation to a {@link Parameter.Kind}. */
-  sealed interface OfKind extends Form {
+  sealed interface KindBacked extends Form {
     Parameter.Kind kind();
 
     @Override
@@ -157,20 +165,20 @@ record HandlerForm(
   }
 
   /** A boolean that only the configuration may give. */
-  record Fixed(Parameter.Truth kind) implements OfKind {
+  record Fixed(Parameter.Truth kind) implements KindBacked {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return new Decoded.Rejected<>("must be fixed, no task may choose it; write true or false");
     }
 
     @Override
-    public boolean isListed() {
+    public boolean allowsChoices() {
       return false;
     }
   }
 
   /** A value without an order: a range makes no sense. */
-  record Plain(Parameter.Kind kind) implements OfKind {
+  record Plain(Parameter.Kind kind) implements KindBacked {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       return min.isEmpty() && max.isEmpty()
@@ -184,7 +192,7 @@ record HandlerForm(
    *
    * @param kind the widest range: a {@link Parameter.Span} or {@link Parameter.WholeNumber}
    */
-  record Ranged(Parameter.Kind kind) implements OfKind {
+  record Ranged(Parameter.Kind kind) implements KindBacked {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
       Optional<String> fault = min.flatMap(kind::fault).or(() -> max.flatMap(kind::fault));
@@ -194,12 +202,14 @@ record HandlerForm(
       if (kind instanceof Parameter.Span span) {
         long from = min.map(Ranged::millis).orElse(span.minMillis());
         long to = max.map(Ranged::millis).orElse(span.maxMillis());
-        return from > to ? crossed() : new Decoded.Accepted<>(new Parameter.Span(from, to));
+        return from > to ? invertedRange() : new Decoded.Accepted<>(new Parameter.Span(from, to));
       }
       Parameter.WholeNumber number = (Parameter.WholeNumber) kind;
       long from = min.map(Long::parseLong).orElse(number.min());
       long to = max.map(Long::parseLong).orElse(number.max());
-      return from > to ? crossed() : new Decoded.Accepted<>(new Parameter.WholeNumber(from, to));
+      return from > to
+          ? invertedRange()
+          : new Decoded.Accepted<>(new Parameter.WholeNumber(from, to));
     }
 
     private static long millis(String text) {
@@ -208,7 +218,7 @@ record HandlerForm(
           () -> new IllegalStateException("invalid duration after validation: " + text));
     }
 
-    private static Decoded<Parameter.Kind> crossed() {
+    private static Decoded<Parameter.Kind> invertedRange() {
       return new Decoded.Rejected<>("min must not be above max; correct one of them");
     }
   }
@@ -227,8 +237,8 @@ record HandlerForm(
 
     @Override
     public Optional<String> fault(String value) {
-      Optional<PathText.Slip> slip = PathText.slip(value);
-      return slip.map(found -> "must be " + found.what()).or(() -> literalFault(value));
+      Optional<PathText.Mistake> mistake = PathText.findMistake(value);
+      return mistake.map(found -> "must be " + found.expected()).or(() -> literalFault(value));
     }
 
     /**
@@ -251,8 +261,8 @@ record HandlerForm(
   }
 
   /** A value that no task may choose freely, only from a list. */
-  record Listed(Function<String, Optional<String>> check, String refusal) implements Form {
-    Listed(Function<String, Optional<String>> check) {
+  record Choice(Function<String, Optional<String>> check, String refusal) implements Form {
+    Choice(Function<String, Optional<String>> check) {
       this(check, "tasks may only choose from a list; write {one_of: [a, b]}");
     }
 
@@ -292,9 +302,9 @@ record HandlerForm(
    * @param inPath whether the placeholder follows a folder name, in which case values must not
    *     escape that folder
    */
-  record Word(boolean inPath) implements Form {
+  record Placeholder(boolean inPath) implements Form {
     private static final int BYTES_MAX = 256;
-    private static final long WHOLE_MAX = 999_999_999_999L;
+    private static final long INTEGER_MAX = 999_999_999_999L;
     private static final Parameter.Kind ANY = new Parameter.Text(BYTES_MAX);
 
     @Override
@@ -308,7 +318,7 @@ record HandlerForm(
         return new Decoded.Accepted<>(
             inPath ? new Parameter.Below(BYTES_MAX) : new Parameter.Argument(BYTES_MAX));
       }
-      return new Ranged(new Parameter.WholeNumber(-WHOLE_MAX, WHOLE_MAX)).variable(min, max);
+      return new Ranged(new Parameter.WholeNumber(-INTEGER_MAX, INTEGER_MAX)).variable(min, max);
     }
   }
 }

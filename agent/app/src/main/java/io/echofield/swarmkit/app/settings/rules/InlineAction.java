@@ -23,13 +23,14 @@ import java.util.SortedMap;
  */
 final class InlineAction {
   private static final int NAME_CHARACTERS_MAX = 32;
-  private static final List<String> ALONE = List.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
+  private static final List<String> PARAMETERLESS_HANDLERS =
+      List.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
   private InlineAction() {}
 
   /** Whether a single word is an action by itself, without any parameter. */
-  static boolean isWord(String text) {
-    return ALONE.contains(text);
+  static boolean isBareAction(String text) {
+    return PARAMETERLESS_HANDLERS.contains(text);
   }
 
   /**
@@ -37,14 +38,14 @@ final class InlineAction {
    *
    * @param rule the enclosing rule, which collects the errors
    * @param key the action's key in error messages
-   * @param value a mapping, or a string for which {@link #isWord} holds
+   * @param value a mapping, or a string for which {@link #isBareAction} holds
    * @param known the existing actions by name; an equal action reuses the name, and a name clash
    *     adds a numeric suffix
    */
   static Optional<Action> read(
       Section rule, String key, Yaml value, SortedMap<String, Optional<Action>> known) {
     Yaml.Mapping mapping =
-        value instanceof Yaml.Scalar word && isWord(word.text())
+        value instanceof Yaml.Scalar word && isBareAction(word.text())
             ? new Yaml.Mapping(
                 word.at(),
                 true,
@@ -57,12 +58,12 @@ final class InlineAction {
   private static Optional<Action> read(Section section, SortedMap<String, Optional<Action>> known) {
     List<Yaml.Entry> handlers =
         section.entries().stream()
-            .filter(entry -> HandlerForm.ALL.containsKey(entry.key()))
+            .filter(entry -> HandlerForm.BY_HANDLER.containsKey(entry.key()))
             .toList();
     if (handlers.size() != 1) {
-      String all = String.join(", ", HandlerForm.ALL.keySet());
-      section.fault(
-          section.at(),
+      String all = String.join(", ", HandlerForm.BY_HANDLER.keySet());
+      section.reportError(
+          section.origin(),
           section.name()
               + (handlers.isEmpty()
                   ? ": names no handler; begin with one of " + all
@@ -73,7 +74,7 @@ final class InlineAction {
     section.entry(handler);
     return ActionReader.read(new ActionName(handler), handler, section)
         .filter(action -> isComplete(action, section))
-        .map(action -> named(action, known));
+        .map(action -> withUniqueName(action, known));
   }
 
   /** Returns the first variable parameter without a default, which a rule cannot supply. */
@@ -82,22 +83,22 @@ final class InlineAction {
   }
 
   private static boolean isComplete(Action action, Section section) {
-    Optional<Parameter> open = withoutDefault(action);
-    open.ifPresent(
+    Optional<Parameter> unbound = withoutDefault(action);
+    unbound.ifPresent(
         parameter ->
-            section.fault(
-                section.at(),
+            section.reportError(
+                section.origin(),
                 section.name(parameter.name())
                     + ": a rule cannot supply it; write one value, or a default"));
-    return open.isEmpty();
+    return unbound.isEmpty();
   }
 
   /** Returns the action under a name that no different action uses. */
-  static Action named(Action action, SortedMap<String, Optional<Action>> known) {
-    String base = base(action);
+  static Action withUniqueName(Action action, SortedMap<String, Optional<Action>> known) {
+    String base = baseName(action);
     for (int number = 1; ; number++) {
-      String end = number == 1 ? "" : "-" + number;
-      String name = cut(base, NAME_CHARACTERS_MAX - end.length()) + end;
+      String suffix = number == 1 ? "" : "-" + number;
+      String name = truncate(base, NAME_CHARACTERS_MAX - suffix.length()) + suffix;
       Action named =
           new Action(
               new ActionName(name),
@@ -113,9 +114,9 @@ final class InlineAction {
   }
 
   /** Derives a descriptive name from the action's handler and main parameter. */
-  private static String base(Action action) {
+  private static String baseName(Action action) {
     String main =
-        HandlerForm.ALL
+        HandlerForm.BY_HANDLER
             .get(action.handler())
             .main()
             .map(key -> action.fixed().getOrDefault(key, ""))
@@ -134,7 +135,7 @@ final class InlineAction {
     return name.isEmpty() || name.equals("-") ? action.handler() : name;
   }
 
-  private static String cut(String name, int charactersMax) {
+  private static String truncate(String name, int charactersMax) {
     return name.substring(0, Math.min(name.length(), charactersMax)).replaceAll("-+$", "");
   }
 }

@@ -102,8 +102,8 @@ public final class OwnServices {
   /** Returns {@code {restart: SERVICE}} under the name that it has among these actions. */
   public static Action restart(String service, SortedMap<String, Optional<Action>> known) {
     String handler = RestartHandler.NAME;
-    RiskClass risk = HandlerForm.ALL.get(handler).risk();
-    return InlineAction.named(
+    RiskClass risk = HandlerForm.BY_HANDLER.get(handler).risk();
+    return InlineAction.withUniqueName(
         Action.of(handler, handler, risk, Map.of(SERVICE, service), List.of()), known);
   }
 }

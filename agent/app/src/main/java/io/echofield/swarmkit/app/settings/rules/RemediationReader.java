@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 
 /** Reads the actions of a node and the rules that run them. */
 public final class RemediationReader {
-  private static final Set<String> CLOSED_NAMES =
+  private static final Set<String> RESERVED_NAMES =
       Set.of(ActionCatalog.NOTIFY, ActionCatalog.COLLECT_DIAGNOSTICS);
 
   private final List<SourcedValue<Action>> actions = new ArrayList<>();
@@ -34,7 +34,7 @@ public final class RemediationReader {
    * The actions that rules may refer to. Invalid ones are included, so that each error is reported
    * only once.
    */
-  private final SortedMap<String, Optional<Action>> nameable = new TreeMap<>();
+  private final SortedMap<String, Optional<Action>> actionByName = new TreeMap<>();
 
   /**
    * Reads the {@code remediation} section into a layer.
@@ -46,12 +46,12 @@ public final class RemediationReader {
     Optional<Section> actions = remediation.section("actions");
     actions.ifPresent(
         section -> {
-          reader.actions(section);
-          layer.put(SettingKey.ACTIONS, reader.actions, section.at());
+          reader.readActions(section);
+          layer.put(SettingKey.ACTIONS, reader.actions, section.origin());
         });
-    rules(remediation, reader.nameable, name -> false, layer);
+    readRules(remediation, reader.actionByName, name -> false, layer);
     remediation
-        .items("hold", Bounds.HOLDS_MAX)
+        .items("hold", Bounds.HOLD_FILES_MAX)
         .ifPresent(
             files ->
                 layer.put(
@@ -61,24 +61,25 @@ public final class RemediationReader {
   /**
    * Reads the rules and their limits.
    *
-   * @param nameable the actions that rules may refer to; inline actions are added to it
-   * @param elsewhere tests whether rules may refer to an action that this machine does not know
+   * @param actionByName the actions that rules may refer to; inline actions are added to it
+   * @param existsElsewhere tests whether rules may refer to an action that this machine does not
+   *     know
    */
-  public static void rules(
+  public static void readRules(
       Section remediation,
-      SortedMap<String, Optional<Action>> nameable,
-      Predicate<String> elsewhere,
+      SortedMap<String, Optional<Action>> actionByName,
+      Predicate<String> existsElsewhere,
       Layer layer) {
-    RuleReader rules = new RuleReader(remediation, nameable, elsewhere);
+    RuleReader rules = new RuleReader(remediation, actionByName, existsElsewhere);
     remediation
         .items("rules", Bounds.RULES_MAX)
         .ifPresent(
             items -> layer.put(SettingKey.RULES, rules.rules(items.value()), items.origin()));
-    layer.put(SettingKey.RULE_ACTIONS, rules.actions(), remediation.at());
-    layer.put(SettingKey.RULE_MODES, rules.modes(), remediation.at());
+    layer.put(SettingKey.RULE_ACTIONS, rules.actions(), remediation.origin());
+    layer.put(SettingKey.RULE_MODES, rules.modes(), remediation.origin());
     remediation
         .section("limits")
-        .ifPresent(limits -> layer.put(SettingKey.LIMITS, rules.limits(limits), limits.at()));
+        .ifPresent(limits -> layer.put(SettingKey.LIMITS, rules.limits(limits), limits.origin()));
   }
 
   private static List<Path> paths(
@@ -92,40 +93,41 @@ public final class RemediationReader {
     return paths;
   }
 
-  private void actions(Section section) {
+  private void readActions(Section section) {
     if (section.entries().size() > Bounds.ACTIONS_MAX) {
-      section.fault(
-          section.at(), "remediation.actions: more than " + Bounds.ACTIONS_MAX + "; remove some");
+      section.reportError(
+          section.origin(),
+          "remediation.actions: more than " + Bounds.ACTIONS_MAX + "; remove some");
     }
     for (Yaml.Entry entry : section.entries()) {
       String name = entry.key();
       if (!ActionName.isLegal(name)) {
-        section.fault(
+        section.reportError(
             entry.at(),
             "remediation.actions: a name must be 1 to 32 characters of a-z, 0-9 and - (not first), not "
                 + Wording.shown(name)
                 + "; rename it");
-      } else if (CLOSED_NAMES.contains(name)) {
-        section.fault(
+      } else if (RESERVED_NAMES.contains(name)) {
+        section.reportError(
             entry.at(), section.name(name) + ": is built in and fixed; choose another name");
       } else {
         Optional<Action> action =
             section
                 .section(section.name(name), entry.value())
-                .flatMap(below -> action(new ActionName(name), below));
-        nameable.put(name, action);
+                .flatMap(below -> readAction(new ActionName(name), below));
+        actionByName.put(name, action);
         action.ifPresent(good -> actions.add(new SourcedValue<>(good, entry.at())));
       }
     }
   }
 
-  private static Optional<Action> action(ActionName name, Section section) {
+  private static Optional<Action> readAction(ActionName name, Section section) {
     if (section.entry("handler").isEmpty()) {
-      section.fault(
-          section.at(),
+      section.reportError(
+          section.origin(),
           section.name("handler")
               + ": is missing; name one of "
-              + String.join(", ", HandlerForm.ALL.keySet()));
+              + String.join(", ", HandlerForm.BY_HANDLER.keySet()));
       return Optional.empty();
     }
     return section
@@ -134,6 +136,6 @@ public final class RemediationReader {
   }
 
   private static Decoded<String> handler(String text) {
-    return Decoding.map(ValueReader.word(text, HandlerForm.ALL), form -> text);
+    return Decoding.map(ValueReader.word(text, HandlerForm.BY_HANDLER), form -> text);
   }
 }

@@ -37,47 +37,47 @@ final class RuleReader {
   private static final Pattern LIMIT = Pattern.compile("([0-9]{1,3})\\s+(?:per|in|an?)\\s+(.+)");
   private static final Map<String, RemedyMode> MODES =
       ValueReader.words(RemedyMode.class, RemedyMode::word);
-  private static final Map<String, String> SPANS =
+  private static final Map<String, String> DURATION_BY_WORD =
       Map.of("minute", "1m", "hour", "1h", "day", "1d", "week", "7d");
 
   private final Section remediation;
-  private final Predicate<String> elsewhere;
+  private final Predicate<String> existsElsewhere;
 
   /**
    * The actions that rules may refer to. Invalid ones are included, so that each error is reported
    * only once.
    */
-  private final SortedMap<String, Optional<Action>> nameable;
+  private final SortedMap<String, Optional<Action>> actionByName;
 
-  private final List<SourcedValue<Action>> written = new ArrayList<>();
-  private final SortedMap<String, RemedyMode> modes = new TreeMap<>();
-  private final Set<String> names = new TreeSet<>();
+  private final List<SourcedValue<Action>> inlineActions = new ArrayList<>();
+  private final SortedMap<String, RemedyMode> modeByRule = new TreeMap<>();
+  private final Set<String> ruleNames = new TreeSet<>();
 
   /**
    * Creates a reader for the {@code remediation} section.
    *
-   * @param nameable the actions of the configuration; the built-in ones are added
-   * @param elsewhere whether rules and limits may name an action that is not known here
+   * @param actionByName the actions of the configuration; the built-in ones are added
+   * @param existsElsewhere whether rules and limits may name an action that is not known here
    */
   RuleReader(
       Section remediation,
-      SortedMap<String, Optional<Action>> nameable,
-      Predicate<String> elsewhere) {
-    this.elsewhere = elsewhere;
+      SortedMap<String, Optional<Action>> actionByName,
+      Predicate<String> existsElsewhere) {
+    this.existsElsewhere = existsElsewhere;
     this.remediation = remediation;
-    this.nameable = nameable;
+    this.actionByName = actionByName;
     ActionCatalog.builtIn("/")
-        .forEach(builtIn -> nameable.putIfAbsent(builtIn.name().text(), Optional.of(builtIn)));
+        .forEach(builtIn -> actionByName.putIfAbsent(builtIn.name().text(), Optional.of(builtIn)));
   }
 
   /** Returns the inline actions of the rules read so far. */
   List<SourcedValue<Action>> actions() {
-    return written;
+    return inlineActions;
   }
 
   /** The modes of rules that have their own, by the names of rules. */
   SortedMap<String, RemedyMode> modes() {
-    return modes;
+    return modeByRule;
   }
 
   List<SourcedValue<Rule>> rules(List<Yaml> items) {
@@ -92,12 +92,14 @@ final class RuleReader {
   }
 
   private Optional<SourcedValue<Rule>> rule(Section section) {
-    Optional<List<ActionName>> steps = section.entry("do").flatMap(todo -> steps(section, todo));
+    Optional<List<ActionName>> steps =
+        section.entry("do").flatMap(doEntry -> steps(section, doEntry));
     Optional<SourcedValue<List<Term>>> terms = section.value("when", RuleReader::condition);
     for (String key : List.of("when", "do")) {
       if (section.entry(key).isEmpty()) {
-        section.fault(
-            section.at(), section.name(key) + ": is missing; write {when: CONDITION, do: ACTION}");
+        section.reportError(
+            section.origin(),
+            section.name(key) + ": is missing; write {when: CONDITION, do: ACTION}");
       }
     }
     Optional<SourcedValue<RemedyMode>> mode =
@@ -106,8 +108,8 @@ final class RuleReader {
     if (terms.isEmpty() || steps.isEmpty()) {
       return Optional.empty();
     }
-    String name = free(steps.get().get(0).text());
-    mode.ifPresent(own -> modes.put(name, own.value()));
+    String name = uniqueRuleName(steps.get().get(0).text());
+    mode.ifPresent(own -> modeByRule.put(name, own.value()));
     return Optional.of(
         new SourcedValue<>(new Rule(name, terms.get().value(), steps.get()), terms.get().origin()));
   }
@@ -120,12 +122,12 @@ final class RuleReader {
   }
 
   /** Reads a rule's action or list of actions; empty if any is invalid. */
-  private Optional<List<ActionName>> steps(Section rule, Yaml.Entry todo) {
+  private Optional<List<ActionName>> steps(Section rule, Yaml.Entry doEntry) {
     List<Yaml> items =
-        todo.value() instanceof Yaml.Items list ? list.items() : List.of(todo.value());
+        doEntry.value() instanceof Yaml.Items list ? list.items() : List.of(doEntry.value());
     if (items.isEmpty() || items.size() > Rule.STEPS_MAX) {
-      rule.fault(
-          todo.value().at(),
+      rule.reportError(
+          doEntry.value().at(),
           rule.name("do") + ": must be 1 to " + Rule.STEPS_MAX + " actions; write [a, b]");
       return Optional.empty();
     }
@@ -140,17 +142,17 @@ final class RuleReader {
   private Optional<ActionName> step(Section rule, String key, Yaml value) {
     boolean named =
         value instanceof Yaml.Scalar word
-            && (nameable.containsKey(word.text()) || !InlineAction.isWord(word.text()));
+            && (actionByName.containsKey(word.text()) || !InlineAction.isBareAction(word.text()));
     if (named) {
-      return rule.value(key, value, this::known).map(SourcedValue::value);
+      return rule.value(key, value, this::resolveAction).map(SourcedValue::value);
     }
-    Optional<Action> action = InlineAction.read(rule, key, value, nameable);
+    Optional<Action> action = InlineAction.read(rule, key, value, actionByName);
     action
-        .filter(one -> !nameable.containsKey(one.name().text()))
+        .filter(one -> !actionByName.containsKey(one.name().text()))
         .ifPresent(
             one -> {
-              nameable.put(one.name().text(), Optional.of(one));
-              written.add(new SourcedValue<>(one, value.at()));
+              actionByName.put(one.name().text(), Optional.of(one));
+              inlineActions.add(new SourcedValue<>(one, value.at()));
             });
     return action.map(Action::name);
   }
@@ -159,29 +161,32 @@ final class RuleReader {
    * Resolves an action name for a rule. The action must exist and must need no parameter without a
    * default.
    */
-  private Decoded<ActionName> known(String text) {
-    if (!nameable.containsKey(text)) {
+  private Decoded<ActionName> resolveAction(String text) {
+    if (!actionByName.containsKey(text)) {
       Plugins plugins = Plugins.find();
       plugins
           .actions()
-          .forEach(other -> nameable.putIfAbsent(other.name().text(), Optional.of(other)));
-      if (!nameable.containsKey(text) && !plugins.leftOut().isEmpty() && ActionName.isLegal(text)) {
+          .forEach(other -> actionByName.putIfAbsent(other.name().text(), Optional.of(other)));
+      if (!actionByName.containsKey(text)
+          && !plugins.describeSkipped().isEmpty()
+          && ActionName.isLegal(text)) {
         // The action may belong to a broken plugin, which must not prevent the agent from starting.
         return new Decoded.Accepted<>(new ActionName(text));
       }
     }
-    Optional<Action> action = nameable.get(text);
-    if (action == null && elsewhere.test(text)) {
+    Optional<Action> action = actionByName.get(text);
+    if (action == null && existsElsewhere.test(text)) {
       return new Decoded.Accepted<>(new ActionName(text));
     } else if (action == null) {
-      return new Decoded.Rejected<>("no action " + Wording.shown(text) + "; " + nearest(text));
+      return new Decoded.Rejected<>(
+          "no action " + Wording.shown(text) + "; " + suggestAction(text));
     }
-    Optional<Parameter> open = action.flatMap(InlineAction::withoutDefault);
-    return open.isEmpty()
+    Optional<Parameter> unbound = action.flatMap(InlineAction::withoutDefault);
+    return unbound.isEmpty()
         ? new Decoded.Accepted<>(new ActionName(text))
         : new Decoded.Rejected<>(
             "a rule cannot pass `"
-                + open.get().name()
+                + unbound.get().name()
                 + "` to "
                 + Wording.shown(text)
                 + "; define an action with handler "
@@ -189,22 +194,22 @@ final class RuleReader {
                 + " where it is fixed or has a default");
   }
 
-  private String nearest(String text) {
+  private String suggestAction(String text) {
     String[] words = text.split(" ", 2);
-    if (words.length == 2 && HandlerForm.ALL.containsKey(words[0])) {
+    if (words.length == 2 && HandlerForm.BY_HANDLER.containsKey(words[0])) {
       return "write {" + words[0] + ": " + words[1] + "}";
     }
-    Set<String> all = new TreeSet<>(nameable.keySet());
-    HandlerForm.ALL.keySet().stream().filter(InlineAction::isWord).forEach(all::add);
+    Set<String> all = new TreeSet<>(actionByName.keySet());
+    HandlerForm.BY_HANDLER.keySet().stream().filter(InlineAction::isBareAction).forEach(all::add);
     return Wording.misspelt(text, all)
         .map(name -> "the nearest is `" + name + "`")
         .orElseGet(() -> "known actions: " + String.join(", ", all));
   }
 
   /** Returns a unique rule name: the action's name, with a numeric suffix if it is taken. */
-  private String free(String action) {
+  private String uniqueRuleName(String action) {
     String name = action;
-    for (int number = 2; !names.add(name); number++) {
+    for (int number = 2; !ruleNames.add(name); number++) {
       name = action + "-" + number;
     }
     return name;
@@ -215,17 +220,17 @@ final class RuleReader {
     SortedMap<String, List<Allowance>> limits = new TreeMap<>();
     for (Yaml.Entry entry : section.entries()) {
       String name = entry.key();
-      if (!nameable.containsKey(name)
-          && !HandlerForm.ALL.containsKey(name)
+      if (!actionByName.containsKey(name)
+          && !HandlerForm.BY_HANDLER.containsKey(name)
           && !name.equals(Orders.SCRIPT)
-          && !elsewhere.test(name)
+          && !existsElsewhere.test(name)
           && !name.equals(RepairSetting.ALL)) {
-        section.fault(
-            entry.at(), section.name(name) + ": no such action or handler; " + nearest(name));
+        section.reportError(
+            entry.at(), section.name(name) + ": no such action or handler; " + suggestAction(name));
         continue;
       }
       if (entry.value() instanceof Yaml.Nothing) {
-        section.noValue(entry, "write `3 per hour` or `1 in 6h`");
+        section.reportMissingValue(entry, "write `3 per hour` or `1 in 6h`");
       }
       section
           .value(name, RuleReader::allowance)
@@ -237,7 +242,7 @@ final class RuleReader {
   private static Decoded<Allowance> allowance(String text) {
     Matcher limit = LIMIT.matcher(text.strip());
     if (limit.matches()) {
-      String span = SPANS.getOrDefault(limit.group(2), limit.group(2));
+      String span = DURATION_BY_WORD.getOrDefault(limit.group(2), limit.group(2));
       OptionalLong millis = TimeSpan.millis(span);
       if (millis.isPresent() && millis.getAsLong() > 0) {
         int times = Integer.parseInt(limit.group(1));

@@ -27,7 +27,7 @@ final class ShortNames {
   private static final String DISK = "disk";
 
   /** Readings by their short names; {@link #DISK} depends on the comparison. */
-  private static final Map<String, String> NAMES =
+  private static final Map<String, String> READING_BY_SHORT_NAME =
       Map.ofEntries(
           Map.entry("battery", "battery_pct"),
           Map.entry("cpu", "cpu_pct"),
@@ -41,43 +41,44 @@ final class ShortNames {
           Map.entry("temp", "temp_c"),
           Map.entry("temperature", "temp_c"));
 
-  private static final String COMPARED = "\\s*[<>]=?\\s*([0-9.]+)";
+  private static final String COMPARISON = "\\s*[<>]=?\\s*([0-9.]+)";
 
   /** A comparison with a per cent sign, which is group 3. Group 1 is the name. */
   private static final Pattern PER_CENT =
       Pattern.compile(
           "(?<![\\w.-])([\\w.-]+[._-]pct|disk[._-]free|disk[._-]used|disk"
               + "|battery|cpu|mem|memory|ram|swap)"
-              + COMPARED
+              + COMPARISON
               + "("
               + ValueReader.PER_CENT
               + ")");
 
   private static final Pattern LOAD_IN_PER_CENT =
-      Pattern.compile("(?<![\\w.-])(?:load|load1)" + COMPARED + ValueReader.PER_CENT);
+      Pattern.compile("(?<![\\w.-])(?:load|load1)" + COMPARISON + ValueReader.PER_CENT);
 
   private ShortNames() {}
 
   /** Reads a condition. An error message has the column of the text, and says what to write. */
   static Decoded<List<Term>> parse(String condition) {
-    return parse(condition, () -> Plugins.find().any());
+    return parse(condition, () -> Plugins.find().hasAny());
   }
 
   /**
    * Reads a condition.
    *
-   * @param plugins tests whether plugins are installed; called only if a short name is used
+   * @param hasPlugins tests whether plugins are installed; called only if a short name is used
    */
-  static Decoded<List<Term>> parse(String condition, BooleanSupplier plugins) {
+  static Decoded<List<Term>> parse(String condition, BooleanSupplier hasPlugins) {
     Matcher load = LOAD_IN_PER_CENT.matcher(condition);
     if (condition.length() <= RuleText.CHARACTERS_MAX && load.find()) {
-      return new Decoded.Rejected<>("column " + (load.start() + 1) + ": " + load(load.group(1)));
+      return new Decoded.Rejected<>(
+          "column " + (load.start() + 1) + ": " + loadPercentAdvice(load.group(1)));
     }
-    Set<String> signed = new TreeSet<>();
+    Set<String> percentReadings = new TreeSet<>();
     StringBuilder plain = new StringBuilder(condition);
     Matcher percent = PER_CENT.matcher(condition);
     while (condition.length() <= RuleText.CHARACTERS_MAX && percent.find()) {
-      signed.add(percent.group(1).replaceAll("[.-]", "_"));
+      percentReadings.add(percent.group(1).replaceAll("[.-]", "_"));
       plain.replace(percent.start(3), percent.end(3), " ".repeat(percent.group(3).length()));
     }
     int sign = plain.indexOf("%");
@@ -95,19 +96,21 @@ final class ShortNames {
                     terms.stream()
                         .map(
                             term ->
-                                signed.contains(term.reading()) ? full(term) : meant(term, plugins))
+                                percentReadings.contains(term.reading())
+                                    ? expand(term)
+                                    : expandUnlessPlugins(term, hasPlugins))
                         .toList()),
             reason ->
                 new Decoded.Rejected<>(
                     reason + "; write it like `disk_free_pct < 10 for 3 cycles`"));
   }
 
-  private static Term meant(Term term, BooleanSupplier plugins) {
-    Term full = full(term);
-    return full.equals(term) || plugins.getAsBoolean() ? term : full;
+  private static Term expandUnlessPlugins(Term term, BooleanSupplier hasPlugins) {
+    Term full = expand(term);
+    return full.equals(term) || hasPlugins.getAsBoolean() ? term : full;
   }
 
-  private static Term full(Term term) {
+  private static Term expand(Term term) {
     return new Term(name(term), term.comparison(), term.thresholdMilli(), term.hold());
   }
 
@@ -121,10 +124,10 @@ final class ShortNames {
           term.comparison() == Comparison.LESS || term.comparison() == Comparison.LESS_OR_EQUAL;
       return isLow ? "disk_free_pct" : "disk_pct";
     }
-    return NAMES.getOrDefault(term.reading(), term.reading());
+    return READING_BY_SHORT_NAME.getOrDefault(term.reading(), term.reading());
   }
 
-  private static String load(String percent) {
+  private static String loadPercentAdvice(String percent) {
     int processors = Runtime.getRuntime().availableProcessors();
     String same =
         percent.matches("[0-9]{1,4}(\\.[0-9]{1,3})?")

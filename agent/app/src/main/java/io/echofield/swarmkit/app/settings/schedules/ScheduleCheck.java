@@ -39,7 +39,7 @@ import java.util.TreeMap;
  * config check} reports them, and otherwise the run fails.
  */
 public final class ScheduleCheck {
-  private static final DateTimeFormatter RUN =
+  private static final DateTimeFormatter RUN_TIME_FORMAT =
       DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm", Locale.ENGLISH);
 
   private final Settings settings;
@@ -60,14 +60,14 @@ public final class ScheduleCheck {
    * installed scripts.
    */
   public static void refuseOverLimit(
-      Settings settings, List<SourcedValue<ScheduledAction>> written, Faults faults) {
+      Settings settings, List<SourcedValue<ScheduledAction>> schedules, Faults faults) {
     OrderSetting orders = settings.remediation().orders();
     ScheduleCheck check =
         new ScheduleCheck(
             settings, new Orders(orders.accepted(), orders.actions(), new TreeMap<>()));
-    for (SourcedValue<ScheduledAction> each : written) {
+    for (SourcedValue<ScheduledAction> each : schedules) {
       check
-          .overLimit(each.value(), of(settings))
+          .overLimit(each.value(), schedulesOf(settings))
           .ifPresent(
               why ->
                   faults.add(
@@ -75,17 +75,18 @@ public final class ScheduleCheck {
     }
   }
 
-  static List<ScheduledAction> of(Settings settings) {
+  static List<ScheduledAction> schedulesOf(Settings settings) {
     return settings.features().get(SchedulesModule.SCHEDULES);
   }
 
   /** Returns a fault for each schedule that the machine would refuse. */
-  public List<Fault> faults(Map<String, EffectiveSetting> chosen) {
+  public List<Fault> faults(Map<String, EffectiveSetting> effectiveByKey) {
     List<Fault> faults = new ArrayList<>();
-    for (ScheduledAction schedule : of(settings)) {
+    for (ScheduledAction schedule : schedulesOf(settings)) {
       String key = SchedulesModule.SCHEDULES.key(schedule);
-      refusal(schedule, of(settings))
-          .ifPresent(why -> faults.add(new Fault(chosen.get(key).origin(), key + ": " + why)));
+      refusal(schedule, schedulesOf(settings))
+          .ifPresent(
+              why -> faults.add(new Fault(effectiveByKey.get(key).origin(), key + ": " + why)));
     }
     return faults;
   }
@@ -157,10 +158,10 @@ public final class ScheduleCheck {
    * Returns warnings for the schedules that would currently fail, each prefixed with its location
    * in the file.
    */
-  public List<String> warnings(Map<String, EffectiveSetting> chosen) {
+  public List<String> warnings(Map<String, EffectiveSetting> effectiveByKey) {
     List<String> lines = new ArrayList<>();
-    for (ScheduledAction schedule : of(settings)) {
-      String place = chosen.get(SchedulesModule.SCHEDULES.key(schedule)).origin().text();
+    for (ScheduledAction schedule : schedulesOf(settings)) {
+      String place = effectiveByKey.get(SchedulesModule.SCHEDULES.key(schedule)).origin().text();
       warning(schedule)
           .ifPresent(why -> lines.add(place + ": the schedule " + schedule.name() + " " + why));
     }
@@ -199,7 +200,7 @@ public final class ScheduleCheck {
 
   /** Returns one sentence for each schedule. */
   public static List<String> sentences(Settings settings) {
-    return of(settings).stream()
+    return schedulesOf(settings).stream()
         .map(schedule -> sentence(schedule, schedule.when().delayMillis(settings.nodeId())))
         .toList();
   }
@@ -226,7 +227,7 @@ public final class ScheduleCheck {
         .when()
         .nextRuns(System.currentTimeMillis(), ZoneId.systemDefault(), delayMillis)
         .stream()
-        .map(RUN::format)
+        .map(RUN_TIME_FORMAT::format)
         .toList();
   }
 }

@@ -16,18 +16,18 @@ import java.util.stream.Stream;
 
 /** Adds the schedules of shared configurations to those of one machine. Not thread-safe. */
 public final class SharedSchedules {
-  private final Settings own;
-  private final Map<String, EffectiveSetting> chosen;
-  private final List<ScheduledAction> all;
+  private final Settings localSettings;
+  private final Map<String, EffectiveSetting> effectiveByKey;
+  private final List<ScheduledAction> schedules;
 
   /**
-   * Starts from the machine's own schedules. {@code chosen} receives the origin of each schedule
-   * that is added.
+   * Starts from the machine's own schedules. {@code effectiveByKey} receives the origin of each
+   * schedule that is added.
    */
-  public SharedSchedules(Settings own, Map<String, EffectiveSetting> chosen) {
-    this.own = own;
-    this.chosen = chosen;
-    this.all = new ArrayList<>(ScheduleCheck.of(own));
+  public SharedSchedules(Settings localSettings, Map<String, EffectiveSetting> effectiveByKey) {
+    this.localSettings = localSettings;
+    this.effectiveByKey = effectiveByKey;
+    this.schedules = new ArrayList<>(ScheduleCheck.schedulesOf(localSettings));
   }
 
   /**
@@ -41,19 +41,19 @@ public final class SharedSchedules {
     if (written.isEmpty()) {
       return List.of();
     }
-    for (ScheduledAction earlier : List.copyOf(all)) {
+    for (ScheduledAction earlier : List.copyOf(schedules)) {
       if (earlier.shared() && written.stream().anyMatch(each -> each.value().doesSameAs(earlier))) {
-        all.remove(earlier);
-        chosen.remove(SchedulesModule.SCHEDULES.key(earlier));
+        schedules.remove(earlier);
+        effectiveByKey.remove(SchedulesModule.SCHEDULES.key(earlier));
       }
     }
-    ScheduleCheck check = ScheduleCheck.withScripts(own);
+    ScheduleCheck check = ScheduleCheck.withScripts(localSettings);
     List<String> remarks = new ArrayList<>();
     for (SourcedValue<ScheduledAction> each : written) {
       ScheduledAction given = each.value();
       ScheduledAction schedule =
           ScheduledAction.among(
-              all,
+              schedules,
               given.action(),
               given.parameters(),
               given.when(),
@@ -64,8 +64,8 @@ public final class SharedSchedules {
       if (why.isPresent()) {
         remarks.add("the schedule in line " + each.origin().line() + " is left out: " + why.get());
       } else {
-        all.add(schedule);
-        chosen.put(
+        schedules.add(schedule);
+        effectiveByKey.put(
             SchedulesModule.SCHEDULES.key(schedule),
             new EffectiveSetting(schedule.text(), each.origin()));
       }
@@ -74,16 +74,16 @@ public final class SharedSchedules {
   }
 
   private Optional<String> refusal(ScheduledAction schedule, ScheduleCheck check) {
-    if (ScheduleCheck.of(own).stream().anyMatch(schedule::doesSameAs)) {
+    if (ScheduleCheck.schedulesOf(localSettings).stream().anyMatch(schedule::doesSameAs)) {
       return Optional.of("this machine's own file has a schedule for " + schedule.action());
-    } else if (all.size() >= ScheduledAction.COUNT_MAX) {
+    } else if (schedules.size() >= ScheduledAction.COUNT_MAX) {
       return Optional.of("there are too many schedules");
     }
-    return check.refusal(schedule, Stream.concat(all.stream(), Stream.of(schedule)).toList());
+    return check.refusal(schedule, Stream.concat(schedules.stream(), Stream.of(schedule)).toList());
   }
 
   /** Returns the machine's feature settings, including all schedules added so far. */
   public SettingValues values() {
-    return own.features().with(SchedulesModule.SCHEDULES, List.copyOf(all));
+    return localSettings.features().with(SchedulesModule.SCHEDULES, List.copyOf(schedules));
   }
 }

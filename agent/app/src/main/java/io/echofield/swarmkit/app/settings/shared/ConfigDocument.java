@@ -29,7 +29,7 @@ public final class ConfigDocument {
       SettingsResult.Loaded loaded, List<SharedText> shared, boolean effective)
       throws AgentException {
     List<Object> settings = new ArrayList<>();
-    inForce(SharedLayers.over(loaded, shared))
+    effectiveSettings(SharedLayers.apply(loaded, shared))
         .forEach(
             (key, chosen) -> {
               Origin.Kind kind = chosen.origin().kind();
@@ -56,7 +56,7 @@ public final class ConfigDocument {
         .with("message", fault.message());
   }
 
-  private static Map<String, EffectiveSetting> inForce(SettingsResult.Loaded loaded)
+  private static Map<String, EffectiveSetting> effectiveSettings(SettingsResult.Loaded loaded)
       throws AgentException {
     return Files.isReadable(loaded.settings().dataDir()) ? loaded.inForce() : loaded.chosen();
   }

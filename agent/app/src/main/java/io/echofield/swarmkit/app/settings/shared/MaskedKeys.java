@@ -67,8 +67,8 @@ public final class MaskedKeys {
   /** Adds a fault if masking would change the other settings of a valid text. */
   void check(String file, String yaml, Faults faults) {
     Faults ofMasked = new Faults();
-    String actual = NewerKeys.braces(NewerKeys.entries(mask(yaml), ofMasked).stream());
-    String expected = NewerKeys.braces(withoutNewKeys("", entries(unmask(yaml))).stream());
+    String actual = NewerKeys.toFlowMapping(NewerKeys.entries(mask(yaml), ofMasked).stream());
+    String expected = NewerKeys.toFlowMapping(withoutNewKeys("", entries(unmask(yaml))).stream());
     if (!ofMasked.isEmpty() || !actual.equals(expected)) {
       faults.add(
           Origin.file(file),

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
  * Separates the keys that earlier releases do not support from the rest of a shared configuration.
  */
 public final class NewerKeys {
-  private static final List<String> KEYS = List.of(ScriptList.KEY, "schedules");
+  private static final List<String> NEWER_TOP_LEVEL_KEYS = List.of(ScriptList.KEY, "schedules");
 
   /** The schedule keys that would make release 3775dedd reject the whole configuration. */
-  private static final List<String> OF_SCHEDULES =
+  private static final List<String> NEWER_SCHEDULE_KEYS =
       List.of(ScheduleReader.CRON, ScheduleReader.CATCH_UP, ScheduleReader.PARALLEL);
 
   /**
@@ -44,68 +44,73 @@ public final class NewerKeys {
     List<Yaml.Entry> entries = entries(yaml, new Faults());
     NavigableMap<Integer, String> keys = new TreeMap<>(Map.of(0, ""));
     entries.forEach(entry -> keys.put(entry.at().line(), entry.key()));
-    Map<Integer, String> instead = new HashMap<>();
+    Map<Integer, String> replacementByLine = new HashMap<>();
     for (Yaml.Entry entry : entries) {
       if (schedules(entry).flatMap(one -> one.entries().stream()).anyMatch(NewerKeys::isNewer)) {
         IntStream.rangeClosed(1, (int) yaml.lines().count())
             .filter(line -> keys.floorEntry(line).getValue().equals(entry.key()))
-            .forEach(line -> instead.put(line, ""));
-        writeUnderstood(entry, instead);
+            .forEach(line -> replacementByLine.put(line, ""));
+        writeCompatibleSchedules(entry, replacementByLine);
       }
     }
-    return SplitText.of(yaml, line -> KEYS.contains(keys.floorEntry(line).getValue()))
-        .showing(instead);
+    return SplitText.of(
+            yaml, line -> NEWER_TOP_LEVEL_KEYS.contains(keys.floorEntry(line).getValue()))
+        .showing(replacementByLine);
   }
 
   /** Writes the schedules that release 3775dedd understands, each in the line where it begins. */
-  private static void writeUnderstood(Yaml.Entry list, Map<Integer, String> lines) {
+  private static void writeCompatibleSchedules(Yaml.Entry list, Map<Integer, String> lines) {
     String indent = " ".repeat(list.at().column() - 1);
     int line = list.at().line();
     lines.put(line, indent + "schedules: [");
-    for (Yaml.Mapping one : schedules(list).filter(each -> !isLeftOut(each)).toList()) {
+    for (Yaml.Mapping one : schedules(list).filter(each -> !needsNewerRelease(each)).toList()) {
       line = Math.max(line, one.at().line());
       lines.merge(
           line,
-          indent + " " + braces(one.entries().stream().filter(key -> !isNewer(key))) + ",",
+          indent + " " + toFlowMapping(one.entries().stream().filter(key -> !isNewer(key))) + ",",
           String::concat);
     }
     lines.merge(line, "]", String::concat);
   }
 
   /** Formats entries as a one-line YAML flow mapping. */
-  static String braces(Stream<Yaml.Entry> keys) {
+  static String toFlowMapping(Stream<Yaml.Entry> keys) {
     return keys.map(NewerKeys::inOneLine).collect(Collectors.joining(", ", "{", "}"));
   }
 
   static String inOneLine(Yaml.Entry entry) {
-    return entry.key() + ": " + flow(entry.value());
+    return entry.key() + ": " + toFlowStyle(entry.value());
   }
 
-  private static String flow(Yaml value) {
+  private static String toFlowStyle(Yaml value) {
     if (value instanceof Yaml.Scalar scalar) {
       Matcher signs = ESCAPED.matcher(scalar.text());
       return '"'
           + signs.replaceAll(sign -> Texts.format("\\\\U%08x", sign.group().codePointAt(0)))
           + '"';
     } else if (value instanceof Yaml.Items list) {
-      return list.items().stream().map(NewerKeys::flow).toList().toString();
+      return list.items().stream().map(NewerKeys::toFlowStyle).toList().toString();
     }
-    return value instanceof Yaml.Mapping keys ? braces(keys.entries().stream()) : "null";
+    return value instanceof Yaml.Mapping keys ? toFlowMapping(keys.entries().stream()) : "null";
   }
 
   /** Returns remarks on the schedules and schedule options that release 3775dedd ignores. */
-  public static List<String> lacking(String yaml) {
+  public static List<String> unsupportedRemarks(String yaml) {
     List<Yaml.Mapping> all =
         entries(yaml, new Faults()).stream().flatMap(NewerKeys::schedules).toList();
     List<String> actions =
-        all.stream().filter(NewerKeys::isLeftOut).flatMap(one -> values(one, "do")).toList();
+        all.stream()
+            .filter(NewerKeys::needsNewerRelease)
+            .flatMap(one -> values(one, "do"))
+            .toList();
     List<String> phrases = new ArrayList<>();
     if (!actions.isEmpty()) {
       String which =
           (actions.size() == 1 ? "schedule " : "schedules ") + String.join(", ", actions);
       phrases.add("lacks the " + which + ": upgrade it for cron and catch_up");
     }
-    if (all.stream().anyMatch(one -> !isLeftOut(one) && has(one, ScheduleReader.PARALLEL, true))) {
+    if (all.stream()
+        .anyMatch(one -> !needsNewerRelease(one) && has(one, ScheduleReader.PARALLEL, true))) {
       phrases.add("its release ignores parallel");
     }
     return phrases;
@@ -122,14 +127,14 @@ public final class NewerKeys {
   }
 
   private static boolean isNewer(Yaml.Entry key) {
-    return OF_SCHEDULES.contains(key.key());
+    return NEWER_SCHEDULE_KEYS.contains(key.key());
   }
 
   /**
    * Returns whether a schedule must be hidden from earlier releases. Ignoring {@code cron} or
    * {@code catch_up: false} would run it at wrong times; ignoring {@code parallel} only delays it.
    */
-  private static boolean isLeftOut(Yaml.Mapping schedule) {
+  private static boolean needsNewerRelease(Yaml.Mapping schedule) {
     return values(schedule, ScheduleReader.CRON).findAny().isPresent()
         || has(schedule, ScheduleReader.CATCH_UP, false);
   }
@@ -143,7 +148,9 @@ public final class NewerKeys {
   private static Stream<String> values(Yaml.Mapping schedule, String key) {
     return schedule.entries().stream()
         .filter(entry -> entry.key().equals(key))
-        .map(entry -> entry.value() instanceof Yaml.Scalar one ? one.text() : flow(entry.value()));
+        .map(
+            entry ->
+                entry.value() instanceof Yaml.Scalar one ? one.text() : toFlowStyle(entry.value()));
   }
 
   /**
@@ -151,10 +158,12 @@ public final class NewerKeys {
    * valid configuration.
    */
   public static void check(String file, String yaml, Faults faults) {
-    Faults ofRest = new Faults();
-    List<String> rest = entries(split(yaml).known(), ofRest).stream().map(Yaml.Entry::key).toList();
-    Stream<String> all = entries(yaml, ofRest).stream().map(Yaml.Entry::key);
-    if (!ofRest.isEmpty() || !rest.equals(all.filter(key -> !KEYS.contains(key)).toList())) {
+    Faults restFaults = new Faults();
+    List<String> rest =
+        entries(split(yaml).known(), restFaults).stream().map(Yaml.Entry::key).toList();
+    Stream<String> all = entries(yaml, restFaults).stream().map(Yaml.Entry::key);
+    if (!restFaults.isEmpty()
+        || !rest.equals(all.filter(key -> !NEWER_TOP_LEVEL_KEYS.contains(key)).toList())) {
       faults.add(
           Origin.file(file),
           "scripts and schedules are sent separately; start each of these keys on its own"

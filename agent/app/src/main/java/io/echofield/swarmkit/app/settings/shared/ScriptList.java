@@ -38,10 +38,10 @@ public final class ScriptList {
    *     underscores
    * @param path the path as written in the configuration
    */
-  public record Listed(ActionName name, String path, Origin at) {}
+  public record Script(ActionName name, String path, Origin origin) {}
 
   /** Returns the scripts that a shared configuration lists, ignoring any errors in it. */
-  public static List<Listed> in(String source, String yaml) {
+  public static List<Script> parse(String source, String yaml) {
     return SharedReader.read(source, yaml, List.of(), ActionName::isLegal, new Faults()).scripts();
   }
 
@@ -49,7 +49,7 @@ public final class ScriptList {
   public static String withActionNames(String yaml) {
     SplitText split = NewerKeys.split(yaml);
     String newer = split.newer();
-    for (Listed script : in("", yaml)) {
+    for (Script script : parse("", yaml)) {
       newer =
           newer.replaceAll(
               "(?<![\\w-])" + stem(script.path()) + "(?![\\w/-])", script.name().text());
@@ -65,23 +65,23 @@ public final class ScriptList {
    * Returns whether a configuration has the key {@code scripts} and is not obviously a machine's
    * own file.
    */
-  public static boolean isIn(String yaml) {
+  public static boolean hasScriptsKey(String yaml) {
     List<String> keys =
         NewerKeys.entries(yaml, new Faults()).stream().map(Yaml.Entry::key).toList();
     return keys.contains(KEY) && !keys.contains("node_id") && !keys.contains("data_dir");
   }
 
-  static List<Listed> read(Section root) {
-    Map<String, Listed> scripts = new LinkedHashMap<>();
+  static List<Script> read(Section root) {
+    Map<String, Script> scripts = new LinkedHashMap<>();
     for (Yaml item : root.items(KEY, SCRIPTS_MAX).map(SourcedValue::value).orElse(List.of())) {
-      root.value(KEY, item, path -> listed(path, item.at(), scripts.keySet()))
+      root.value(KEY, item, path -> parseScript(path, item.at(), scripts.keySet()))
           .map(SourcedValue::value)
           .ifPresent(script -> scripts.put(script.name().text(), script));
     }
     return List.copyOf(scripts.values());
   }
 
-  private static Decoded<Listed> listed(String path, Origin at, Set<String> taken) {
+  private static Decoded<Script> parseScript(String path, Origin origin, Set<String> taken) {
     String name = stem(path).replace('_', '-');
     boolean builtIn =
         Orders.isBuiltIn(name)
@@ -95,18 +95,18 @@ public final class ScriptList {
     }
     return builtIn || taken.contains(name)
         ? new Decoded.Rejected<>("action " + name + " already exists; rename the file")
-        : new Decoded.Accepted<>(new Listed(new ActionName(name), path, at));
+        : new Decoded.Accepted<>(new Script(new ActionName(name), path, origin));
   }
 
   /** Checks the texts of the scripts before they are shared. */
   public static void check(
-      List<Listed> listed, Map<String, String> texts, Origin file, Faults faults) {
+      List<Script> listed, Map<String, String> texts, Origin file, Faults faults) {
     Set<String> unlisted = new TreeSet<>(texts.keySet());
-    for (Listed script : listed) {
+    for (Script script : listed) {
       unlisted.remove(script.name().text());
       String text = texts.getOrDefault(script.name().text(), "");
       if (text.isBlank() || text.contains("\0")) {
-        faults.add(script.at(), KEY + ": " + script.path() + " is empty, missing or not text");
+        faults.add(script.origin(), KEY + ": " + script.path() + " is empty, missing or not text");
       } else if (SharedScript.order(script.name(), text)
           instanceof Decoded.Rejected<Action> fault) {
         faults.add(Origin.file(script.path()), fault.reason());

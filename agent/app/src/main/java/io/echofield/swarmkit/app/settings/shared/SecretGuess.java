@@ -17,13 +17,13 @@ final class SecretGuess {
    * Matches likely secrets in shared settings. Release 3775dedd refuses received settings by the
    * same pattern.
    */
-  private static final Pattern IN_SETTINGS =
+  private static final Pattern SETTINGS_SECRET =
       Pattern.compile(
           "(?i)(?<=://)[^\\s/@:]{0,64}:[^\\s/@]{1,256}@"
               + "|(?:password|passwd|secret|token|api[_-]?key|(?<=[?&])(?:key|auth|pass))=[^\\s&]"
               + "|--(?:password|secret|token|authpair|authorization)[ =]\\S");
 
-  private static final String NAME =
+  private static final String SECRET_NAME =
       "(?i:pass(?:word|wd|phrase)|secret|token|(?:api|access|auth|private|secret)[_-]?key"
           + "|(?<![a-z])(?:(?:db|ssh)?pass|pw|psk)|_pwd)";
 
@@ -31,23 +31,23 @@ final class SecretGuess {
    * A lookahead for a literal value. It excludes variables, placeholders, paths, options and
    * booleans.
    */
-  private static final String WRITTEN =
+  private static final String LITERAL_START =
       "(?![-$`{%<(\\[/~*.,+)=\\\\\\s\"']|(?i:true|false|none|null|yes|off)(?![\\w-])|https?://|file:|env:)";
 
   private static final String QUOTED =
-      "(?:'" + WRITTEN + "[^']{3,}+'|\"" + WRITTEN + "[^\"$`]{3,}+\")";
-  private static final String WORD = WRITTEN + "[^\\s\"'$`&;()\\[{]{3,}+(?![$`(\\[{])";
+      "(?:'" + LITERAL_START + "[^']{3,}+'|\"" + LITERAL_START + "[^\"$`]{3,}+\")";
+  private static final String WORD = LITERAL_START + "[^\\s\"'$`&;()\\[{]{3,}+(?![$`(\\[{])";
   private static final String VALUE = "(?:" + QUOTED + "|" + WORD + ")";
 
-  private static final Pattern IN_SCRIPT =
+  private static final Pattern SCRIPT_SECRET =
       Pattern.compile(
           String.join(
               "|",
-              NAME + "[\"']?]?(?:: str)?\\s*+(?:=>|:=|=|:)\\s*+[bru]?" + QUOTED,
-              "(?<=://)[^\\s/@:]{0,64}:" + WRITTEN + "[^\\s/@]{1,256}@",
-              "(?<=[?&])(?:\\w{0,32}" + NAME + "|key|auth)=" + WORD,
+              SECRET_NAME + "[\"']?]?(?:: str)?\\s*+(?:=>|:=|=|:)\\s*+[bru]?" + QUOTED,
+              "(?<=://)[^\\s/@:]{0,64}:" + LITERAL_START + "[^\\s/@]{1,256}@",
+              "(?<=[?&])(?:\\w{0,32}" + SECRET_NAME + "|key|auth)=" + WORD,
               "--(?!no-|ask-)[a-z-]{0,32}(?:"
-                  + NAME
+                  + SECRET_NAME
                   + "|authpair|authorization)[ =](?![|>#]|\\d>)"
                   + VALUE,
               "(?i:authorization[\"']?: *[\"']?(?:bearer|basic|token) |[\"'][a-z-]{1,32}-(?:key|token): )"
@@ -64,34 +64,34 @@ final class SecretGuess {
    */
   private static final Pattern UNQUOTED =
       Pattern.compile(
-          NAME
+          SECRET_NAME
               + "(?::?=|:-)"
               + WORD
               + "(?<!,)(?!\\))|^\\s*+\\w{0,32}"
-              + NAME
+              + SECRET_NAME
               + "(?::| =) "
               + WORD
               + "$");
 
-  private static final Pattern OTHER_LANGUAGE =
+  private static final Pattern NON_SHELL_SHEBANG =
       Pattern.compile("\\s*#!(?!.*\\b(?:ba|da|k|z|a)?sh\\b)");
 
   private SecretGuess() {}
 
-  static void inSettings(String source, String yaml, Faults faults) {
-    String next = "write this line into each machine's own file";
-    refuse(source, yaml, line -> IN_SETTINGS.matcher(line).results(), next, faults);
+  static void checkSettings(String source, String yaml, Faults faults) {
+    String advice = "write this line into each machine's own file";
+    refuse(source, yaml, line -> SETTINGS_SECRET.matcher(line).results(), advice, faults);
   }
 
-  static void inScript(String source, String text, Faults faults) {
-    boolean isShell = !OTHER_LANGUAGE.matcher(text).lookingAt();
-    String next = "let the script read it from a file on each machine";
-    refuse(source, text, line -> secrets(line, isShell), next, faults);
+  static void checkScript(String source, String text, Faults faults) {
+    boolean isShell = !NON_SHELL_SHEBANG.matcher(text).lookingAt();
+    String advice = "let the script read it from a file on each machine";
+    refuse(source, text, line -> secrets(line, isShell), advice, faults);
   }
 
   private static Stream<MatchResult> secrets(String line, boolean isShell) {
     return Stream.concat(
-        IN_SCRIPT.matcher(line).results(),
+        SCRIPT_SECRET.matcher(line).results(),
         UNQUOTED.matcher(line).results().filter(word -> isShell || isInString(line, word.start())));
   }
 
@@ -103,7 +103,7 @@ final class SecretGuess {
       String source,
       String text,
       Function<String, Stream<MatchResult>> guess,
-      String next,
+      String advice,
       Faults faults) {
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
@@ -111,7 +111,7 @@ final class SecretGuess {
         faults.add(
             Origin.file(source, i + 1, secret.start() + 1),
             "this looks like a secret, and brokers and all members can read shared settings for ever; "
-                + next
+                + advice
                 + ", or share it with --allow-secrets");
       }
     }

@@ -66,93 +66,101 @@ import java.util.stream.Stream;
  */
 public final class SharedLayers {
   private static final String REMEDIATION = "remediation";
-  private static final String CHECKS = "health.checks.";
-  private static final String RULES = SettingKey.RULES.name() + ".";
-  private static final String ACTIONS = SettingKey.ACTIONS.name() + ".";
+  private static final String CHECKS_PREFIX = "health.checks.";
+  private static final String RULES_PREFIX = SettingKey.RULES.name() + ".";
+  private static final String ACTIONS_PREFIX = SettingKey.ACTIONS.name() + ".";
 
   // Set at construction.
-  private final Settings own;
+  private final Settings local;
   private final SharingSetting sharing;
-  private final SortedMap<ActionName, Action> known = new TreeMap<>();
+  private final SortedMap<ActionName, Action> actionByName = new TreeMap<>();
 
   // The merged state of the configurations applied so far.
-  private final Map<String, EffectiveSetting> chosen;
+  private final Map<String, EffectiveSetting> effectiveByKey;
   private final Map<String, NamedCheck> checks = new LinkedHashMap<>();
   private final List<Rule> rules;
-  private final SortedMap<String, RemedyMode> modes;
+  private final SortedMap<String, RemedyMode> modeByRule;
   private final SortedMap<String, List<Allowance>> limits;
-  private final Map<Rule, SharedText> sources = new LinkedHashMap<>();
-  private final Map<String, List<String>> remarks = new LinkedHashMap<>();
-  private final SortedSet<String> needs = new TreeSet<>();
+  private final Map<Rule, SharedText> sourceByRule = new LinkedHashMap<>();
+  private final Map<String, List<String>> remarksByTextId = new LinkedHashMap<>();
+  private final SortedSet<String> missingGrants = new TreeSet<>();
   private final SharedScripts scripts;
   private final SharedSchedules schedules;
   private final SharedSources collect;
   private HostThresholds thresholds;
-  private List<String> ignored;
+  private List<String> ignoredSensors;
   private long intervalMillis;
   private long verifyMillis;
 
   // State of the configuration that is being applied.
-  private List<String> said = new ArrayList<>();
+  private List<String> currentRemarks = new ArrayList<>();
   private Layer layer = new Layer();
 
   /**
    * Merges the shared configurations, skipping any that has an error.
    *
-   * @param chosen the sources of the machine's own settings, as far as they are known
+   * @param effectiveByKey the sources of the machine's own settings, as far as they are known
    */
-  public SharedLayers(Settings own, Map<String, EffectiveSetting> chosen, List<SharedText> texts) {
-    this.own = own;
-    this.chosen = new LinkedHashMap<>(chosen);
-    RemediationSetting remediation = own.remediation();
+  public SharedLayers(
+      Settings local, Map<String, EffectiveSetting> effectiveByKey, List<SharedText> texts) {
+    this.local = local;
+    this.effectiveByKey = new LinkedHashMap<>(effectiveByKey);
+    RemediationSetting remediation = local.remediation();
     sharing = remediation.sharing();
-    OwnServices.withRestarts(own).forEach(action -> known.put(action.name(), action));
-    own.checks().named().forEach(check -> checks.put(check.name(), check));
+    OwnServices.withRestarts(local).forEach(action -> actionByName.put(action.name(), action));
+    local.checks().named().forEach(check -> checks.put(check.name(), check));
     rules = new ArrayList<>(remediation.rules());
-    modes = new TreeMap<>(remediation.repairs().modes());
+    modeByRule = new TreeMap<>(remediation.repairs().modes());
     limits = new TreeMap<>(remediation.repairs().limits());
-    thresholds = own.checks().thresholds();
-    ignored = own.checks().ignoredSensors();
-    intervalMillis = own.healthIntervalMillis();
+    thresholds = local.checks().thresholds();
+    ignoredSensors = local.checks().ignoredSensors();
+    intervalMillis = local.healthIntervalMillis();
     verifyMillis = remediation.repairs().verifyMillis();
-    scripts = new SharedScripts(own, this.chosen);
-    schedules = new SharedSchedules(own, this.chosen);
-    collect = new SharedSources(own, this.chosen, this::need);
+    scripts = new SharedScripts(local, this.effectiveByKey);
+    schedules = new SharedSchedules(local, this.effectiveByKey);
+    collect = new SharedSources(local, this.effectiveByKey, this::recordMissingGrant);
     texts.forEach(this::add);
   }
 
   /** Returns the settings of a machine with the shared configurations applied. */
-  public static Settings over(Settings own, List<SharedText> texts) {
-    return texts.isEmpty() ? own : new SharedLayers(own, Map.of(), texts).settings();
+  public static Settings apply(Settings local, List<SharedText> texts) {
+    return texts.isEmpty() ? local : new SharedLayers(local, Map.of(), texts).settings();
   }
 
   /**
    * Returns the loaded settings with the shared configurations applied; the same object if there
    * are none.
    */
-  public static SettingsResult.Loaded over(SettingsResult.Loaded own, List<SharedText> texts) {
+  public static SettingsResult.Loaded apply(SettingsResult.Loaded local, List<SharedText> texts) {
     if (texts.isEmpty()) {
-      return own;
+      return local;
     }
-    SharedLayers layers = new SharedLayers(own.settings(), own.chosen(), texts);
+    SharedLayers layers = new SharedLayers(local.settings(), local.chosen(), texts);
     Settings settings = layers.settings();
     Set<String> used = new TreeSet<>();
-    settings.remediation().actions().forEach(action -> used.add(ACTIONS + action.name()));
-    layers.chosen.keySet().removeIf(key -> key.startsWith(ACTIONS) && !used.contains(key));
-    List<String> notices = new ArrayList<>(own.notices());
+    settings.remediation().actions().forEach(action -> used.add(ACTIONS_PREFIX + action.name()));
+    layers
+        .effectiveByKey
+        .keySet()
+        .removeIf(key -> key.startsWith(ACTIONS_PREFIX) && !used.contains(key));
+    List<String> notices = new ArrayList<>(local.notices());
     for (SharedText text : texts) {
       String which = "Shared " + text.source();
       notices.add(which + " apply on top of this machine's own.");
-      layers.remarks.get(text.id()).forEach(remark -> notices.add(which + ": " + remark + "."));
+      layers
+          .remarksByTextId
+          .get(text.id())
+          .forEach(remark -> notices.add(which + ": " + remark + "."));
     }
-    return new SettingsResult.Loaded(settings, notices, grouped(own, layers.chosen), own.file());
+    return new SettingsResult.Loaded(
+        settings, notices, groupBySection(local, layers.effectiveByKey), local.file());
   }
 
   /** Moves each added key to the end of its section. */
-  private static Map<String, EffectiveSetting> grouped(
-      SettingsResult.Loaded own, Map<String, EffectiveSetting> all) {
+  private static Map<String, EffectiveSetting> groupBySection(
+      SettingsResult.Loaded local, Map<String, EffectiveSetting> all) {
     Function<String, String> section = key -> key.replaceFirst("\\..*", "");
-    List<String> order = own.chosen().keySet().stream().map(section).toList();
+    List<String> order = local.chosen().keySet().stream().map(section).toList();
     Map<String, EffectiveSetting> grouped = new LinkedHashMap<>();
     all.keySet().stream()
         .sorted(Comparator.comparing(key -> order.indexOf(section.apply(key))))
@@ -163,97 +171,106 @@ public final class SharedLayers {
   /** Returns the first machine-independent error in a shared configuration. */
   public static Optional<String> fault(SharedText text) {
     Faults faults = new Faults();
-    SharedReader.Read unused =
+    SharedReader.Result unused =
         SharedReader.read(text.source(), text.yaml(), List.of(), ActionName::isLegal, faults);
     return faults.inOrder().stream().findFirst().map(Fault::line);
   }
 
   /** Returns the machine's settings with all shared configurations applied. */
   public Settings settings() {
-    RemediationSetting before = own.remediation();
+    RemediationSetting before = local.remediation();
     Set<ActionName> used = new TreeSet<>();
     rules.forEach(rule -> used.addAll(rule.steps()));
     List<Action> actions =
-        known.values().stream()
+        actionByName.values().stream()
             .filter(action -> !action.ownRulesOnly() || used.contains(action.name()))
             .toList();
-    return own.with(
-            new CheckSettings(thresholds, ignored, ordered(), intervalMillis),
+    return local
+        .with(
+            new CheckSettings(thresholds, ignoredSensors, sortedChecks(), intervalMillis),
             new RemediationSetting(
                 before.mode(),
                 actions,
                 rules,
                 before.fromMembers(),
-                new RepairSetting(verifyMillis, cappedLimits(), before.repairs().hold(), modes),
+                new RepairSetting(
+                    verifyMillis, cappedLimits(), before.repairs().hold(), modeByRule),
                 scripts.orders(),
                 new SharingSetting(
                     sharing.programs(),
                     sharing.keep(),
-                    Optional.of(own),
+                    Optional.of(local),
                     sharing.scripts(),
                     sharing.repairs())))
         .with(
             schedules
                 .values()
                 .with(CollectModule.SOURCES, collect.all())
-                .with(Consent.NEEDS, List.copyOf(needs)));
+                .with(Consent.MISSING_GRANTS, List.copyOf(missingGrants)));
   }
 
   /** Returns remarks for the operator on how a shared configuration applies to this machine. */
   public List<String> remarks(SharedText text) {
-    List<String> all = new ArrayList<>(remarks.get(text.id()));
-    List<RuleSentences.Told> told = new RuleSentences(settings()).rules();
+    List<String> all = new ArrayList<>(remarksByTextId.get(text.id()));
+    List<RuleSentences.Explanation> explanations = new RuleSentences(settings()).rules();
     for (int i = 0; i < rules.size(); i++) {
-      if (text.equals(sources.get(rules.get(i)))) {
-        all.addAll(told.get(i).warnings());
+      if (text.equals(sourceByRule.get(rules.get(i)))) {
+        all.addAll(explanations.get(i).warnings());
       }
     }
     return all;
   }
 
   /** Whether a rule of a shared configuration acts only because of {@code accept.repairs}. */
-  public boolean repairs(SharedText text) {
-    return sources.entrySet().stream()
+  public boolean actsByRepairConsent(SharedText text) {
+    return sourceByRule.entrySet().stream()
         .filter(rule -> rule.getValue().equals(text))
-        .map(rule -> modes.getOrDefault(rule.getKey().name(), RemedyMode.OFF))
-        .anyMatch(mode -> mode.compareTo(own.remediation().mode()) > 0);
+        .map(rule -> modeByRule.getOrDefault(rule.getKey().name(), RemedyMode.OFF))
+        .anyMatch(mode -> mode.compareTo(local.remediation().mode()) > 0);
   }
 
   private void add(SharedText text) {
-    said = new ArrayList<>();
-    remarks.put(text.id(), said);
+    currentRemarks = new ArrayList<>();
+    remarksByTextId.put(text.id(), currentRemarks);
     Faults faults = new Faults();
-    SharedReader.Read read =
-        SharedReader.read(text.source(), text.yaml(), known.values(), ActionName::isLegal, faults);
+    SharedReader.Result read =
+        SharedReader.read(
+            text.source(), text.yaml(), actionByName.values(), ActionName::isLegal, faults);
     if (!faults.isEmpty()) {
-      said.add("all is left out: " + faults.inOrder().get(0).line());
+      currentRemarks.add("all is left out: " + faults.inOrder().get(0).line());
       return;
     }
     layer = read.layer();
-    values();
-    read.checks().forEach(this::check);
-    scriptsAndSchedules(read, text);
+    applyValues();
+    read.checks().forEach(this::applyCheck);
+    applyScriptsAndSchedules(read, text);
     read.sources().forEach(this::source);
     // Remove replaced rules before adding any, so that rules of one configuration do not replace
     // each other.
-    List<SourcedValue<Rule>> taken = read.rules().stream().filter(one -> fits(one, read)).toList();
-    taken.forEach(rule -> List.copyOf(rules).forEach(other -> replace(other, rule.value())));
-    taken.forEach(rule -> rule(rule, read, text));
-    layer.get(SettingKey.LIMITS).ifPresent(this::limits);
+    List<SourcedValue<Rule>> taken =
+        read.rules().stream().filter(one -> isRuleAllowed(one, read)).toList();
+    taken.forEach(
+        rule -> List.copyOf(rules).forEach(other -> removeIfReplaced(other, rule.value())));
+    taken.forEach(rule -> applyRule(rule, read, text));
+    layer.get(SettingKey.LIMITS).ifPresent(this::applyLimits);
   }
 
-  private void scriptsAndSchedules(SharedReader.Read read, SharedText text) {
-    List<ActionName> names = read.scripts().stream().map(ScriptList.Listed::name).toList();
-    if (names.isEmpty() && read.schedules() == 0) {
+  private void applyScriptsAndSchedules(SharedReader.Result read, SharedText text) {
+    List<ActionName> names = read.scripts().stream().map(ScriptList.Script::name).toList();
+    if (names.isEmpty() && read.scheduleCount() == 0) {
       return;
     }
     if (sharing.keeps(REMEDIATION) || !sharing.scripts()) {
-      String why = sharing.keeps(REMEDIATION) ? "it keeps its own " + REMEDIATION : need("scripts");
-      said.add(RolloutRemarks.lacksAll(names, read.schedules() > 0, why));
+      String why =
+          sharing.keeps(REMEDIATION)
+              ? "it keeps its own " + REMEDIATION
+              : recordMissingGrant("scripts");
+      currentRemarks.add(RolloutRemarks.lacksAll(names, read.scheduleCount() > 0, why));
     } else {
-      said.addAll(scripts.add(read.scripts(), text, name -> known.containsKey(name)));
-      if (read.schedules() > 0) {
-        said.addAll(schedules.add(layer));
+      currentRemarks.addAll(
+          scripts.add(read.scripts(), text, name -> actionByName.containsKey(name)));
+      if (read.scheduleCount() > 0) {
+        currentRemarks.addAll(schedules.add(layer));
       }
     }
   }
@@ -261,51 +278,54 @@ public final class SharedLayers {
   private void source(SourcedValue<CollectSource> given) {
     // Keeping both sections means that the machine takes nothing at all.
     if (sharing.keeps("health") && sharing.keeps(REMEDIATION)) {
-      said.add(
+      currentRemarks.add(
           CollectModule.SOURCES.key(given.value()) + " is left out: it keeps its own settings");
     } else if (!isKept(SettingKey.COLLECT.name())) {
-      collect.add(given).ifPresent(said::add);
+      collect.add(given).ifPresent(currentRemarks::add);
     }
   }
 
   /** Records a consent grant as missing, and returns advice on how to grant it. */
-  private String need(String word) {
-    needs.add(word);
+  private String recordMissingGrant(String word) {
+    missingGrants.add(word);
     return "its owner can allow that with sudo echofield config accept " + ShellWord.of(word);
   }
 
-  private void values() {
-    if (layer.get(SettingKey.HEALTH_INTERVAL).filter(this::isTooRare).isPresent()) {
-      said.add("health.interval is left out: it is not below sync.max_age");
+  private void applyValues() {
+    if (layer.get(SettingKey.HEALTH_INTERVAL).filter(this::isIntervalTooLong).isPresent()) {
+      currentRemarks.add("health.interval is left out: it is not below sync.max_age");
     } else {
-      intervalMillis = value(SettingKey.HEALTH_INTERVAL, intervalMillis, Spans::text);
+      intervalMillis = mergeValue(SettingKey.HEALTH_INTERVAL, intervalMillis, Spans::text);
     }
-    verifyMillis = value(SettingKey.VERIFY, verifyMillis, Spans::text);
-    ignored = value(SettingKey.CHECK_SENSORS_IGNORED, ignored, names -> String.join(", ", names));
+    verifyMillis = mergeValue(SettingKey.VERIFY, verifyMillis, Spans::text);
+    ignoredSensors =
+        mergeValue(
+            SettingKey.CHECK_SENSORS_IGNORED, ignoredSensors, names -> String.join(", ", names));
     thresholds =
         new HostThresholds(
-            value(SettingKey.CHECK_DISK, thresholds.diskFreePct(), SettingsResolver::text),
-            value(SettingKey.CHECK_MEMORY, thresholds.memoryPct(), SettingsResolver::text),
-            value(SettingKey.CHECK_LOAD, thresholds.loadPerCore(), SettingsResolver::text),
-            value(SettingKey.CHECK_TEMPERATURE, thresholds.temperatureC(), SettingsResolver::text),
-            value(SettingKey.CHECK_BATTERY, thresholds.batteryPct(), SettingsResolver::text));
+            mergeValue(SettingKey.CHECK_DISK, thresholds.diskFreePct(), SettingsResolver::text),
+            mergeValue(SettingKey.CHECK_MEMORY, thresholds.memoryPct(), SettingsResolver::text),
+            mergeValue(SettingKey.CHECK_LOAD, thresholds.loadPerCore(), SettingsResolver::text),
+            mergeValue(
+                SettingKey.CHECK_TEMPERATURE, thresholds.temperatureC(), SettingsResolver::text),
+            mergeValue(SettingKey.CHECK_BATTERY, thresholds.batteryPct(), SettingsResolver::text));
   }
 
   /**
    * Returns whether a health interval is so long that the machine would appear silent between two
    * reports.
    */
-  private boolean isTooRare(SourcedValue<Long> interval) {
-    return interval.value() >= own.maxAgeMillis();
+  private boolean isIntervalTooLong(SourcedValue<Long> interval) {
+    return interval.value() >= local.maxAgeMillis();
   }
 
-  private <T> T value(SettingKey<T> key, T before, Function<T, String> text) {
+  private <T> T mergeValue(SettingKey<T> key, T before, Function<T, String> text) {
     Optional<SourcedValue<T>> given = layer.get(key);
     if (given.isEmpty() || isKept(key.name())) {
       return before;
     }
     SourcedValue<T> shared = given.get();
-    note(key.name(), text.apply(shared.value()), shared.origin());
+    recordValue(key.name(), text.apply(shared.value()), shared.origin());
     return shared.value();
   }
 
@@ -315,10 +335,10 @@ public final class SharedLayers {
       return false;
     }
     String remark = "keeps its own " + key;
-    if (!said.contains(remark)) {
-      said.add(remark);
+    if (!currentRemarks.contains(remark)) {
+      currentRemarks.add(remark);
     }
-    chosen.computeIfPresent(
+    effectiveByKey.computeIfPresent(
         key,
         (name, setting) ->
             setting.origin().line() == 0
@@ -328,32 +348,34 @@ public final class SharedLayers {
     return true;
   }
 
-  private void check(SourcedValue<NamedCheck> given) {
+  private void applyCheck(SourcedValue<NamedCheck> given) {
     NamedCheck check = given.value();
     String before = HostChecks.keyOf(checks.getOrDefault(check.name(), check));
-    if (isKept(before, CHECKS + check.name())) {
+    if (isKept(before, CHECKS_PREFIX + check.name())) {
       return;
     } else if (check.subject() instanceof Plugin && !sharing.programs()) {
-      said.add("the check " + check.name() + " is left out: " + needsConsent("runs a program"));
+      currentRemarks.add(
+          "the check " + check.name() + " is left out: " + programConsentMessage("runs a program"));
       return;
     }
-    chosen.remove(before);
+    effectiveByKey.remove(before);
     checks.put(check.name(), check);
-    note(HostChecks.keyOf(check), check.text(), given.origin());
+    recordValue(HostChecks.keyOf(check), check.text(), given.origin());
   }
 
   /** Returns the checks, sorted so that each follows its {@code after} dependency. */
-  private List<NamedCheck> ordered() {
+  private List<NamedCheck> sortedChecks() {
     Map<String, NamedCheck> left = new LinkedHashMap<>(checks);
     List<NamedCheck> ordered = new ArrayList<>();
-    checks.keySet().forEach(name -> place(name, left, ordered));
+    checks.keySet().forEach(name -> addAfterDependency(name, left, ordered));
     return ordered;
   }
 
-  private static void place(String name, Map<String, NamedCheck> left, List<NamedCheck> ordered) {
+  private static void addAfterDependency(
+      String name, Map<String, NamedCheck> left, List<NamedCheck> ordered) {
     NamedCheck check = left.remove(name);
     if (check != null) {
-      check.after().ifPresent(other -> place(other, left, ordered));
+      check.after().ifPresent(other -> addAfterDependency(other, left, ordered));
       ordered.add(check);
     }
   }
@@ -362,11 +384,11 @@ public final class SharedLayers {
    * Returns whether a shared rule is allowed here. It applies entirely or not at all, since
    * skipping a mild step would run a harsh one first.
    */
-  private boolean fits(SourcedValue<Rule> given, SharedReader.Read read) {
+  private boolean isRuleAllowed(SourcedValue<Rule> given, SharedReader.Result read) {
     Rule rule = given.value();
     boolean kept =
-        own.remediation().rules().stream()
-            .anyMatch(other -> isAboutSame(other, rule) && isKept(RULES + other.name()));
+        local.remediation().rules().stream()
+            .anyMatch(other -> hasSameReading(other, rule) && isKept(RULES_PREFIX + other.name()));
     if (kept || isKept(SettingKey.RULES.name())) {
       return false;
     }
@@ -376,7 +398,7 @@ public final class SharedLayers {
                 step ->
                     read.actions()
                         .getOrDefault(step.text(), Optional.empty())
-                        .map(this::forbidden)
+                        .map(this::refusalReason)
                         .orElseGet(
                             () ->
                                 Optional.of(
@@ -386,7 +408,8 @@ public final class SharedLayers {
             .flatMap(Optional::stream)
             // Evaluate every step, so that each records the consent that it needs.
             .reduce((first, later) -> first);
-    why.ifPresent(text -> said.add("the rule in line " + line(given) + " is left out: " + text));
+    why.ifPresent(
+        text -> currentRemarks.add("the rule in line " + line(given) + " is left out: " + text));
     return why.isEmpty();
   }
 
@@ -395,7 +418,7 @@ public final class SharedLayers {
   }
 
   /** Returns why a shared rule must not run an action here. */
-  private Optional<String> forbidden(Action action) {
+  private Optional<String> refusalReason(Action action) {
     Map<String, String> fixed = action.fixed();
     if (!action.ownRulesOnly()) {
       return Optional.empty(); // The owner already offers this action to operators' tasks.
@@ -403,7 +426,7 @@ public final class SharedLayers {
         || fixed.containsKey(CleanableFolder.SURE)
         || !action.variable().isEmpty()) {
       return Optional.of(action.name() + " is only for this machine's own rules");
-    } else if (scripts.has(action.name()) && !own.remediation().actions().contains(action)) {
+    } else if (scripts.has(action.name()) && !local.remediation().actions().contains(action)) {
       return Optional.of("its action would take the name of the script " + action.name());
     }
     return switch (action.handler()) {
@@ -411,26 +434,28 @@ public final class SharedLayers {
       case RestartHandler.NAME ->
           Optional.of(fixed.get("service"))
               .filter(
-                  name -> !OwnServices.acceptsAll(own) && !OwnServices.names(own).contains(name))
+                  name ->
+                      !OwnServices.acceptsAll(local) && !OwnServices.names(local).contains(name))
               .map(
                   name ->
                       "it restarts "
                           + name
                           + "; "
-                          + ManagedUnits.danger(name, "").orElseGet(() -> need("repairs=" + name)));
-      case CleanDirectoryHandler.NAME -> consent("deletes files");
+                          + ManagedUnits.danger(name, "")
+                              .orElseGet(() -> recordMissingGrant("repairs=" + name)));
+      case CleanDirectoryHandler.NAME -> requireProgramConsent("deletes files");
       case PowerHandler.REBOOT, PowerHandler.POWEROFF ->
-          (fixed.isEmpty() ? Optional.<String>empty() : consent("runs a program"))
-              .or(() -> unnamed(action));
-      default -> consent("runs a program");
+          (fixed.isEmpty() ? Optional.<String>empty() : requireProgramConsent("runs a program"))
+              .or(() -> requireLocalAction(action));
+      default -> requireProgramConsent("runs a program");
     };
   }
 
-  private Optional<String> consent(String what) {
-    return sharing.programs() ? Optional.empty() : Optional.of(needsConsent(what));
+  private Optional<String> requireProgramConsent(String what) {
+    return sharing.programs() ? Optional.empty() : Optional.of(programConsentMessage(what));
   }
 
-  private static String needsConsent(String what) {
+  private static String programConsentMessage(String what) {
     return "it "
         + what
         + ", which needs "
@@ -442,8 +467,8 @@ public final class SharedLayers {
    * Refuses a reboot or power-off that the machine's own file does not name, since only the owner
    * may allow one.
    */
-  private Optional<String> unnamed(Action action) {
-    return own.remediation().actions().contains(action)
+  private Optional<String> requireLocalAction(Action action) {
+    return local.remediation().actions().contains(action)
         ? Optional.empty()
         : Optional.of("this machine's own file does not name the action " + action.handler());
   }
@@ -453,8 +478,8 @@ public final class SharedLayers {
    */
   private SortedMap<String, List<Allowance>> cappedLimits() {
     SortedMap<String, List<Allowance>> capped = new TreeMap<>(limits);
-    PrecautionPolicy owners = new PrecautionPolicy(own.remediation().repairs().limits());
-    for (Action action : own.remediation().actions()) {
+    PrecautionPolicy owners = new PrecautionPolicy(local.remediation().repairs().limits());
+    for (Action action : local.remediation().actions()) {
       Precautions before = owners.precautions(action);
       List<Allowance> shared = new PrecautionPolicy(limits).precautions(action).limits();
       List<Allowance> lifted =
@@ -471,25 +496,26 @@ public final class SharedLayers {
         .anyMatch(one -> one.times() <= most.times() && one.millis() >= most.millis());
   }
 
-  private static boolean isAboutSame(Rule one, Rule other) {
+  private static boolean hasSameReading(Rule one, Rule other) {
     return one.trouble().reading().equals(other.trouble().reading());
   }
 
-  private void replace(Rule earlier, Rule by) {
-    if (isAboutSame(earlier, by)) {
+  private void removeIfReplaced(Rule earlier, Rule replacement) {
+    if (hasSameReading(earlier, replacement)) {
       rules.remove(earlier);
-      modes.remove(earlier.name());
-      chosen.remove(RULES + earlier.name());
-      if (sources.remove(earlier) == null && !earlier.text().equals(by.text())) {
-        said.add("replaces its own rule " + earlier.name());
+      modeByRule.remove(earlier.name());
+      effectiveByKey.remove(RULES_PREFIX + earlier.name());
+      if (sourceByRule.remove(earlier) == null && !earlier.text().equals(replacement.text())) {
+        currentRemarks.add("replaces its own rule " + earlier.name());
       }
     }
   }
 
-  private void rule(SourcedValue<Rule> given, SharedReader.Read read, SharedText text) {
+  private void applyRule(SourcedValue<Rule> given, SharedReader.Result read, SharedText text) {
     Rule written = given.value();
     if (rules.size() >= Bounds.RULES_MAX) {
-      said.add("the rule in line " + line(given) + " is left out: there are too many rules");
+      currentRemarks.add(
+          "the rule in line " + line(given) + " is left out: there are too many rules");
       return;
     }
     List<String> names = rules.stream().map(Rule::name).toList();
@@ -499,27 +525,33 @@ public final class SharedLayers {
     }
     Rule rule = new Rule(name, written.terms(), written.steps());
     rules.add(rule);
-    sources.put(rule, text);
-    note(RULES + name, rule.text(), given.origin());
+    sourceByRule.put(rule, text);
+    recordValue(RULES_PREFIX + name, rule.text(), given.origin());
     for (ActionName step : rule.steps()) {
       Action action = read.actions().get(step.text()).orElseThrow();
       if (action.ownRulesOnly()) {
-        known.put(step, action);
-        chosen.putIfAbsent(
-            ACTIONS + step, new EffectiveSetting(SettingsResolver.text(action), given.origin()));
+        actionByName.put(step, action);
+        effectiveByKey.putIfAbsent(
+            ACTIONS_PREFIX + step,
+            new EffectiveSetting(SettingsResolver.text(action), given.origin()));
       }
     }
-    RemedyMode machine = own.remediation().mode();
-    RemedyMode usual =
+    RemedyMode machine = local.remediation().mode();
+    RemedyMode defaultMode =
         machine == RemedyMode.DRY_RUN && isAcceptedRepair(rule, read) ? RemedyMode.AUTO : machine;
     RemedyMode wanted =
-        layer.get(SettingKey.RULE_MODES).orElseThrow().value().getOrDefault(written.name(), usual);
-    RemedyMode mode = wanted.moreCareful(boldest(rule, usual));
+        layer
+            .get(SettingKey.RULE_MODES)
+            .orElseThrow()
+            .value()
+            .getOrDefault(written.name(), defaultMode);
+    RemedyMode mode = wanted.moreCareful(maximumMode(rule, defaultMode));
     if (mode != machine) {
-      modes.put(name, mode);
+      modeByRule.put(name, mode);
     }
     if (mode != wanted) {
-      said.add("the rule in line " + line(given) + " has this machine's mode, " + mode.word());
+      currentRemarks.add(
+          "the rule in line " + line(given) + " has this machine's mode, " + mode.word());
     }
   }
 
@@ -527,19 +559,19 @@ public final class SharedLayers {
    * Returns whether a rule's only changes are restarts of services in {@code accept.repairs}.
    * Records any consent that is missing for that.
    */
-  private boolean isAcceptedRepair(Rule rule, SharedReader.Read read) {
+  private boolean isAcceptedRepair(Rule rule, SharedReader.Result read) {
     List<Action> changes =
         rule.steps().stream()
             .map(step -> read.actions().get(step.text()).orElseThrow())
             .filter(action -> action.risk() != RiskClass.R0)
             .toList();
     List<Action> others =
-        changes.stream().filter(one -> !OwnServices.isAcceptedRepair(one, own)).toList();
+        changes.stream().filter(one -> !OwnServices.isAcceptedRepair(one, local)).toList();
     if (others.stream().allMatch(OwnServices::isPlainRestart)) {
       others.stream()
           .map(restart -> restart.fixed().get("service"))
           .filter(service -> ManagedUnits.danger(service, "").isEmpty())
-          .forEach(service -> needs.add("repairs=" + service));
+          .forEach(service -> missingGrants.add("repairs=" + service));
     }
     return !changes.isEmpty() && others.isEmpty();
   }
@@ -548,15 +580,16 @@ public final class SharedLayers {
    * Returns the most permissive mode for a shared rule: the default, lowered to that of any local
    * rule with the same reading or action.
    */
-  private RemedyMode boldest(Rule rule, RemedyMode usual) {
-    return own.remediation().rules().stream()
+  private RemedyMode maximumMode(Rule rule, RemedyMode defaultMode) {
+    return local.remediation().rules().stream()
         .filter(
-            other -> isAboutSame(other, rule) || !Collections.disjoint(other.steps(), rule.steps()))
-        .map(other -> own.remediation().repairs().modes().getOrDefault(other.name(), usual))
-        .reduce(usual, RemedyMode::moreCareful);
+            other ->
+                hasSameReading(other, rule) || !Collections.disjoint(other.steps(), rule.steps()))
+        .map(other -> local.remediation().repairs().modes().getOrDefault(other.name(), defaultMode))
+        .reduce(defaultMode, RemedyMode::moreCareful);
   }
 
-  private void limits(SourcedValue<SortedMap<String, List<Allowance>>> given) {
+  private void applyLimits(SourcedValue<SortedMap<String, List<Allowance>>> given) {
     String key = SettingKey.LIMITS.name();
     given
         .value()
@@ -564,20 +597,20 @@ public final class SharedLayers {
             (name, limit) -> {
               if (!isKept(key + "." + name)) {
                 limits.put(name, limit);
-                note(key + "." + name, limit.get(0).text(), given.origin());
+                recordValue(key + "." + name, limit.get(0).text(), given.origin());
               }
             });
     if (!cappedLimits().equals(limits)) {
-      said.add("its own limits for reboot and poweroff still apply");
+      currentRemarks.add("its own limits for reboot and poweroff still apply");
     }
     // List under the machine's own limits only those that no shared limit overrides.
-    SortedMap<String, List<Allowance>> left = new TreeMap<>(own.remediation().repairs().limits());
-    left.keySet().removeIf(name -> chosen.containsKey(key + "." + name));
-    chosen.computeIfPresent(
+    SortedMap<String, List<Allowance>> left = new TreeMap<>(local.remediation().repairs().limits());
+    left.keySet().removeIf(name -> effectiveByKey.containsKey(key + "." + name));
+    effectiveByKey.computeIfPresent(
         key, (name, before) -> new EffectiveSetting(SettingsResolver.text(left), before.origin()));
   }
 
-  private void note(String key, String value, Origin origin) {
-    chosen.put(key, new EffectiveSetting(value, origin));
+  private void recordValue(String key, String value, Origin origin) {
+    effectiveByKey.put(key, new EffectiveSetting(value, origin));
   }
 }

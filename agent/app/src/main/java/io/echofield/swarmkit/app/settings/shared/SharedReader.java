@@ -45,14 +45,15 @@ public final class SharedReader {
    */
   private static final int CHECKS_MAX = 64;
 
-  private static final String OWN =
+  private static final String NOT_SHARED_MESSAGE =
       ": is not shared; write it into each machine's own file, and share only checks, limits, rules, scripts, schedules and collect";
 
-  private static final Set<String> ADDRESSES = Set.of("webhook", "topic", "mail");
-  private static final Set<String> RIGHTS = Set.of(CleanableFolder.SURE, ProgramHandler.AS);
+  private static final Set<String> ADDRESS_PARAMETERS = Set.of("webhook", "topic", "mail");
+  private static final Set<String> PRIVILEGED_PARAMETERS =
+      Set.of(CleanableFolder.SURE, ProgramHandler.AS);
 
   /** The machine-specific keys that {@link SettingKey#values} does not list. */
-  private static final Set<String> LISTS =
+  private static final Set<String> OTHER_LOCAL_KEYS =
       Set.of("labels", "links", "peers", "no_proxy", "keep", "sync_path", "remediation.hold");
 
   private SharedReader() {}
@@ -62,8 +63,8 @@ public final class SharedReader {
    *
    * @param actions the known, inline and plugin actions, by name
    */
-  public record Read(
-      Layer layer, SortedMap<String, Optional<Action>> actions, List<ScriptList.Listed> scripts) {
+  public record Result(
+      Layer layer, SortedMap<String, Optional<Action>> actions, List<ScriptList.Script> scripts) {
     public List<SourcedValue<NamedCheck>> checks() {
       return layer.orElse(SettingKey.CHECKS_NAMED, List.of());
     }
@@ -72,22 +73,22 @@ public final class SharedReader {
       return layer.orElse(SettingKey.COLLECT, List.of());
     }
 
-    public int schedules() {
+    public int scheduleCount() {
       return layer.get(SettingKey.SCHEDULES).map(list -> list.value().size()).orElse(0);
     }
 
     /**
      * Reports an error for each schedule whose action no machine is known to have.
      *
-     * @param elsewhere whether some machine has an action
+     * @param existsElsewhere whether some machine has an action
      */
-    public void refuseUnknownActions(Predicate<String> elsewhere, Faults faults) {
+    public void refuseUnknownActions(Predicate<String> existsElsewhere, Faults faults) {
       for (SourcedValue<ScheduledAction> schedule : layer.orElse(SettingKey.SCHEDULES, List.of())) {
         String name = schedule.value().action().text();
         if (!Orders.isBuiltIn(name)
             && !actions.containsKey(name)
             && scripts.stream().noneMatch(script -> script.name().text().equals(name))
-            && !elsewhere.test(name)) {
+            && !existsElsewhere.test(name)) {
           faults.add(
               schedule.origin(),
               "schedules: no machine has reported an action "
@@ -108,15 +109,15 @@ public final class SharedReader {
    * Parses a shared configuration. Do not use the result if an error was reported.
    *
    * @param known the actions of this machine
-   * @param elsewhere whether rules may name an action that this machine does not have
+   * @param existsElsewhere whether rules may name an action that this machine does not have
    */
-  public static Read read(
+  public static Result read(
       String source,
       String yaml,
       Collection<Action> known,
-      Predicate<String> elsewhere,
+      Predicate<String> existsElsewhere,
       Faults faults) {
-    Read read = new Read(new Layer(), new TreeMap<>(), new ArrayList<>());
+    Result read = new Result(new Layer(), new TreeMap<>(), new ArrayList<>());
     known.forEach(action -> read.actions().put(action.name().text(), Optional.of(action)));
     Optional<Yaml.Mapping> content =
         YamlReader.read(source, MaskedKeys.SINCE_0_3.unmask(yaml), faults);
@@ -124,13 +125,14 @@ public final class SharedReader {
       return read;
     }
     Section root = new Section("", content.get(), faults);
-    root.section("health").ifPresent(health -> health(health, read));
+    root.section("health").ifPresent(health -> readHealth(health, read));
     root.section("remediation")
         .ifPresent(
             remediation -> {
               value(remediation, "verify", SettingKey.VERIFY, read.layer());
-              RemediationReader.rules(remediation, read.actions(), elsewhere, read.layer());
-              refuseInRules(remediation);
+              RemediationReader.readRules(
+                  remediation, read.actions(), existsElsewhere, read.layer());
+              checkRuleParameters(remediation);
               finish(remediation, SettingKey.VERIFY.name());
             });
     read.scripts().addAll(ScriptList.read(root));
@@ -145,26 +147,27 @@ public final class SharedReader {
    *
    * @param allowsSecrets whether the operator has disabled the check for secrets
    */
-  public static Read check(
+  public static Result check(
       String file,
       SharedContent content,
       Collection<Action> known,
-      Predicate<String> elsewhere,
+      Predicate<String> existsElsewhere,
       boolean allowsSecrets,
       Faults faults) {
-    Read read = read(file, ScriptList.withActionNames(content.yaml()), known, elsewhere, faults);
-    List<ScriptList.Listed> scripts = ScriptList.in(file, content.yaml());
+    Result read =
+        read(file, ScriptList.withActionNames(content.yaml()), known, existsElsewhere, faults);
+    List<ScriptList.Script> scripts = ScriptList.parse(file, content.yaml());
     if (faults.isEmpty()) {
       MaskedKeys.SINCE_0_3.check(file, content.yaml(), faults);
       NewerKeys.check(file, content.yaml(), faults);
-      read.refuseUnknownActions(elsewhere, faults);
+      read.refuseUnknownActions(existsElsewhere, faults);
       ScriptList.check(scripts, content.scripts(), Origin.file(file), faults);
     }
     if (!allowsSecrets) {
-      SecretGuess.inSettings(file, content.yaml(), faults);
-      for (ScriptList.Listed script : scripts) {
+      SecretGuess.checkSettings(file, content.yaml(), faults);
+      for (ScriptList.Script script : scripts) {
         String text = content.scripts().getOrDefault(script.name().text(), "");
-        SecretGuess.inScript(script.path(), text, faults);
+        SecretGuess.checkScript(script.path(), text, faults);
       }
     }
     if (faults.isEmpty() && read.layer().isEmpty() && scripts.isEmpty()) {
@@ -175,13 +178,13 @@ public final class SharedReader {
     return read;
   }
 
-  private static void health(Section health, Read read) {
+  private static void readHealth(Section health, Result read) {
     value(health, "interval", SettingKey.HEALTH_INTERVAL, read.layer());
     health.section("checks").ifPresent(checks -> checks(checks, read));
     finish(health, SettingKey.HEALTH_INTERVAL.name());
   }
 
-  private static void checks(Section checks, Read read) {
+  private static void checks(Section checks, Result read) {
     Path home = Path.of(System.getProperty("user.home")).toAbsolutePath();
     ChecksReader.read(checks, read.layer(), text -> PathText.read(text, home, home));
     // A further disk, or a sensor to ignore, must not reset the machine's own limits.
@@ -192,22 +195,23 @@ public final class SharedReader {
       read.layer().remove(SettingKey.CHECK_TEMPERATURE);
     }
     if (read.checks().size() > CHECKS_MAX) {
-      checks.fault(checks.at(), "health.checks: more than " + CHECKS_MAX + "; remove some");
+      checks.reportError(
+          checks.origin(), "health.checks: more than " + CHECKS_MAX + "; remove some");
     }
   }
 
   private static boolean hasLimit(Section checks, String name) {
-    return below(checks.entry(name).stream().map(Yaml.Entry::value))
+    return childEntries(checks.entry(name).stream().map(Yaml.Entry::value))
         .anyMatch(entry -> entry.key().equals("degraded") || entry.key().equals("critical"));
   }
 
   private static <T> void value(
-      Section section, String key, SettingKey.Value<T> setting, Layer to) {
-    to.put(setting, section.value(key, text -> setting.read(text, Decoded.Rejected::new)));
+      Section section, String key, SettingKey.Value<T> setting, Layer layer) {
+    layer.put(setting, section.value(key, text -> setting.read(text, Decoded.Rejected::new)));
   }
 
   /** Returns the entries of mappings, also of those in lists. */
-  private static Stream<Yaml.Entry> below(Stream<Yaml> values) {
+  private static Stream<Yaml.Entry> childEntries(Stream<Yaml> values) {
     return values
         .flatMap(
             value -> value instanceof Yaml.Items list ? list.items().stream() : Stream.of(value))
@@ -215,24 +219,25 @@ public final class SharedReader {
             value -> value instanceof Yaml.Mapping keys ? keys.entries().stream() : Stream.empty());
   }
 
-  private static void refuseInRules(Section remediation) {
+  private static void checkRuleParameters(Section remediation) {
     Stream<Yaml> steps =
-        below(remediation.entry("rules").stream().map(Yaml.Entry::value))
+        childEntries(remediation.entry("rules").stream().map(Yaml.Entry::value))
             .filter(entry -> entry.key().equals("do"))
             .map(Yaml.Entry::value);
-    below(steps)
+    childEntries(steps)
         .forEach(
             entry ->
                 refusal(entry)
-                    .ifPresent(why -> remediation.fault(entry.at(), entry.key() + ": " + why)));
+                    .ifPresent(
+                        why -> remediation.reportError(entry.at(), entry.key() + ": " + why)));
   }
 
   private static Optional<String> refusal(Yaml.Entry parameter) {
-    if (ADDRESSES.contains(parameter.key())) {
+    if (ADDRESS_PARAMETERS.contains(parameter.key())) {
       return Optional.of(
           "alert destinations are not shared; remove it, and write notices.to into a"
               + " machine's own file");
-    } else if (RIGHTS.contains(parameter.key())) {
+    } else if (PRIVILEGED_PARAMETERS.contains(parameter.key())) {
       return Optional.of("is only allowed in a machine's own file; remove it");
     }
     return parameter.value() instanceof Yaml.Mapping
@@ -244,18 +249,19 @@ public final class SharedReader {
   private static void finish(Section section, String... shared) {
     for (Yaml.Entry entry : section.entries()) {
       String key = section.name(entry.key());
-      Optional<String> why = List.of(shared).contains(key) ? Optional.empty() : notShared(key);
+      Optional<String> why =
+          List.of(shared).contains(key) ? Optional.empty() : notSharedReason(key);
       why.ifPresent(
           text -> {
             // Mark the key as read, so that it is not also reported as unknown.
             Optional<Yaml.Entry> unused = section.entry(entry.key());
-            section.fault(entry.at(), key + text);
+            section.reportError(entry.at(), key + text);
           });
     }
     section.finish();
   }
 
-  private static Optional<String> notShared(String key) {
+  private static Optional<String> notSharedReason(String key) {
     if (key.equals("remediation.mode")) {
       return Optional.of(
           ": each machine's own file sets it; remove it, or give single rules a more careful mode");
@@ -264,8 +270,8 @@ public final class SharedReader {
           ": is not shared; write the action into its rule, like do: {restart: web}");
     }
     boolean own =
-        Stream.concat(SettingKey.values().stream().map(SettingKey::name), LISTS.stream())
+        Stream.concat(SettingKey.values().stream().map(SettingKey::name), OTHER_LOCAL_KEYS.stream())
             .anyMatch(name -> name.equals(key) || name.startsWith(key + "."));
-    return own ? Optional.of(OWN) : Optional.empty();
+    return own ? Optional.of(NOT_SHARED_MESSAGE) : Optional.empty();
   }
 }

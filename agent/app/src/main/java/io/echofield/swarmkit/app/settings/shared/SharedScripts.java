@@ -23,14 +23,14 @@ import java.util.stream.Stream;
  * the same name.
  */
 final class SharedScripts {
-  private final Settings own;
-  private final Map<String, EffectiveSetting> chosen;
+  private final Settings localSettings;
+  private final Map<String, EffectiveSetting> effectiveByKey;
   private final SortedMap<ActionName, Action> scripts = new TreeMap<>();
 
-  /** Creates an empty collection. {@code chosen} receives the origin of each script. */
-  SharedScripts(Settings own, Map<String, EffectiveSetting> chosen) {
-    this.own = own;
-    this.chosen = chosen;
+  /** Creates an empty collection. {@code effectiveByKey} receives the origin of each script. */
+  SharedScripts(Settings localSettings, Map<String, EffectiveSetting> effectiveByKey) {
+    this.localSettings = localSettings;
+    this.effectiveByKey = effectiveByKey;
   }
 
   /**
@@ -39,9 +39,9 @@ final class SharedScripts {
    * @param isAction whether the machine has an action of this name
    */
   List<String> add(
-      List<ScriptList.Listed> listed, SharedText text, Predicate<ActionName> isAction) {
+      List<ScriptList.Script> listed, SharedText text, Predicate<ActionName> isAction) {
     List<String> remarks = new ArrayList<>();
-    for (ScriptList.Listed script : listed) {
+    for (ScriptList.Script script : listed) {
       ActionName name = script.name();
       String content = text.scripts().get(name.text());
       Decoded<Action> order;
@@ -55,8 +55,9 @@ final class SharedScripts {
       }
       if (order instanceof Decoded.Accepted<Action> good) {
         scripts.put(name, good.value());
-        chosen.put(
-            ScriptList.KEY + "." + name, new EffectiveSetting(good.value().help(), script.at()));
+        effectiveByKey.put(
+            ScriptList.KEY + "." + name,
+            new EffectiveSetting(good.value().help(), script.origin()));
       } else {
         remarks.add(RolloutRemarks.leftOut(name, order.fold(any -> "", why -> why)));
       }
@@ -70,14 +71,14 @@ final class SharedScripts {
   }
 
   private boolean isLocal(ActionName name) {
-    return new ScriptFolder(own.remediation().orders().scripts(own.dataDir()))
+    return new ScriptFolder(localSettings.remediation().orders().scripts(localSettings.dataDir()))
         .find(name.text())
         .isPresent();
   }
 
   /** Returns the orders of the machine with these scripts. */
   OrderSetting orders() {
-    OrderSetting before = own.remediation().orders();
+    OrderSetting before = localSettings.remediation().orders();
     List<Action> all = Stream.concat(before.actions().stream(), scripts.values().stream()).toList();
     return new OrderSetting(before.accepted(), all, before.installed());
   }

@@ -59,7 +59,7 @@ final class SharedSources {
       return Optional.of("this machine's own file has a source of that name");
     } else if (earlier == null && sourceByName.size() >= CollectSource.COUNT_MAX) {
       return Optional.of("there are too many sources");
-    } else if (Consent.of(own).items(Consent.Listed.FILES).stream().anyMatch(source::isWithin)) {
+    } else if (Consent.of(own).items(Consent.ListKind.FILES).stream().anyMatch(source::isWithin)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -23,7 +23,7 @@ public final class StoredInboxes implements InboxStore {
 
   @Override
   public SortedMap<LinkName, Path> all() {
-    return RefusalMapper.inCall(() -> StoredSettings.read(folders()).inboxes(settings.get()));
+    return RefusalMapper.runForCall(() -> StoredSettings.read(folders()).inboxes(settings.get()));
   }
 
   @Override
@@ -36,7 +36,7 @@ public final class StoredInboxes implements InboxStore {
       }
       updated.write(folders());
     } catch (AgentException e) {
-      throw RefusalMapper.ofCall(e);
+      throw RefusalMapper.toCallRefusal(e);
     }
   }
 

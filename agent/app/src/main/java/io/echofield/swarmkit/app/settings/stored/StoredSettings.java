@@ -78,7 +78,7 @@ public record StoredSettings(
   private static final String BROKER = "broker";
   private static final String LINKS = "links";
   private static final String INBOXES = "inboxes";
-  private static final String HEAD =
+  private static final String FILE_HEADER =
       """
       # Kept by `echofield swarm create`, `join` and `sync inbox`. They hold beside the configuration.
       # A line may be deleted while the agent does not run: without "broker" no other machine gets in.
@@ -95,7 +95,7 @@ public record StoredSettings(
    * @throws AgentException if it cannot be read or understood
    */
   public static StoredSettings read(NodeFolders folders) throws AgentException {
-    Path file = folders.kept();
+    Path file = folders.storedSettings();
     if (Files.notExists(file)) {
       return NONE;
     }
@@ -111,28 +111,28 @@ public record StoredSettings(
           "check its owner",
           e);
     }
-    StoredSettings kept = mapping.map(root -> read(new Section("", root, faults))).orElse(NONE);
+    StoredSettings stored = mapping.map(root -> read(new Section("", root, faults))).orElse(NONE);
     if (!faults.isEmpty()) {
       throw new AgentException(
           Exit.CONFIG, faults.inOrder().get(0).line(), "correct the file, or delete it");
     }
-    return kept;
+    return stored;
   }
 
   private static StoredSettings read(Section root) {
-    Optional<NodeId> name = root.given(NAME, ValueReader::nodeId);
+    Optional<NodeId> name = root.parse(NAME, ValueReader::nodeId);
     Optional<String> topicRoot =
-        root.given(TOPIC_ROOT, text -> ValueReader.level(text, Bounds.TOPIC_ROOT_CHARACTERS));
+        root.parse(TOPIC_ROOT, text -> ValueReader.level(text, Bounds.TOPIC_ROOT_CHARACTERS));
     Optional<String> cell =
-        root.given(CELL, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
-    Optional<HostPort> broker = root.given(BROKER, HostPort::parse);
-    List<String> links = texts(root, LINKS);
-    List<String> inboxes = texts(root, INBOXES);
+        root.parse(CELL, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
+    Optional<HostPort> broker = root.parse(BROKER, HostPort::parse);
+    List<String> links = readStrings(root, LINKS);
+    List<String> inboxes = readStrings(root, INBOXES);
     root.finish();
     return new StoredSettings(name, topicRoot, cell, broker, links, inboxes);
   }
 
-  private static List<String> texts(Section root, String key) {
+  private static List<String> readStrings(Section root, String key) {
     List<String> texts = new ArrayList<>();
     for (Yaml each : root.items(key, Bounds.LINKS_MAX).map(SourcedValue::value).orElse(List.of())) {
       root.value(key, each, ValueReader::someText).ifPresent(text -> texts.add(text.value()));
@@ -174,7 +174,7 @@ public record StoredSettings(
    * @throws AgentException if it cannot be written
    */
   public void write(NodeFolders folders) throws AgentException {
-    StringBuilder text = new StringBuilder(HEAD);
+    StringBuilder text = new StringBuilder(FILE_HEADER);
     write(text, NAME, name.map(NodeId::text));
     write(text, TOPIC_ROOT, topicRoot);
     write(text, CELL, cell);
@@ -182,11 +182,11 @@ public record StoredSettings(
     write(text, LINKS, links);
     write(text, INBOXES, inboxes);
     try {
-      PrivateText.write(folders.kept(), text.toString());
+      PrivateText.write(folders.storedSettings(), text.toString());
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot write " + folders.kept() + ": " + FileErrors.of(e),
+          "cannot write " + folders.storedSettings() + ": " + FileErrors.of(e),
           "check its owner and the free space",
           e);
     }
@@ -216,7 +216,7 @@ public record StoredSettings(
   }
 
   /** Returns a copy with exactly the given links. */
-  public StoredSettings withOnly(List<String> all) {
+  public StoredSettings withOnlyLinks(List<String> all) {
     return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
   }
 
@@ -238,7 +238,7 @@ public record StoredSettings(
       }
     }
     all.addAll(added);
-    return withOnly(all);
+    return withOnlyLinks(all);
   }
 
   /**
@@ -250,27 +250,27 @@ public record StoredSettings(
    */
   public StoredSettings withNames(Settings configured) throws AgentException {
     Map<String, LinkName> names = new TreeMap<>();
-    over(configured).links().forEach(link -> names.put(link.address(), link.name()));
+    applyTo(configured).links().forEach(link -> names.put(link.address(), link.name()));
     List<String> all = new ArrayList<>();
     for (String text : links) {
       StoredLink link = new StoredLink(text);
-      LinkName now = names.get(link.place());
-      all.add(now == null ? text : link.named(now).text());
+      LinkName now = names.get(link.address());
+      all.add(now == null ? text : link.withName(now).text());
     }
-    return withOnly(all);
+    return withOnlyLinks(all);
   }
 
   /** Returns a copy with one link replaced by another. */
-  public StoredSettings replacing(String link, String by) {
-    List<String> all = links.stream().map(text -> text.equals(link) ? by : text).toList();
-    return withOnly(all);
+  public StoredSettings withLinkReplaced(String link, String replacement) {
+    List<String> all = links.stream().map(text -> text.equals(link) ? replacement : text).toList();
+    return withOnlyLinks(all);
   }
 
   /** Returns a copy with an additional inbox folder for removable media. */
-  public StoredSettings withInbox(Path place) {
+  public StoredSettings withInbox(Path inboxPath) {
     List<String> all = new ArrayList<>(inboxes);
-    if (!all.contains(place.toString())) {
-      all.add(place.toString());
+    if (!all.contains(inboxPath.toString())) {
+      all.add(inboxPath.toString());
     }
     return new StoredSettings(name, topicRoot, cell, broker, links, all);
   }
@@ -283,8 +283,8 @@ public record StoredSettings(
   public SortedMap<LinkName, Path> inboxes(Settings settings) {
     SortedMap<LinkName, Path> named = new TreeMap<>();
     List<LinkName> taken = LinkNames.all(settings);
-    for (String place : inboxes) {
-      Path folder = Path.of(place);
+    for (String inboxPath : inboxes) {
+      Path folder = Path.of(inboxPath);
       String wanted = NodeId.nearest(String.valueOf(folder.getFileName())).text();
       named.put(
           LinkName.unused(wanted, name -> taken.contains(name) || named.containsKey(name)), folder);
@@ -299,8 +299,8 @@ public record StoredSettings(
    * @param link the name that {@code link list} shows
    * @throws AgentException if no stored link or inbox has this name
    */
-  public StoredSettings without(Settings configured, String link) throws AgentException {
-    Settings now = over(configured);
+  public StoredSettings withoutLink(Settings configured, String link) throws AgentException {
+    Settings now = applyTo(configured);
     for (Map.Entry<LinkName, Path> inbox : inboxes(now).entrySet()) {
       if (inbox.getKey().text().equals(link)) {
         List<String> others = new ArrayList<>(inboxes);
@@ -308,27 +308,27 @@ public record StoredSettings(
         return new StoredSettings(name, topicRoot, cell, broker, links, others);
       }
     }
-    Optional<LinkSetting> gone =
+    Optional<LinkSetting> target =
         now.links().stream().filter(l -> l.name().text().equals(link)).findFirst();
-    if (gone.isEmpty() && link.startsWith(BrokerSelection.PREFIX)) {
+    if (target.isEmpty() && link.startsWith(BrokerSelection.PREFIX)) {
       throw new AgentException(
           Exit.USAGE,
           "the node finds the link %s automatically while that broker is nearby".formatted(link),
           "write \"discovery: {mdns: false}\" in the configuration");
     }
-    if (gone.isEmpty() && link.matches("shared-[0-9]+")) {
+    if (target.isEmpty() && link.matches("shared-[0-9]+")) {
       throw new AgentException(
           Exit.USAGE,
           "an operator has shared the address of the link " + link,
           "on an operator: echofield link share --stop; or write \"keep: [links]\" in the configuration");
     }
-    if (gone.isEmpty() && link.matches("nearby(-[0-9]+)?")) {
+    if (target.isEmpty() && link.matches("nearby(-[0-9]+)?")) {
       throw new AgentException(
           Exit.USAGE,
           "the node has the link %s as long as it or a neighbour is cut off".formatted(link),
           "sudo echofield config accept --remove nearby");
     }
-    if (gone.isEmpty() && link.equals(OwnLinks.LOCAL.text()) && now.broker().enabled()) {
+    if (target.isEmpty() && link.equals(OwnLinks.LOCAL.text()) && now.broker().enabled()) {
       throw new AgentException(
           Exit.USAGE,
           "the link %s leads to this node's own broker, and stays as long as that runs"
@@ -336,16 +336,17 @@ public record StoredSettings(
           configured.broker().enabled()
               ? "to remove it, disable the broker; echofield config show lists where it is set"
               : "to remove that broker, stop the node and delete the line \"broker\" in "
-                  + new NodeFolders(configured.dataDir()).kept());
+                  + new NodeFolders(configured.dataDir()).storedSettings());
     }
-    if (gone.isEmpty()) {
+    if (target.isEmpty()) {
       throw new AgentException(Exit.USAGE, "there is no link " + link, "see: echofield link list");
     }
-    Origin at = Origin.flag("--link");
+    Origin origin = Origin.flag("--link");
     List<String> rest = new ArrayList<>();
     for (String text : withNames(configured).links) {
-      LinkSetting each = draft(text, at, configured.dataDir()).make().apply(OwnLinks.LOCAL);
-      if (!each.address().equals(gone.get().address())) {
+      LinkSetting each =
+          parseLink(text, origin, configured.dataDir()).factory().apply(OwnLinks.LOCAL);
+      if (!each.address().equals(target.get().address())) {
         rest.add(text);
       }
     }
@@ -355,7 +356,7 @@ public record StoredSettings(
           "the link %s comes from the configuration, not from an invitation".formatted(link),
           "delete it there; echofield config show lists where it is set");
     }
-    return withOnly(rest);
+    return withOnlyLinks(rest);
   }
 
   /**
@@ -365,18 +366,18 @@ public record StoredSettings(
    *
    * @throws AgentException if a stored link is invalid
    */
-  public Settings over(Settings configured) throws AgentException {
+  public Settings applyTo(Settings configured) throws AgentException {
     if (equals(NONE)) {
       return configured;
     }
     BrokerSetting own = configured.broker();
     BrokerSetting brokerNow = broker.map(own::openTo).orElse(own);
-    boolean usualRoot = configured.topicRoot().equals(Settings.TOPIC_ROOT_DEFAULT);
-    boolean usualCell = configured.cell().equals(Settings.CELL_DEFAULT);
+    boolean isDefaultRoot = configured.topicRoot().equals(Settings.TOPIC_ROOT_DEFAULT);
+    boolean isDefaultCell = configured.cell().equals(Settings.CELL_DEFAULT);
     return configured.with(
         name.orElse(configured.nodeId()),
-        usualRoot ? topicRoot.orElse(configured.topicRoot()) : configured.topicRoot(),
-        usualCell ? cell.orElse(configured.cell()) : configured.cell(),
+        isDefaultRoot ? topicRoot.orElse(configured.topicRoot()) : configured.topicRoot(),
+        isDefaultCell ? cell.orElse(configured.cell()) : configured.cell(),
         brokerNow,
         links(configured));
   }
@@ -387,21 +388,21 @@ public record StoredSettings(
    * @param chosen the effective settings of the configuration alone
    * @throws AgentException if a stored link is invalid
    */
-  public Map<String, EffectiveSetting> inForce(
+  public Map<String, EffectiveSetting> effectiveSettings(
       Settings configured, Map<String, EffectiveSetting> chosen) throws AgentException {
-    Origin here = Origin.file(new NodeFolders(configured.dataDir()).kept().toString());
-    Settings now = over(configured);
+    Origin origin = Origin.file(new NodeFolders(configured.dataDir()).storedSettings().toString());
+    Settings now = applyTo(configured);
     Map<String, EffectiveSetting> all = new LinkedHashMap<>(chosen);
-    name.ifPresent(node -> all.put("node_id", new EffectiveSetting(node.text(), here)));
+    name.ifPresent(node -> all.put("node_id", new EffectiveSetting(node.text(), origin)));
     if (!now.topicRoot().equals(configured.topicRoot())) {
-      all.put("topic_root", new EffectiveSetting(now.topicRoot(), here));
+      all.put("topic_root", new EffectiveSetting(now.topicRoot(), origin));
     }
     if (!now.cell().equals(configured.cell())) {
-      all.put("cell", new EffectiveSetting(now.cell(), here));
+      all.put("cell", new EffectiveSetting(now.cell(), origin));
     }
     if (!now.broker().equals(configured.broker())) {
       all.put(
-          "broker", new EffectiveSetting("for members on " + broker.orElseThrow().text(), here));
+          "broker", new EffectiveSetting("for members on " + broker.orElseThrow().text(), origin));
     }
     for (LinkSetting link : now.links()) {
       if (!configured.links().contains(link)) {
@@ -410,35 +411,35 @@ public record StoredSettings(
             new EffectiveSetting(
                 link.address()
                     + link.tariff().map(tariff -> " metered: " + tariff.text()).orElse(""),
-                here));
+                origin));
       }
     }
     inboxes(now)
         .forEach(
-            (link, place) ->
-                all.put("inboxes." + link, new EffectiveSetting(place.toString(), here)));
+            (link, inboxPath) ->
+                all.put("inboxes." + link, new EffectiveSetting(inboxPath.toString(), origin)));
     return all;
   }
 
   private List<LinkSetting> links(Settings configured) throws AgentException {
     List<LinkDraft> drafts = new ArrayList<>();
-    Origin at = Origin.file(new NodeFolders(configured.dataDir()).kept().toString());
-    Set<String> places = new TreeSet<>();
+    Origin origin = Origin.file(new NodeFolders(configured.dataDir()).storedSettings().toString());
+    Set<String> addresses = new TreeSet<>();
     for (LinkSetting link : configured.links()) {
-      places.add(link.address());
-      drafts.add(new LinkDraft(at, "", Optional.of(link.name()), "", name -> link));
+      addresses.add(link.address());
+      drafts.add(new LinkDraft(origin, "", Optional.of(link.name()), "", name -> link));
     }
     for (String text : links) {
-      LinkDraft draft = draft(text, at, configured.dataDir()).renamable();
+      LinkDraft draft = parseLink(text, origin, configured.dataDir()).renamable();
       // If several links have the same address, only the first is used; configured links come
       // first.
-      if (places.add(draft.make().apply(OwnLinks.LOCAL).address())) {
+      if (addresses.add(draft.factory().apply(OwnLinks.LOCAL).address())) {
         drafts.add(draft);
       }
     }
     Faults faults = new Faults();
     List<LinkSetting> all =
-        LinkDraft.named(drafts, faults).stream().map(SourcedValue::value).toList();
+        LinkDraft.assignNames(drafts, faults).stream().map(SourcedValue::value).toList();
     if (!faults.isEmpty()) {
       throw new AgentException(Exit.CONFIG, faults.inOrder().get(0).line(), "delete the line");
     }
@@ -450,9 +451,9 @@ public record StoredSettings(
    *
    * @throws AgentException if the text is not a valid link
    */
-  public static LinkDraft draft(String text, Origin at, Path base) throws AgentException {
+  public static LinkDraft parseLink(String text, Origin origin, Path base) throws AgentException {
     return Decoding.orThrow(
-        LinkTexts.uri(text, at, base, base),
-        reason -> new AgentException(Exit.CONFIG, at.text() + ": a link " + reason, ""));
+        LinkTexts.uri(text, origin, base, base),
+        reason -> new AgentException(Exit.CONFIG, origin.text() + ": a link " + reason, ""));
   }
 }

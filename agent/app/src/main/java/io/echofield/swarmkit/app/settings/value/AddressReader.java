@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Parses the addresses on which a node listens. */
 public final class AddressReader {
-  private static final Pattern LITERAL =
+  private static final Pattern IP_LITERAL =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
   private AddressReader() {}
@@ -29,7 +29,7 @@ public final class AddressReader {
    * can reach the node.
    */
   static Decoded<String> ownAddress(String text) {
-    if (!HostPort.isLoopback(text) && !LITERAL.matcher(text).matches()) {
+    if (!HostPort.isLoopback(text) && !IP_LITERAL.matcher(text).matches()) {
       return ValueReader.refused(
           "an address of this machine, not " + Wording.shown(text),
           "write 127.0.0.1, or 0.0.0.0 to let other machines in");

@@ -31,7 +31,7 @@ public final class Bounds {
   public static final int SENSORS_MAX = 64;
   public static final int ACTIONS_MAX = 64;
   public static final int RULES_MAX = 64;
-  public static final int HOLDS_MAX = 16;
+  public static final int HOLD_FILES_MAX = 16;
 
   private Bounds() {}
 }

@@ -23,42 +23,43 @@ public final class Faults {
           .thenComparingInt(fault -> fault.at().column());
 
   private final List<Fault> faults = new ArrayList<>();
-  private final Set<Origin> tolerated = new HashSet<>();
-  private final Set<Origin> explained = new HashSet<>();
+  private final Set<Origin> toleratedOrigins = new HashSet<>();
+  private final Set<Origin> explainedOrigins = new HashSet<>();
 
   /** The name of a suspicious character that may come from pasted text, by file and line. */
-  private final Map<Origin, String> oddCharacters = new HashMap<>();
+  private final Map<Origin, String> oddCharacterByLine = new HashMap<>();
 
   /**
    * Records a line's first suspicious pasted character, which may be invisible, so that errors in
    * that line mention it.
    */
-  public void noteLine(String file, int number, String text) {
+  public void scanLine(String file, int number, String text) {
     PastedText.oddCharacter(text)
-        .ifPresent(name -> oddCharacters.put(Origin.file(file, number, 1), name));
+        .ifPresent(name -> oddCharacterByLine.put(Origin.file(file, number, 1), name));
   }
 
   /** Records that the error at this location already mentions its pasted character. */
-  public void explained(Origin at) {
-    explained.add(at);
+  public void markExplained(Origin origin) {
+    explainedOrigins.add(origin);
   }
 
   /**
    * Adds an error. The message is kept to one line, since it may quote user input with control
    * characters.
    */
-  public void add(Origin at, String message) {
+  public void add(Origin origin, String message) {
     // If a tolerated error exists at this location, it is the cause: make it fatal instead of
     // adding another.
-    if (!tolerated.remove(at)) {
+    if (!toleratedOrigins.remove(origin)) {
       String odd =
-          explained.contains(at)
+          explainedOrigins.contains(origin)
               ? ""
-              : Optional.ofNullable(oddCharacters.get(Origin.file(at.source(), at.line(), 1)))
+              : Optional.ofNullable(
+                      oddCharacterByLine.get(Origin.file(origin.source(), origin.line(), 1)))
                   .or(() -> PastedText.oddCharacter(message))
                   .map(name -> "; the line contains " + name)
                   .orElse("");
-      faults.add(new Fault(at, Texts.withoutControls(message) + odd));
+      faults.add(new Fault(origin, Texts.withoutControls(message) + odd));
     }
   }
 
@@ -66,16 +67,16 @@ public final class Faults {
    * Adds an error in input that an earlier release accepted. It does not prevent the node from
    * starting.
    */
-  public void tolerate(Origin at, String message) {
-    if (faults.stream().noneMatch(fault -> fault.at().equals(at))) {
-      add(at, message);
-      tolerated.add(at);
+  public void tolerate(Origin origin, String message) {
+    if (faults.stream().noneMatch(fault -> fault.at().equals(origin))) {
+      add(origin, message);
+      toleratedOrigins.add(origin);
     }
   }
 
   /** Returns whether a node can start despite these faults. */
   public boolean areTolerated() {
-    return faults.size() == tolerated.size();
+    return faults.size() == toleratedOrigins.size();
   }
 
   public boolean isEmpty() {
@@ -87,9 +88,9 @@ public final class Faults {
   }
 
   /** Returns the parsed value, or records the rejection as an error. */
-  public <T> Optional<T> accept(Origin at, Decoded<T> read) {
+  public <T> Optional<T> accept(Origin origin, Decoded<T> read) {
     if (read instanceof Decoded.Rejected<T> rejected) {
-      add(at, rejected.reason());
+      add(origin, rejected.reason());
     }
     return read.fold(Optional::of, reason -> Optional.empty());
   }

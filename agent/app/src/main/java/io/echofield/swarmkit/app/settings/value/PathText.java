@@ -27,33 +27,33 @@ public final class PathText {
   private static final boolean BACKSLASH_SEPARATES = File.separatorChar == '\\';
   private static final String BLANK = "[\\s\\p{Z}\\p{Cf}]";
   private static final String QUOTE = "[\"'`" + TYPOGRAPHIC_QUOTES + "]";
-  private static final List<Slip> SLIPS =
+  private static final List<Mistake> MISTAKES =
       List.of(
-          new Slip(
+          new Mistake(
               "^" + BLANK + "|" + BLANK + "$|\\p{Cntrl}",
               "a path without surrounding spaces or control characters",
               "remove them, invisible ones too"),
-          new Slip("^" + QUOTE + "|" + QUOTE + "$", "a path without quotes", "remove them"),
-          new Slip(
+          new Mistake("^" + QUOTE + "|" + QUOTE + "$", "a path without quotes", "remove them"),
+          new Mistake(
               "\\$[A-Za-z_{(]|%[A-Za-z_]+%",
               "a path without variables", "replace them with their values; ~ is the home folder"),
-          new Slip(
+          new Mistake(
               "^~[^/]+/|^~[a-z_][a-z0-9_-]*$",
               "a path without ~NAME",
               "write out that user's home folder"),
-          new Slip(
+          new Mistake(
               "^[A-Za-z][A-Za-z0-9+.-]+:/", "a path, not an address", "write it like /srv/swarm"),
-          new Slip(
+          new Mistake(
               "\\{\\{|\\{%|%\\(|\\{[A-Za-z_][A-Za-z0-9_.]*\\}|<[^<>]+>"
                   + "|@[A-Za-z_][A-Za-z0-9_.-]*@|![A-Za-z_][A-Za-z0-9_]*!",
               "a path without placeholders", "replace them with their values"),
-          new Slip("\\*", "one path, not a pattern", "write it without *"));
+          new Mistake("\\*", "one path, not a pattern", "write it without *"));
 
   /** The patterns of paths that are valid only on Windows. */
-  private static final List<Slip> WINDOWS =
+  private static final List<Mistake> WINDOWS_ONLY =
       List.of(
-          new Slip("^[A-Za-z]:|\\\\", "a Unix path", "write it like /srv/swarm"),
-          new Slip(
+          new Mistake("^[A-Za-z]:|\\\\", "a Unix path", "write it like /srv/swarm"),
+          new Mistake(
               "^//[^/]",
               "a path of this machine",
               "mount the share and name its folder here, like /mnt/swarm"));
@@ -63,23 +63,24 @@ public final class PathText {
   /**
    * A pattern that indicates a mistake in a path, with the parts of its error message.
    *
-   * @param what the expectation, worded to follow "must be"
-   * @param next how to correct the mistake
+   * @param expected the expectation, worded to follow "must be"
+   * @param advice how to correct the mistake
    */
-  public record Slip(Pattern form, String what, String next) {
-    Slip(String form, String what, String next) {
-      this(Pattern.compile(form), what, next);
+  public record Mistake(Pattern pattern, String expected, String advice) {
+    Mistake(String pattern, String expected, String advice) {
+      this(Pattern.compile(pattern), expected, advice);
     }
 
-    private boolean isIn(String text) {
-      return form.matcher(text).find();
+    private boolean occursIn(String text) {
+      return pattern.matcher(text).find();
     }
   }
 
   /** Returns the first mistake found in a path, if any. */
-  public static Optional<Slip> slip(String text) {
-    return Stream.concat(SLIPS.stream(), BACKSLASH_SEPARATES ? Stream.empty() : WINDOWS.stream())
-        .filter(slip -> slip.isIn(text))
+  public static Optional<Mistake> findMistake(String text) {
+    return Stream.concat(
+            MISTAKES.stream(), BACKSLASH_SEPARATES ? Stream.empty() : WINDOWS_ONLY.stream())
+        .filter(mistake -> mistake.occursIn(text))
         .findFirst();
   }
 
@@ -91,11 +92,11 @@ public final class PathText {
    */
   public static Decoded<Path> read(String text, Path base, Path home) {
     if (text.length() > CHARACTERS_MAX) {
-      return refused("a path of at most " + CHARACTERS_MAX + " characters", text, "shorten it");
+      return reject("a path of at most " + CHARACTERS_MAX + " characters", text, "shorten it");
     }
-    Optional<Slip> slip = text.isBlank() ? Optional.empty() : slip(text);
-    return slip.isPresent()
-        ? refused(slip.get().what(), text, slip.get().next())
+    Optional<Mistake> mistake = text.isBlank() ? Optional.empty() : findMistake(text);
+    return mistake.isPresent()
+        ? reject(mistake.get().expected(), text, mistake.get().advice())
         : literal(text, base, home);
   }
 
@@ -110,7 +111,7 @@ public final class PathText {
   /** As {@link #read}, but accepts any name, as the first release did. */
   public static Decoded<Path> literal(String text, Path base, Path home) {
     if (text.isBlank()) {
-      return refused("a path", text, "write the name of a file or folder");
+      return reject("a path", text, "write the name of a file or folder");
     }
     try {
       boolean atHome = text.equals("~") || text.startsWith("~/");
@@ -118,11 +119,12 @@ public final class PathText {
           atHome ? home.resolve(text.substring(1).replaceFirst("^/+", "")) : base.resolve(text);
       return new Decoded.Accepted<>(path.toAbsolutePath().normalize());
     } catch (InvalidPathException e) {
-      return refused("a path", text, "write the name of a file or folder");
+      return reject("a path", text, "write the name of a file or folder");
     }
   }
 
-  private static Decoded<Path> refused(String what, String text, String next) {
-    return new Decoded.Rejected<>("must be " + what + ", not " + Wording.shown(text) + "; " + next);
+  private static Decoded<Path> reject(String expected, String text, String advice) {
+    return new Decoded.Rejected<>(
+        "must be " + expected + ", not " + Wording.shown(text) + "; " + advice);
   }
 }

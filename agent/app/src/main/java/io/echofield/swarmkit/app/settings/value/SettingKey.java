@@ -55,13 +55,13 @@ public class SettingKey<T> {
    */
   private static final List<Value<?>> VALUES = new ArrayList<>();
 
-  private static final List<Declared<?>> DECLARED = new ArrayList<>();
+  private static final List<FeatureSetting<?>> FEATURE_SETTINGS = new ArrayList<>();
   private static final List<Items<?>> STRUCTURED = new ArrayList<>();
 
   // Settings with a single value.
   public static final Value<NodeId> NODE_ID = value("node_id", ValueReader::nodeId, NodeId::text);
   public static final Value<Path> DATA_DIR = path("data_dir");
-  public static final Value<Boolean> UNPROTECTED_DATA = truth("unprotected_data", false);
+  public static final Value<Boolean> UNPROTECTED_DATA = bool("unprotected_data", false);
   public static final Value<Path> TASK_STORE = path("task_store_path");
   public static final Value<Path> STATE_STORE = path("state_store_path");
   public static final Value<String> TOPIC_ROOT =
@@ -71,63 +71,63 @@ public class SettingKey<T> {
           text -> ValueReader.level(text, Bounds.TOPIC_ROOT_CHARACTERS));
   public static final Value<String> CELL =
       text("cell", Settings.CELL_DEFAULT, text -> ValueReader.level(text, Bounds.CELL_CHARACTERS));
-  public static final Value<Boolean> BROKER_ENABLED = truth("broker.enabled", false);
+  public static final Value<Boolean> BROKER_ENABLED = bool("broker.enabled", false);
   public static final Value<String> BROKER_BIND =
       text("broker.bind", "127.0.0.1", AddressReader::ownAddress);
   public static final Value<Integer> BROKER_PORT = port("broker.port");
   public static final Value<Anonymous> BROKER_ANONYMOUS =
-      word("broker.anonymous", Anonymous.HEALTH, each -> each.name().toLowerCase(Locale.ROOT));
+      keyword("broker.anonymous", Anonymous.HEALTH, each -> each.name().toLowerCase(Locale.ROOT));
 
   /** A key that the first release accepted. It has never had an effect. */
-  public static final Value<Boolean> BROKER_IN_PROCESS = truth("broker.in_process", false);
+  public static final Value<Boolean> BROKER_IN_PROCESS = bool("broker.in_process", false);
 
-  public static final Value<Boolean> BROKER_INSECURE = truth("broker.insecure", false);
-  public static final Value<Boolean> MDNS = truth("discovery.mdns", false);
+  public static final Value<Boolean> BROKER_INSECURE = bool("broker.insecure", false);
+  public static final Value<Boolean> MDNS = bool("discovery.mdns", false);
   public static final Value<Long> HEALTH_INTERVAL = interval("health.interval", 30_000);
   public static final Value<Publishing> HEALTH_PUBLISH =
-      word("health.publish", Publishing.CHANGES, each -> each.name().toLowerCase(Locale.ROOT));
+      keyword("health.publish", Publishing.CHANGES, each -> each.name().toLowerCase(Locale.ROOT));
   public static final Value<Long> SYNC_INTERVAL = interval("sync.interval", 10_000);
   public static final Value<Long> MAX_AGE =
-      span("sync.max_age", 900_000, Bounds.MAX_AGE_MILLIS_MIN, Bounds.MAX_AGE_MILLIS_MAX);
+      duration("sync.max_age", 900_000, Bounds.MAX_AGE_MILLIS_MIN, Bounds.MAX_AGE_MILLIS_MAX);
 
   /** The lease duration. Its default depends on the sync interval, see {@code SettingsResolver}. */
   public static final Value<Long> LEASE =
-      span("sync.lease", 0, Bounds.LEASE_MILLIS_MIN, Bounds.LEASE_MILLIS_MAX);
+      duration("sync.lease", 0, Bounds.LEASE_MILLIS_MIN, Bounds.LEASE_MILLIS_MAX);
 
-  public static final Value<Boolean> SHARED_PROGRAMS = truth(SharingSetting.PROGRAMS, false);
+  public static final Value<Boolean> SHARED_PROGRAMS = bool(SharingSetting.PROGRAMS, false);
   public static final Value<FromMembers> FROM_MEMBERS =
-      word(FromMembers.SETTING, FromMembers.HARMLESS, FromMembers::word);
-  public static final Value<Boolean> ACCEPT_ORDERS = truth(Orders.SETTING, false);
-  public static final Value<Boolean> ACCEPT_SCRIPTS = truth("accept.scripts", false);
-  public static final Value<Boolean> ACCEPT_NEARBY = truth("accept.nearby", false);
+      keyword(FromMembers.SETTING, FromMembers.HARMLESS, FromMembers::word);
+  public static final Value<Boolean> ACCEPT_ORDERS = bool(Orders.SETTING, false);
+  public static final Value<Boolean> ACCEPT_SCRIPTS = bool("accept.scripts", false);
+  public static final Value<Boolean> ACCEPT_NEARBY = bool("accept.nearby", false);
   public static final Value<RemedyMode> REMEDY_MODE =
-      word("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
+      keyword("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
   public static final Value<Long> VERIFY =
-      span("remediation.verify", RepairSetting.USUAL.verifyMillis(), 1_000, 86_400_000);
+      duration("remediation.verify", RepairSetting.USUAL.verifyMillis(), 1_000, 86_400_000);
   public static final Value<String> HTTP_BIND =
       text("http.bind", "127.0.0.1", AddressReader::loopback);
   public static final Value<Integer> HTTP_PORT = port("http.port");
   public static final Value<HostPort> HTTP_LINKS =
       value("http.links", AddressReader::ownHostPort, HostPort::text);
-  public static final Value<Boolean> HTTP_INSECURE = truth("http.insecure", false);
+  public static final Value<Boolean> HTTP_INSECURE = bool("http.insecure", false);
   public static final Value<HostPort> HTTP_PAGE =
       value("http.page", AddressReader::ownHostPort, HostPort::text);
   public static final Value<Boolean> HTTP_METRICS = of(DashboardModule.METRICS);
   public static final Value<Boolean> HA_DISCOVERY = of(HomeAssistantModule.DISCOVERY);
   public static final Value<String> HA_PREFIX = of(HomeAssistantModule.PREFIX);
-  public static final Value<Boolean> TASK_EVENTS = truth("tasks.events", false);
+  public static final Value<Boolean> TASK_EVENTS = bool("tasks.events", false);
   public static final Value<Long> SILENT_AFTER = of(AlertsModule.SILENT_AFTER);
   public static final Value<Boolean> NOTICES_SHUTDOWNS = of(AlertsModule.SHUTDOWNS);
   public static final Value<Boolean> NOTICES_RULES = of(AlertsModule.RULES);
   public static final Value<Boolean> NOTICES_REPAIRS = of(AlertsModule.REPAIRS);
-  public static final Value<String> ALIVE =
-      add("notices.alive", UrlReader::alive, Optional.empty(), UrlReader::name);
+  public static final Value<String> NOTICES_ALIVE =
+      add("notices.alive", UrlReader::heartbeatUrl, Optional.empty(), UrlReader::displayName);
   public static final Value<Presence> PRESENCE =
-      word("presence", Presence.ALWAYS, each -> each.name().toLowerCase(Locale.ROOT));
+      keyword("presence", Presence.ALWAYS, each -> each.name().toLowerCase(Locale.ROOT));
   public static final Value<String> PROXY = value("proxy", UrlReader::proxy, text -> text);
   public static final Value<Path> PROXY_PASSWORD = path("proxy_password_file");
   public static final Value<LogLevel> LOG_LEVEL =
-      usual("log_level", LogLevel.INFO, SettingKey::logLevel, LogLevel::word);
+      withDefault("log_level", LogLevel.INFO, SettingKey::logLevel, LogLevel::word);
 
   // shared settings may have these too
   public static final Items<ScheduledAction> SCHEDULES = items(SchedulesModule.SCHEDULES);
@@ -191,7 +191,7 @@ public class SettingKey<T> {
   public static final SettingKey<List<Path>> HOLD = new SettingKey<>("remediation.hold");
 
   /** A setting of a feature, and its entry in this table. */
-  public record Declared<T>(Setting<T> setting, Value<T> key) {}
+  public record FeatureSetting<T>(Setting<T> setting, Value<T> key) {}
 
   /** When the health document is published. */
   public enum Publishing {
@@ -222,8 +222,8 @@ public class SettingKey<T> {
   }
 
   /** Returns the settings of all features. */
-  public static List<Declared<?>> ofFeatures() {
-    return Collections.unmodifiableList(DECLARED);
+  public static List<FeatureSetting<?>> featureSettings() {
+    return Collections.unmodifiableList(FEATURE_SETTINGS);
   }
 
   /** Returns the structured settings of all features. */
@@ -244,31 +244,32 @@ public class SettingKey<T> {
    * Parses a setting's value. {@code paths} resolves paths, whose base directory differs between
    * options and files.
    */
-  private interface Form<T> {
+  private interface Parser<T> {
     Decoded<T> read(String text, Function<String, Decoded<Path>> paths);
   }
 
   /** A setting that is written as a single string. */
   public static final class Value<T> extends SettingKey<T> {
-    private final Form<T> form;
-    private final Optional<T> byDefault;
+    private final Parser<T> parser;
+    private final Optional<T> defaultValue;
     private final Function<T, String> text;
 
-    private Value(String name, Form<T> form, Optional<T> byDefault, Function<T, String> text) {
+    private Value(
+        String name, Parser<T> parser, Optional<T> defaultValue, Function<T, String> text) {
       super(name);
-      this.form = form;
-      this.byDefault = byDefault;
+      this.parser = parser;
+      this.defaultValue = defaultValue;
       this.text = text;
     }
 
     /** Parses a value, or rejects it with a reason. */
-    public Decoded<T> read(String written, Function<String, Decoded<Path>> paths) {
-      return form.read(written, paths);
+    public Decoded<T> read(String input, Function<String, Decoded<Path>> paths) {
+      return parser.read(input, paths);
     }
 
     /** Returns the default value; throws if the setting has none. */
     public T defaultValue() {
-      return byDefault.orElseThrow();
+      return defaultValue.orElseThrow();
     }
 
     /** The value as {@code config show} prints it. */
@@ -297,7 +298,7 @@ public class SettingKey<T> {
         items(list);
       }
     } else if (setting instanceof Setting.Single<?>
-        && DECLARED.stream().noneMatch(known -> known.setting().equals(setting))) {
+        && FEATURE_SETTINGS.stream().noneMatch(known -> known.setting().equals(setting))) {
       of(setting);
     }
   }
@@ -310,8 +311,8 @@ public class SettingKey<T> {
   }
 
   private static <T> Value<T> add(
-      String name, Form<T> form, Optional<T> byDefault, Function<T, String> text) {
-    Value<T> value = new Value<>(name, form, byDefault, text);
+      String name, Parser<T> parser, Optional<T> defaultValue, Function<T, String> text) {
+    Value<T> value = new Value<>(name, parser, defaultValue, text);
     VALUES.add(value);
     return value;
   }
@@ -320,53 +321,55 @@ public class SettingKey<T> {
   private static <T> Value<T> of(Setting<T> declared) {
     Setting.Single<T> setting = (Setting.Single<T>) declared;
     Value<T> key =
-        usual(setting.name(), setting.byDefault(), setting.parser(), setting.formatter());
-    DECLARED.add(new Declared<>(setting, key));
+        withDefault(setting.name(), setting.byDefault(), setting.parser(), setting.formatter());
+    FEATURE_SETTINGS.add(new FeatureSetting<>(setting, key));
     return key;
   }
 
   private static <T> Value<T> value(
       String name, Function<String, Decoded<T>> read, Function<T, String> text) {
-    return add(name, (written, paths) -> read.apply(written), Optional.empty(), text);
+    return add(name, (input, paths) -> read.apply(input), Optional.empty(), text);
   }
 
-  private static <T> Value<T> usual(
-      String name, T byDefault, Function<String, Decoded<T>> read, Function<T, String> text) {
-    return add(name, (written, paths) -> read.apply(written), Optional.of(byDefault), text);
+  private static <T> Value<T> withDefault(
+      String name, T defaultValue, Function<String, Decoded<T>> read, Function<T, String> text) {
+    return add(name, (input, paths) -> read.apply(input), Optional.of(defaultValue), text);
   }
 
   private static Value<String> text(
-      String name, String byDefault, Function<String, Decoded<String>> read) {
-    return usual(name, byDefault, read, text -> text);
+      String name, String defaultValue, Function<String, Decoded<String>> read) {
+    return withDefault(name, defaultValue, read, text -> text);
   }
 
   private static Value<Path> path(String name) {
     return add(name, (text, paths) -> paths.apply(text), Optional.empty(), Path::toString);
   }
 
-  private static Value<Boolean> truth(String name, boolean byDefault) {
-    return usual(name, byDefault, ValueReader::flag, String::valueOf);
+  private static Value<Boolean> bool(String name, boolean defaultValue) {
+    return withDefault(name, defaultValue, ValueReader::flag, String::valueOf);
   }
 
   /** Declares a port setting whose default, 0, means any free port. */
   private static Value<Integer> port(String name) {
-    return usual(name, 0, text -> ValueReader.whole(text, 0, HostPort.PORT_MAX), String::valueOf);
+    return withDefault(
+        name, 0, text -> ValueReader.whole(text, 0, HostPort.PORT_MAX), String::valueOf);
   }
 
-  private static Value<Long> interval(String name, long usualMillis) {
-    return span(name, usualMillis, Bounds.INTERVAL_MILLIS_MIN, Bounds.INTERVAL_MILLIS_MAX);
+  private static Value<Long> interval(String name, long defaultMillis) {
+    return duration(name, defaultMillis, Bounds.INTERVAL_MILLIS_MIN, Bounds.INTERVAL_MILLIS_MAX);
   }
 
-  private static Value<Long> span(String name, long usualMillis, long minMillis, long maxMillis) {
-    return usual(
-        name, usualMillis, text -> ValueReader.duration(text, minMillis, maxMillis), Spans::text);
+  private static Value<Long> duration(
+      String name, long defaultMillis, long minMillis, long maxMillis) {
+    return withDefault(
+        name, defaultMillis, text -> ValueReader.duration(text, minMillis, maxMillis), Spans::text);
   }
 
   /** Declares a setting whose value is the keyword of an enum constant. */
-  private static <E extends Enum<E>> Value<E> word(
-      String name, E byDefault, Function<E, String> wordOf) {
-    Map<String, E> words = ValueReader.words(byDefault.getDeclaringClass(), wordOf);
-    return usual(name, byDefault, text -> ValueReader.word(text, words), wordOf);
+  private static <E extends Enum<E>> Value<E> keyword(
+      String name, E defaultValue, Function<E, String> wordOf) {
+    Map<String, E> words = ValueReader.words(defaultValue.getDeclaringClass(), wordOf);
+    return withDefault(name, defaultValue, text -> ValueReader.word(text, words), wordOf);
   }
 
   /** Parses a log level, ignoring case. Accepts {@code warning} as an alias of {@code warn}. */

@@ -21,18 +21,18 @@ public final class UrlReader {
   private UrlReader() {}
 
   /** Parses {@code notices.alive}, which is a URL or a file that contains one. */
-  static Decoded<String> alive(String text, Function<String, Decoded<Path>> paths) {
+  static Decoded<String> heartbeatUrl(String text, Function<String, Decoded<Path>> paths) {
     if (text.startsWith(Destination.FILE)) {
       return Decoding.map(file(text, paths), path -> AddressFile.address(path, 1));
     }
-    return isWeb(text)
+    return isHttpUrl(text)
         ? Decoding.map(Address.parse(text), good -> text)
         : new Decoded.Rejected<>(
             "must begin with https://, http:// or file:/; write the whole URL");
   }
 
   /** An address as {@code config show} prints it. */
-  static String name(String address) {
+  static String displayName(String address) {
     return Destination.of(Kind.URL, address).name();
   }
 
@@ -44,7 +44,7 @@ public final class UrlReader {
         : paths.apply(text.substring(Destination.FILE.length()));
   }
 
-  public static boolean isWeb(String text) {
+  public static boolean isHttpUrl(String text) {
     return text.startsWith("https://") || text.startsWith("http://");
   }
 
@@ -56,10 +56,10 @@ public final class UrlReader {
     if (text.equals(ProxySetting.NONE) || YesNo.of(text).equals(Optional.of(false))) {
       return new Decoded.Accepted<>(ProxySetting.NONE);
     }
-    return Decoding.flatMap(ProxyServer.parse(text, ""), proxy -> checked(proxy, text));
+    return Decoding.flatMap(ProxyServer.parse(text, ""), proxy -> validateProxy(proxy, text));
   }
 
-  private static Decoded<String> checked(ProxyServer proxy, String text) {
+  private static Decoded<String> validateProxy(ProxyServer proxy, String text) {
     if (!WITH_PORT.matcher(text).matches()) {
       return new Decoded.Rejected<>("must have the port of the proxy; " + ProxyServer.FORMS);
     }

@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 /** Builds advice for a configuration key that is unknown in its section or has no value. */
 final class KeyAdvice {
   /** Maximum number of known keys that a message lists. */
-  private static final int LISTED_MAX = 6;
+  private static final int LISTED_KEYS_MAX = 6;
 
   /**
    * Matches {@code key:value} without a space, which YAML reads as one scalar. Does not match
    * addresses such as {@code tcp://HOST} or {@code fe80::1}.
    */
-  private static final Pattern GLUED =
+  private static final Pattern MISSING_SPACE =
       Pattern.compile("([A-Za-z][\\w-]*):(?!//|:|\\S*::)([\"']?)(\\S.*?)\\2");
 
   /**
@@ -41,7 +41,7 @@ final class KeyAdvice {
       """;
 
   /** The known keys by section name. The top level has the empty name. */
-  private static final SortedMap<String, Set<String>> SECTIONS = sections();
+  private static final SortedMap<String, Set<String>> KEYS_BY_SECTION = sections();
 
   private KeyAdvice() {}
 
@@ -64,7 +64,7 @@ final class KeyAdvice {
   }
 
   /** A key and value that were written without a space after the colon. */
-  record Parted(String key, String value) {
+  record MissingSpace(String key, String value) {
     /** Returns advice that shows the corrected text. */
     String advice() {
       return "add a space after the colon: " + Wording.shown(key + ": " + value);
@@ -72,20 +72,22 @@ final class KeyAdvice {
   }
 
   /** Splits {@code key:value} that lacks a space after the colon; empty for any other text. */
-  static Optional<Parted> parted(String text) {
-    Matcher glued = GLUED.matcher(text);
-    return glued.matches()
-        ? Optional.of(new Parted(glued.group(1), glued.group(3)))
+  static Optional<MissingSpace> findMissingSpace(String text) {
+    Matcher matcher = MISSING_SPACE.matcher(text);
+    return matcher.matches()
+        ? Optional.of(new MissingSpace(matcher.group(1), matcher.group(3)))
         : Optional.empty();
   }
 
   /** Describes a value found where a mapping was expected, with advice. */
-  static String noKeys(Yaml value) {
-    Optional<Parted> parted =
+  static String describeNonMapping(Yaml value) {
+    Optional<MissingSpace> missingSpace =
         value instanceof Yaml.Scalar scalar
-            ? parted(scalar.text().split("\\s", 2)[0])
+            ? findMissingSpace(scalar.text().split("\\s", 2)[0])
             : Optional.empty();
-    return value.kind() + "; " + parted.map(Parted::advice).orElse("see the sample");
+    return value.describe()
+        + "; "
+        + missingSpace.map(MissingSpace::advice).orElse("see the sample");
   }
 
   /**
@@ -95,28 +97,28 @@ final class KeyAdvice {
    * @param known the valid keys of that section
    * @param isList whether a known key takes a list
    */
-  static String unknown(
+  static String forUnknownKey(
       String path,
       Yaml.Mapping mapping,
       Yaml.Entry entry,
       Set<String> known,
       Predicate<String> isList) {
     String key = entry.key();
-    return parted(key)
-        .map(Parted::advice)
-        .or(() -> Wording.misspelt(key, known).map(other -> nearest(path, key, other)))
-        .or(() -> cutValue(mapping, entry, known, isList))
-        .or(() -> elsewhere(path, key))
-        .or(() -> outdented(path, mapping, entry))
-        .or(() -> Wording.similar(key, known).map(other -> nearest(path, key, other)))
+    return findMissingSpace(key)
+        .map(MissingSpace::advice)
+        .or(() -> Wording.misspelt(key, known).map(other -> suggestKey(path, key, other)))
+        .or(() -> splitValueAdvice(mapping, entry, known, isList))
+        .or(() -> wrongSectionAdvice(path, key))
+        .or(() -> indentAdvice(path, mapping, entry))
+        .or(() -> Wording.similar(key, known).map(other -> suggestKey(path, key, other)))
         .orElseGet(
             () ->
-                known.isEmpty() || known.size() > LISTED_MAX
+                known.isEmpty() || known.size() > LISTED_KEYS_MAX
                     ? "remove it"
                     : "known keys: " + String.join(", ", known));
   }
 
-  private static String nearest(String path, String key, String other) {
+  private static String suggestKey(String path, String key, String other) {
     String what =
         Wording.areOpposite(key, other) ? "its opposite is " : "the nearest known key is ";
     return what + "`" + path + other + "`";
@@ -129,9 +131,9 @@ final class KeyAdvice {
    * @param known the keys that may appear without a value
    * @param isList whether a key takes a list
    */
-  static Optional<String> cutValue(
+  static Optional<String> splitValueAdvice(
       Yaml.Mapping mapping, Yaml.Entry entry, Set<String> known, Predicate<String> isList) {
-    Predicate<Yaml.Entry> isRest = one -> hasNone(one) && !known.contains(one.key());
+    Predicate<Yaml.Entry> isRest = one -> hasNoValue(one) && !known.contains(one.key());
     List<Yaml.Entry> entries = mapping.entries();
     int begin = entries.indexOf(entry);
     int end = begin;
@@ -155,15 +157,18 @@ final class KeyAdvice {
                 + Wording.shown(before.key() + ": \"" + value.text() + ",...\""));
   }
 
-  private static boolean hasNone(Yaml.Entry entry) {
+  private static boolean hasNoValue(Yaml.Entry entry) {
     return entry.value() instanceof Yaml.Nothing;
   }
 
   /** Names the sections in which a wrongly indented key would be valid. */
-  private static Optional<String> elsewhere(String path, String key) {
-    boolean isFixed = path.isEmpty() || path.endsWith("].") || SECTIONS.containsKey(name(path));
+  private static Optional<String> wrongSectionAdvice(String path, String key) {
+    boolean isFixed =
+        path.isEmpty() || path.endsWith("].") || KEYS_BY_SECTION.containsKey(name(path));
     List<String> places =
-        SECTIONS.keySet().stream().filter(name -> SECTIONS.get(name).contains(key)).toList();
+        KEYS_BY_SECTION.keySet().stream()
+            .filter(name -> KEYS_BY_SECTION.get(name).contains(key))
+            .toList();
     if (!isFixed || places.isEmpty()) {
       return Optional.empty();
     }
@@ -181,11 +186,12 @@ final class KeyAdvice {
   }
 
   /** Suggests indenting a key that follows an empty section. */
-  private static Optional<String> outdented(String path, Yaml.Mapping mapping, Yaml.Entry entry) {
+  private static Optional<String> indentAdvice(
+      String path, Yaml.Mapping mapping, Yaml.Entry entry) {
     return mapping.entries().subList(0, mapping.entries().indexOf(entry)).stream()
-        .filter(before -> SECTIONS.containsKey(path + before.key()))
+        .filter(before -> KEYS_BY_SECTION.containsKey(path + before.key()))
         .reduce((first, second) -> second)
-        .filter(KeyAdvice::hasNone)
+        .filter(KeyAdvice::hasNoValue)
         .map(before -> "if it belongs below `" + path + before.key() + "`, indent it");
   }
 }

@@ -26,10 +26,10 @@ public final class Section {
   private final String path;
   private final Yaml.Mapping mapping;
   private final Faults faults;
-  private final TreeSet<String> known = new TreeSet<>();
+  private final TreeSet<String> knownKeys = new TreeSet<>();
 
   /** Known keys that take a list. */
-  private final Set<String> lists = new TreeSet<>();
+  private final Set<String> listKeys = new TreeSet<>();
 
   /**
    * Creates a reader for one mapping.
@@ -42,7 +42,7 @@ public final class Section {
     this.faults = faults;
   }
 
-  public Origin at() {
+  public Origin origin() {
     return mapping.at();
   }
 
@@ -52,7 +52,7 @@ public final class Section {
 
   /** Returns a key's entry and marks the key as known; empty if it is missing or has no value. */
   public Optional<Yaml.Entry> entry(String key) {
-    known.add(key);
+    knownKeys.add(key);
     return mapping.entries().stream()
         .filter(entry -> entry.key().equals(key) && !(entry.value() instanceof Yaml.Nothing))
         .findFirst();
@@ -64,7 +64,7 @@ public final class Section {
   }
 
   /** As {@link #value(String, Function)}, for a reader that needs no origin. */
-  public <T> Optional<T> given(String key, Function<String, Decoded<T>> read) {
+  public <T> Optional<T> parse(String key, Function<String, Decoded<T>> read) {
     return value(key, read).map(SourcedValue::value);
   }
 
@@ -76,14 +76,15 @@ public final class Section {
   public <T> Optional<SourcedValue<T>> value(
       String name, Yaml value, Function<String, Decoded<T>> read) {
     if (!(value instanceof Yaml.Scalar scalar)) {
-      fault(value.at(), name + ": must be a single value, not " + value.kind() + "; write one");
+      reportError(
+          value.at(), name + ": must be a single value, not " + value.describe() + "; write one");
       return Optional.empty();
     }
     return read.apply(scalar.text())
         .fold(
             good -> Optional.of(new SourcedValue<>(good, scalar.at())),
             reason -> {
-              fault(scalar.at(), name + ": " + reason);
+              reportError(scalar.at(), name + ": " + reason);
               return Optional.empty();
             });
   }
@@ -91,7 +92,7 @@ public final class Section {
   /**
    * Parses a value either strictly, as this version does, or leniently, as an earlier release did.
    */
-  public interface Versions<T> {
+  public interface VersionedParser<T> {
     Decoded<T> read(String text, boolean strict);
   }
 
@@ -99,21 +100,23 @@ public final class Section {
    * Returns a reader that also accepts input that only earlier releases allowed, and records it as
    * a {@linkplain Faults#tolerate tolerated} fault.
    */
-  public <T> Function<String, Decoded<T>> tolerant(String name, Origin at, Versions<T> reader) {
+  public <T> Function<String, Decoded<T>> tolerant(
+      String name, Origin origin, VersionedParser<T> reader) {
     return text -> {
       Decoded<T> now = reader.read(text, true);
       if (now instanceof Decoded.Rejected<T> rejected
           && reader.read(text, false) instanceof Decoded.Accepted<T> accepted) {
-        faults.tolerate(at, name + ": " + rejected.reason());
+        faults.tolerate(origin, name + ": " + rejected.reason());
         return accepted;
       }
       return now;
     };
   }
 
-  /** As {@link #tolerant(String, Origin, Versions)}, for the value of a key. */
-  public <T> Function<String, Decoded<T>> tolerant(String key, Versions<T> reader) {
-    return tolerant(name(key), entry(key).map(found -> found.value().at()).orElse(at()), reader);
+  /** As {@link #tolerant(String, Origin, VersionedParser)}, for the value of a key. */
+  public <T> Function<String, Decoded<T>> tolerant(String key, VersionedParser<T> reader) {
+    return tolerant(
+        name(key), entry(key).map(found -> found.value().at()).orElse(origin()), reader);
   }
 
   public Optional<SourcedValue<Boolean>> flag(String key) {
@@ -131,28 +134,29 @@ public final class Section {
 
   /** Returns a given YAML node as a section, or reports that it is not a mapping. */
   public Optional<Section> section(String name, Yaml value) {
-    if (value instanceof Yaml.Mapping below) {
-      return Optional.of(new Section(name + ".", below, faults));
+    if (value instanceof Yaml.Mapping nested) {
+      return Optional.of(new Section(name + ".", nested, faults));
     }
-    fault(value.at(), name + ": must be a mapping, not " + KeyAdvice.noKeys(value));
+    reportError(
+        value.at(), name + ": must be a mapping, not " + KeyAdvice.describeNonMapping(value));
     return Optional.empty();
   }
 
   /** Reads the list under a key; one that is too long is reported and shortened. */
   public Optional<SourcedValue<List<Yaml>>> items(String key, int itemsMax) {
-    lists.add(key);
+    listKeys.add(key);
     Optional<Yaml.Entry> entry = entry(key);
     if (entry.isEmpty()) {
       return Optional.empty();
     }
     Yaml value = entry.get().value();
     if (!(value instanceof Yaml.Items list)) {
-      fault(
+      reportError(
           value.at(),
           path
               + key
               + ": must be a list, not "
-              + value.kind()
+              + value.describe()
               + "; write [a, b] or lines with `-`");
       return Optional.empty();
     }
@@ -162,20 +166,21 @@ public final class Section {
   /** Returns the first items, and reports a fault if there are more. */
   private List<Yaml> atMost(int itemsMax, String name, List<Yaml> items) {
     if (items.size() > itemsMax) {
-      fault(items.get(itemsMax).at(), name + ": more than " + itemsMax + " items; remove some");
+      reportError(
+          items.get(itemsMax).at(), name + ": more than " + itemsMax + " items; remove some");
     }
     return items.stream().limit(itemsMax).toList();
   }
 
   /** Reads a list of single values, or just one; bad ones are reported and left out. */
-  public <T> Optional<SourcedValue<List<T>>> texts(
+  public <T> Optional<SourcedValue<List<T>>> valueList(
       String key, int itemsMax, Function<String, Decoded<T>> read) {
-    lists.add(key);
-    return entry(key).map(entry -> texts(path + key, entry.value(), itemsMax, read));
+    listKeys.add(key);
+    return entry(key).map(entry -> valueList(path + key, entry.value(), itemsMax, read));
   }
 
-  /** As {@link #texts(String, int, Function)}, for a given YAML node. */
-  public <T> SourcedValue<List<T>> texts(
+  /** As {@link #valueList(String, int, Function)}, for a given YAML node. */
+  public <T> SourcedValue<List<T>> valueList(
       String name, Yaml value, int itemsMax, Function<String, Decoded<T>> read) {
     List<Yaml> items = value instanceof Yaml.Items list ? list.items() : List.of(value);
     List<T> texts = new ArrayList<>();
@@ -186,34 +191,35 @@ public final class Section {
   }
 
   /** Reports an error if a key that only other versions support is present. */
-  public void unsupported(String key) {
-    entry(key).ifPresent(entry -> unsupported(entry, "remove it"));
+  public void rejectUnsupported(String key) {
+    entry(key).ifPresent(entry -> rejectUnsupported(entry, "remove it"));
   }
 
   /** Reports an error if a key has any value but the only one that this version supports. */
-  public void unsupportedUnless(String key, String only) {
+  public void rejectUnless(String key, String allowedValue) {
     entry(key)
-        .filter(entry -> !(entry.value() instanceof Yaml.Scalar value && says(value, only)))
-        .ifPresent(entry -> unsupported(entry, "remove it or write " + only));
+        .filter(
+            entry -> !(entry.value() instanceof Yaml.Scalar value && hasValue(value, allowedValue)))
+        .ifPresent(entry -> rejectUnsupported(entry, "remove it or write " + allowedValue));
   }
 
-  private static boolean says(Yaml.Scalar value, String only) {
-    return YesNo.of(value.text()).map(String::valueOf).orElse(value.text()).equals(only);
+  private static boolean hasValue(Yaml.Scalar value, String allowedValue) {
+    return YesNo.of(value.text()).map(String::valueOf).orElse(value.text()).equals(allowedValue);
   }
 
-  private void unsupported(Yaml.Entry entry, String next) {
-    fault(entry.at(), "`" + path + entry.key() + "`" + NOT_SUPPORTED + next);
+  private void rejectUnsupported(Yaml.Entry entry, String advice) {
+    reportError(entry.at(), "`" + path + entry.key() + "`" + NOT_SUPPORTED + advice);
   }
 
   /** Reports every key that no reader asked for. */
   public void finish() {
     for (Yaml.Entry entry : mapping.entries()) {
-      if (!known.contains(entry.key())) {
+      if (!knownKeys.contains(entry.key())) {
         String advice =
             isLarge()
                 ? "remove it"
-                : KeyAdvice.unknown(path, mapping, entry, known, lists::contains);
-        fault(entry.at(), "unknown key " + Wording.shown(path + entry.key()) + "; " + advice);
+                : KeyAdvice.forUnknownKey(path, mapping, entry, knownKeys, listKeys::contains);
+        reportError(entry.at(), "unknown key " + Wording.shown(path + entry.key()) + "; " + advice);
       }
     }
   }
@@ -223,30 +229,33 @@ public final class Section {
    * would not be what the user wants.
    */
   public void finishWithValues() {
-    mapping.entries().stream().map(Yaml.Entry::key).filter(known::contains).forEach(this::valued);
+    mapping.entries().stream()
+        .map(Yaml.Entry::key)
+        .filter(knownKeys::contains)
+        .forEach(this::requireValue);
     finish();
   }
 
   /** Reports a key without a value. */
-  public void valued(String key) {
+  public void requireValue(String key) {
     mapping.entries().stream()
         .filter(entry -> entry.key().equals(key) && entry.value() instanceof Yaml.Nothing)
-        .forEach(entry -> noValue(entry, "write one or remove the key"));
+        .forEach(entry -> reportMissingValue(entry, "write one or remove the key"));
   }
 
   /** Reports that a key has no value, and what to do. */
-  public void noValue(Yaml.Entry entry, String next) {
-    fault(entry.at(), path + entry.key() + ": has no value; " + next);
+  public void reportMissingValue(Yaml.Entry entry, String advice) {
+    reportError(entry.at(), path + entry.key() + ": has no value; " + advice);
   }
 
   /**
    * Returns advice if a key without a value is probably the rest of the preceding value, cut off by
    * a comma.
    */
-  public Optional<String> cutValue(Yaml.Entry entry, boolean takesList) {
+  public Optional<String> splitValueAdvice(Yaml.Entry entry, boolean takesList) {
     return isLarge()
         ? Optional.empty()
-        : KeyAdvice.cutValue(mapping, entry, known, key -> takesList);
+        : KeyAdvice.splitValueAdvice(mapping, entry, knownKeys, key -> takesList);
   }
 
   /**
@@ -258,8 +267,8 @@ public final class Section {
   }
 
   /** Reports a configuration error at the given location. */
-  public void fault(Origin at, String message) {
-    faults.add(at, message);
+  public void reportError(Origin origin, String message) {
+    faults.add(origin, message);
   }
 
   /** The name of this section. */

@@ -64,15 +64,15 @@ public final class StructuredReader implements SettingItem {
 
   @Override
   public <T> Optional<T> value(String key, Function<String, Decoded<T>> parser) {
-    return item.given(key, parser);
+    return item.parse(key, parser);
   }
 
   @Override
   public <T> List<T> values(String key, int itemsMax, Function<String, Decoded<T>> parser) {
     item.entry(key)
         .filter(given -> given.value() instanceof Yaml.Items list && list.items().isEmpty())
-        .ifPresent(given -> item.noValue(given, "write one or remove the key"));
-    return item.texts(key, itemsMax, parser).map(SourcedValue::value).orElse(List.of());
+        .ifPresent(given -> item.reportMissingValue(given, "write one or remove the key"));
+    return item.valueList(key, itemsMax, parser).map(SourcedValue::value).orElse(List.of());
   }
 
   @Override
@@ -95,7 +95,7 @@ public final class StructuredReader implements SettingItem {
     }
     for (Yaml.Entry each : entries) {
       if (names.apply(each.key()) instanceof Decoded.Rejected<String> rejected) {
-        item.fault(each.at(), item.name(key) + ": " + rejected.reason());
+        item.reportError(each.at(), item.name(key) + ": " + rejected.reason());
       }
       item.value(item.name(key + "." + each.key()), each.value(), parser)
           .ifPresent(value -> pairs.put(each.key(), value.value()));
@@ -105,13 +105,13 @@ public final class StructuredReader implements SettingItem {
 
   @Override
   public void fault(String reason) {
-    item.fault(item.at(), item.name() + ": " + reason);
+    item.reportError(item.origin(), item.name() + ": " + reason);
   }
 
   @Override
   public void fault(String key, String reason) {
-    item.fault(
-        item.entry(key).map(entry -> entry.value().at()).orElse(item.at()),
+    item.reportError(
+        item.entry(key).map(entry -> entry.value().at()).orElse(item.origin()),
         item.name(key) + ": " + reason);
   }
 }

@@ -9,12 +9,12 @@ public sealed interface Yaml {
   Origin at();
 
   /** Describes this node for an error message. */
-  String kind();
+  String describe();
 
   /** A scalar, kept as a string even if it looks like a number or a boolean. */
   record Scalar(Origin at, String text) implements Yaml {
     @Override
-    public String kind() {
+    public String describe() {
       return Wording.shown(text);
     }
   }
@@ -22,7 +22,7 @@ public sealed interface Yaml {
   /** A missing value, or an explicit {@code null}. */
   record Nothing(Origin at) implements Yaml {
     @Override
-    public String kind() {
+    public String describe() {
       return "nothing";
     }
   }
@@ -30,7 +30,7 @@ public sealed interface Yaml {
   /** A YAML sequence. */
   record Items(Origin at, List<Yaml> items) implements Yaml {
     @Override
-    public String kind() {
+    public String describe() {
       return "a list";
     }
   }
@@ -42,7 +42,7 @@ public sealed interface Yaml {
    */
   record Mapping(Origin at, boolean inBraces, List<Entry> entries) implements Yaml {
     @Override
-    public String kind() {
+    public String describe() {
       return "a mapping";
     }
   }

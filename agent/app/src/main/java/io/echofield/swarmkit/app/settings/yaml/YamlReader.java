@@ -57,7 +57,7 @@ public final class YamlReader {
    * Non-breaking spaces where YAML needs ordinary ones, which look the same: at the beginning of a
    * line, after punctuation, and before a colon or the end.
    */
-  private static final Pattern BLANKS =
+  private static final Pattern NON_BREAKING_SPACES =
       Pattern.compile("(?m)(?:^|(?<=[:,{\\[-]))[ \u00A0]+|(?<![ \u00A0])[ \u00A0]++(?=:|$|#)");
 
   /** Matches a line's indentation, including a list item's hyphen. */
@@ -65,7 +65,8 @@ public final class YamlReader {
 
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#");
 
-  private static final Pattern QUOTED = Pattern.compile("[" + PathText.TYPOGRAPHIC_QUOTES + "]+");
+  private static final Pattern TYPOGRAPHIC_QUOTE =
+      Pattern.compile("[" + PathText.TYPOGRAPHIC_QUOTES + "]+");
 
   /**
    * Matches an unquoted cron expression that starts with an asterisk or an at sign, both of which
@@ -76,8 +77,8 @@ public final class YamlReader {
   private final String file;
   private final Faults faults;
   private final Iterator<Event> events;
-  private final Map<String, Yaml> anchors = new HashMap<>();
-  private int aliases;
+  private final Map<String, Yaml> nodeByAnchor = new HashMap<>();
+  private int aliasCount;
 
   private YamlReader(String file, Iterator<Event> events, Faults faults) {
     this.file = file;
@@ -92,28 +93,32 @@ public final class YamlReader {
   public static Optional<Yaml.Mapping> read(String file, String text, Faults faults) {
     LoadSettings settings = LoadSettings.builder().setLabel(file).setParseComments(false).build();
     try {
-      String plain = BLANKS.matcher(text).replaceAll(run -> " ".repeat(run.group().length()));
+      String plain =
+          NON_BREAKING_SPACES.matcher(text).replaceAll(run -> " ".repeat(run.group().length()));
       List<String> lines = plain.lines().toList();
       for (int i = 0; i < lines.size(); i++) {
-        faults.noteLine(file, i + 1, COMMENT.split(lines.get(i), 2)[0]);
+        faults.scanLine(file, i + 1, COMMENT.split(lines.get(i), 2)[0]);
       }
       Iterator<Event> events = new Parse(settings).parseString(plain).iterator();
       return new YamlReader(file, events, faults).document();
     } catch (MarkedYamlEngineException e) {
-      Origin at = e.getProblemMark().map(mark -> origin(file, mark)).orElse(Origin.file(file));
+      Origin position =
+          e.getProblemMark().map(mark -> origin(file, mark)).orElse(Origin.file(file));
       if (text.lines()
-          .skip(Math.max(0, at.line() - 1))
+          .skip(Math.max(0, position.line() - 1))
           .limit(1)
           .anyMatch(BARE_CRON.asPredicate())) {
-        faults.add(at, "invalid YAML; put the cron line in quotes, like cron: \"*/5 * * * *\"");
-      } else if (!tellParted(at, text.lines().toList(), faults)) {
         faults.add(
-            at, "invalid YAML: " + oneLine(e.getProblem()) + "; check indentation and quotes");
+            position, "invalid YAML; put the cron line in quotes, like cron: \"*/5 * * * *\"");
+      } else if (!reportMissingSpaces(position, text.lines().toList(), faults)) {
+        faults.add(
+            position,
+            "invalid YAML: " + oneLine(e.getProblem()) + "; check indentation and quotes");
       }
     } catch (YamlEngineException e) {
       faults.add(Origin.file(file), "invalid YAML: " + oneLine(e.getMessage()) + "; remove it");
-    } catch (BeyondLimitException e) {
-      faults.add(e.at, e.getMessage());
+    } catch (LimitExceededException e) {
+      faults.add(e.position, e.getMessage());
     }
     return Optional.empty();
   }
@@ -123,32 +128,34 @@ public final class YamlReader {
    *
    * @return false if no such line is next to the parser's error
    */
-  private static boolean tellParted(Origin trouble, List<String> lines, Faults faults) {
-    boolean told = false;
-    for (int line = Math.min(trouble.line(), lines.size()); line > 0; line--) {
+  private static boolean reportMissingSpaces(
+      Origin errorOrigin, List<String> lines, Faults faults) {
+    boolean reported = false;
+    for (int line = Math.min(errorOrigin.line(), lines.size()); line > 0; line--) {
       String text = lines.get(line - 1);
       Matcher indent = INDENT.matcher(text);
       int begin = indent.lookingAt() ? indent.end() : 0;
       String content = COMMENT.split(text.substring(begin), 2)[0].stripTrailing();
-      Optional<KeyAdvice.Parted> parted = KeyAdvice.parted(content);
-      if (parted.isPresent()) {
-        Origin at = Origin.file(trouble.source(), line, begin + 1);
-        faults.add(at, Wording.shown(content) + " has no value; " + parted.get().advice());
-        told = true;
-      } else if (!content.isEmpty() && line != trouble.line()) {
+      Optional<KeyAdvice.MissingSpace> missingSpace = KeyAdvice.findMissingSpace(content);
+      if (missingSpace.isPresent()) {
+        Origin position = Origin.file(errorOrigin.source(), line, begin + 1);
+        faults.add(
+            position, Wording.shown(content) + " has no value; " + missingSpace.get().advice());
+        reported = true;
+      } else if (!content.isEmpty() && line != errorOrigin.line()) {
         break;
       }
     }
-    return told;
+    return reported;
   }
 
-  private Optional<Yaml.Mapping> document() throws BeyondLimitException {
+  private Optional<Yaml.Mapping> document() throws LimitExceededException {
     Yaml content = null;
     while (events.hasNext()) {
       Event event = events.next();
       if (event instanceof NodeEvent node) {
         if (content != null) {
-          faults.add(at(event), "a second document; put everything into the first");
+          faults.add(originOf(event), "a second document; put everything into the first");
           return Optional.empty();
         }
         content = node(node, 1);
@@ -160,14 +167,14 @@ public final class YamlReader {
     if (content instanceof Yaml.Mapping mapping) {
       return Optional.of(mapping);
     }
-    faults.add(content.at(), "must be a mapping, not " + KeyAdvice.noKeys(content));
+    faults.add(content.at(), "must be a mapping, not " + KeyAdvice.describeNonMapping(content));
     return Optional.empty();
   }
 
-  private Yaml node(NodeEvent event, int depth) throws BeyondLimitException {
+  private Yaml node(NodeEvent event, int depth) throws LimitExceededException {
     if (depth > DEPTH_MAX) {
-      throw new BeyondLimitException(
-          at(event), "more than " + DEPTH_MAX + " levels; reduce the nesting");
+      throw new LimitExceededException(
+          originOf(event), "more than " + DEPTH_MAX + " levels; reduce the nesting");
     }
     if (event instanceof AliasEvent alias) {
       return alias(alias);
@@ -176,87 +183,89 @@ public final class YamlReader {
         event instanceof ScalarEvent scalar
             ? scalar(scalar)
             : collection((CollectionStartEvent) event, depth);
-    event.getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), node));
+    event.getAnchor().ifPresent(anchor -> nodeByAnchor.put(anchor.getValue(), node));
     return node;
   }
 
-  private Yaml alias(AliasEvent alias) throws BeyondLimitException {
-    aliases++;
-    if (aliases > ALIASES_MAX) {
-      throw new BeyondLimitException(
-          at(alias), "more than " + ALIASES_MAX + " aliases; write the values out");
+  private Yaml alias(AliasEvent alias) throws LimitExceededException {
+    aliasCount++;
+    if (aliasCount > ALIASES_MAX) {
+      throw new LimitExceededException(
+          originOf(alias), "more than " + ALIASES_MAX + " aliases; write the values out");
     }
     String name = alias.getAlias().getValue();
-    Yaml meant = anchors.get(name);
-    if (meant == null) {
+    Yaml target = nodeByAnchor.get(name);
+    if (target == null) {
       faults.add(
-          at(alias), "no anchor " + Wording.shown(name) + " before this alias; write it out");
-      return new Yaml.Nothing(at(alias));
+          originOf(alias), "no anchor " + Wording.shown(name) + " before this alias; write it out");
+      return new Yaml.Nothing(originOf(alias));
     }
-    return meant;
+    return target;
   }
 
   private Yaml scalar(ScalarEvent event) {
     refuseTag(event, event.getTag());
     String text = event.getValue();
     if (!event.isPlain()) {
-      return new Yaml.Scalar(at(event), text);
-    } else if (QUOTED.matcher(text).lookingAt()) {
-      faults.explained(at(event));
+      return new Yaml.Scalar(originOf(event), text);
+    } else if (TYPOGRAPHIC_QUOTE.matcher(text).lookingAt()) {
+      faults.markExplained(originOf(event));
       faults.tolerate(
-          at(event),
+          originOf(event),
           Wording.shown(text)
               + " begins with a typographic quote, which YAML does not treat as a quote;"
               + " write a straight one");
     }
-    return NULLS.contains(text) ? new Yaml.Nothing(at(event)) : new Yaml.Scalar(at(event), text);
+    return NULLS.contains(text)
+        ? new Yaml.Nothing(originOf(event))
+        : new Yaml.Scalar(originOf(event), text);
   }
 
-  private Yaml collection(CollectionStartEvent start, int depth) throws BeyondLimitException {
+  private Yaml collection(CollectionStartEvent start, int depth) throws LimitExceededException {
     refuseTag(start, start.getTag());
     return start.getEventId() == Event.ID.SequenceStart
         ? items(start, depth)
         : mapping(start, depth);
   }
 
-  private Yaml items(Event start, int depth) throws BeyondLimitException {
+  private Yaml items(Event start, int depth) throws LimitExceededException {
     List<Yaml> items = new ArrayList<>();
     Event event = events.next();
     while (event instanceof NodeEvent item) {
       items.add(node(item, depth + 1));
       event = events.next();
     }
-    return new Yaml.Items(at(start), items);
+    return new Yaml.Items(originOf(start), items);
   }
 
-  private Yaml mapping(CollectionStartEvent start, int depth) throws BeyondLimitException {
+  private Yaml mapping(CollectionStartEvent start, int depth) throws LimitExceededException {
     List<Yaml.Entry> entries = new ArrayList<>();
     Map<String, Origin> seen = new HashMap<>();
     Event event = events.next();
     while (event instanceof NodeEvent keyEvent) {
       Yaml key = node(keyEvent, depth + 1);
-      Origin at = at(keyEvent);
+      Origin position = originOf(keyEvent);
       if (entries.size() == KEYS_MAX || entries.size() == NAMES_MAX) {
         String message = "more than " + KEYS_MAX + " keys in one section; remove some";
         if (depth < DEPTH_OF_NAMES || entries.size() == NAMES_MAX) {
-          throw new BeyondLimitException(at, message);
+          throw new LimitExceededException(position, message);
         }
-        faults.tolerate(at, message);
+        faults.tolerate(position, message);
       }
       Yaml value = node((NodeEvent) events.next(), depth + 1);
-      Optional<KeyAdvice.Parted> parted = parted(keyEvent, value);
-      if (parted.isPresent()) {
-        faults.add(at, key.kind() + " has no value; " + parted.get().advice());
-        key = new Yaml.Scalar(at, parted.get().key());
-        value = new Yaml.Scalar(at, parted.get().value());
+      Optional<KeyAdvice.MissingSpace> missingSpace = findMissingSpace(keyEvent, value);
+      if (missingSpace.isPresent()) {
+        faults.add(position, key.describe() + " has no value; " + missingSpace.get().advice());
+        key = new Yaml.Scalar(position, missingSpace.get().key());
+        value = new Yaml.Scalar(position, missingSpace.get().value());
       }
       if (key instanceof Yaml.Scalar name) {
-        Origin first = seen.putIfAbsent(name.text(), at);
+        Origin first = seen.putIfAbsent(name.text(), position);
         if (first == null) {
-          entries.add(new Yaml.Entry(at, name.text(), value));
+          entries.add(new Yaml.Entry(position, name.text(), value));
         } else {
           faults.add(
-              at,
+              position,
               Wording.shown(name.text())
                   + " appears twice, first in line "
                   + first.line()
@@ -265,17 +274,18 @@ public final class YamlReader {
                       : "; remove one"));
         }
       } else {
-        faults.add(at, "a key must be a word, not " + key.kind() + "; write `key: value`");
+        faults.add(
+            position, "a key must be a word, not " + key.describe() + "; write `key: value`");
       }
       event = events.next();
     }
-    return new Yaml.Mapping(at(start), start.isFlow(), entries);
+    return new Yaml.Mapping(originOf(start), start.isFlow(), entries);
   }
 
   /** Detects a key without a value that is really {@code key:value} with a missing space. */
-  private static Optional<KeyAdvice.Parted> parted(Event key, Yaml value) {
+  private static Optional<KeyAdvice.MissingSpace> findMissingSpace(Event key, Yaml value) {
     return value instanceof Yaml.Nothing && key instanceof ScalarEvent scalar && scalar.isPlain()
-        ? KeyAdvice.parted(scalar.getValue())
+        ? KeyAdvice.findMissingSpace(scalar.getValue())
         : Optional.empty();
   }
 
@@ -283,10 +293,11 @@ public final class YamlReader {
     tag.ifPresent(
         text ->
             faults.add(
-                at(event), "tags like " + Wording.shown(text) + " are not supported; remove it"));
+                originOf(event),
+                "tags like " + Wording.shown(text) + " are not supported; remove it"));
   }
 
-  private Origin at(Event event) {
+  private Origin originOf(Event event) {
     return event.getStartMark().map(mark -> origin(file, mark)).orElse(Origin.file(file));
   }
 
@@ -299,13 +310,13 @@ public final class YamlReader {
   }
 
   /** Aborts parsing when a file exceeds a structural limit, which no hand-written file reaches. */
-  private static final class BeyondLimitException extends Exception {
+  private static final class LimitExceededException extends Exception {
     private static final long serialVersionUID = 1L;
-    private final transient Origin at;
+    private final transient Origin position;
 
-    BeyondLimitException(Origin at, String message) {
+    LimitExceededException(Origin position, String message) {
       super(message);
-      this.at = at;
+      this.position = position;
     }
   }
 }

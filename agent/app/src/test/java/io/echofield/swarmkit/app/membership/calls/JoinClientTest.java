@@ -47,7 +47,7 @@ final class JoinClientTest {
     base.enter(State.DOWN, "no answer in time", "");
     Map<String, String> denials = denial == null ? Map.of() : Map.of("base", denial);
 
-    assertThat(JoinClient.silence(List.of(base.status()), denials, false, 90_000))
+    assertThat(JoinClient.noAnswerError(List.of(base.status()), denials, false, 90_000))
         .hasMessageStartingWith(said);
   }
 
@@ -55,7 +55,8 @@ final class JoinClientTest {
   void silenceOnAWorkingLinkSuggestsThatTheInviterLacksThatLink() {
     LinkStatusRecorder hub = new LinkStatusRecorder(new LinkName("hub"), "mqtt", "mqtt://hub:1883");
     hub.enter(State.UP, "", "");
-    AgentException silence = JoinClient.silence(List.of(hub.status()), Map.of(), true, 90_000);
+    AgentException silence =
+        JoinClient.noAnswerError(List.of(hub.status()), Map.of(), true, 90_000);
     assertThat(silence)
         .hasMessage("reached mqtt://hub:1883, but the inviting node did not answer within 90 s");
     assertThat(silence.next()).contains("has the same link: echofield link list", "--offline");
@@ -78,10 +79,10 @@ final class JoinClientTest {
             invitation, self, List.of(dropped), Set.of(), link -> false, List::of, states -> true);
 
     JoinClient.Answer answer =
-        client.ask(new NodeId("van"), Optional.empty(), 1, 60_000, () -> false);
+        client.requestJoin(new NodeId("van"), Optional.empty(), 1, 60_000, () -> false);
 
     assertThat(answer.links().get(dropped.name()).state()).isEqualTo(State.DOWN);
-    assertThat(answer.met()).containsExactly(dropped.name());
+    assertThat(answer.reachedLinks()).containsExactly(dropped.name());
   }
 
   private static final class DroppedAfterAnswer extends RecordingLink {
@@ -112,7 +113,7 @@ final class JoinClientTest {
       EnrolMessage request =
           ((Decoded.Accepted<EnrolMessage>) EnrolWire.decode(outgoing.payload())).value();
       Bytes answer =
-          JoinMessages.answer(
+          JoinMessages.createAnswer(
               invitation,
               (EnrolMessage.JoinRequest) request,
               joiner,

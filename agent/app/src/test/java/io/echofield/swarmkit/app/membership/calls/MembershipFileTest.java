@@ -18,7 +18,7 @@ final class MembershipFileTest {
     Throwable refusal =
         catchThrowable(
             () ->
-                MembershipFile.refuseOther(
+                MembershipFile.requireMatchingNode(
                     new NodeId(present), new NodeId("van-2"), new NodeId(host)));
     assertThat(refusal != null).isEqualTo(refused);
   }

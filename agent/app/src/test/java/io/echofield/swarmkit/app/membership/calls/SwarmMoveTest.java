@@ -39,7 +39,7 @@ class SwarmMoveTest {
 
   @Test
   void filesOfTheSwarmMoveAndFilesOfTheNodeStay() throws Exception {
-    Optional<Path> past = SwarmMove.make(folders, SwarmMoveTest::fresh);
+    Optional<Path> past = SwarmMove.replaceFiles(folders, SwarmMoveTest::fresh);
     assertThat(now())
         .containsExactlyInAnyOrderEntriesOf(
             Map.of(
@@ -61,7 +61,7 @@ class SwarmMoveTest {
   @Test
   void aSuppliedKeyReplacesTheNodesOwn() throws Exception {
     Optional<Path> past =
-        SwarmMove.make(
+        SwarmMove.replaceFiles(
             folders,
             fresh -> {
               fresh(fresh);
@@ -85,7 +85,7 @@ class SwarmMoveTest {
     assertThatExceptionOfType(AgentException.class)
         .isThrownBy(
             () ->
-                SwarmMove.make(
+                SwarmMove.replaceFiles(
                     folders,
                     fresh -> {
                       fresh(fresh);
@@ -93,7 +93,7 @@ class SwarmMoveTest {
                     }));
     assertThat(SwarmMove.finish(folders)).isEmpty();
     assertThat(now()).isEqualTo(before);
-    assertThat(SwarmMove.make(folders, SwarmMoveTest::fresh)).isPresent();
+    assertThat(SwarmMove.replaceFiles(folders, SwarmMoveTest::fresh)).isPresent();
   }
 
   /** Tries each state that a crash can leave: the first 0 to n moves were done. */
@@ -136,8 +136,8 @@ class SwarmMoveTest {
     try {
       PrivateText.folder(fresh.keys());
       Files.writeString(fresh.keys().resolve("swarm.key"), "new");
-      Files.writeString(fresh.kept(), "new");
-      Files.writeString(fresh.entered(), "1");
+      Files.writeString(fresh.storedSettings(), "new");
+      Files.writeString(fresh.joinTimeFile(), "1");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

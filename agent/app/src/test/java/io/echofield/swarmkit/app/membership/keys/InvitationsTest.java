@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.membership.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.app.membership.keys.Invitation.End;
+import io.echofield.swarmkit.app.membership.keys.Invitation.EndReason;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -31,62 +31,62 @@ class InvitationsTest {
 
   @Test
   void anExpiredOrUsedUpInvitationAdmitsNoMachine() throws Exception {
-    Invitation made = invitations.make(ANY, 1, NOW);
-    assertThat(invitations.open(NOW)).containsExactly(made);
+    Invitation made = invitations.create(ANY, 1, NOW);
+    assertThat(invitations.listOpen(NOW)).containsExactly(made);
     long over = made.expiresWallMillis();
-    assertThat(invitations.open(over)).isEmpty();
-    assertThat(invitations.atTheDoor(over)).isEmpty();
-    assertThat(invitations.turnedAway(over)).containsExactly(made);
-    assertThat(made.end(over)).contains(End.EXPIRED);
-    invitations.joined(made, VAN);
-    assertThat(invitations.open(NOW)).isEmpty();
-    assertThat(stored(made).end(NOW)).contains(End.USED);
+    assertThat(invitations.listOpen(over)).isEmpty();
+    assertThat(invitations.allowedToLogIn(over)).isEmpty();
+    assertThat(invitations.refusedAtLogin(over)).containsExactly(made);
+    assertThat(made.endReason(over)).contains(EndReason.EXPIRED);
+    invitations.recordJoin(made, VAN);
+    assertThat(invitations.listOpen(NOW)).isEmpty();
+    assertThat(stored(made).endReason(NOW)).contains(EndReason.USED);
   }
 
   @Test
   void aUseCountsEvenIfItCannotBeStored() throws Exception {
-    Invitation made = invitations.make(ANY, 1, NOW);
-    Path file = folder.resolve("keys").resolve(Invitations.NAME);
+    Invitation made = invitations.create(ANY, 1, NOW);
+    Path file = folder.resolve("keys").resolve(Invitations.FILE_NAME);
     Files.delete(file);
     Files.createDirectories(file.resolve("in-the-way"));
-    assertThatThrownBy(() -> invitations.joined(made, VAN)).isInstanceOf(KeyException.class);
-    assertThat(invitations.open(NOW)).isEmpty();
-    assertThat(invitations.named(made.id())).contains(made.with(VAN));
+    assertThatThrownBy(() -> invitations.recordJoin(made, VAN)).isInstanceOf(KeyException.class);
+    assertThat(invitations.listOpen(NOW)).isEmpty();
+    assertThat(invitations.findById(made.id())).contains(made.withJoinedNode(VAN));
   }
 
   @Test
   void aSharedInvitationIsWithdrawnWithAMachineThatUsedIt() throws Exception {
-    Invitation shared = invitations.make(ANY, 10, NOW);
-    Invitation other = invitations.make(ANY, 1, NOW);
-    invitations.joined(shared, VAN);
-    assertThat(invitations.withdraw(each -> each.joined().contains(VAN), NOW))
-        .containsExactly(shared.with(VAN));
-    assertThat(invitations.open(NOW)).containsExactly(other);
-    assertThat(invitations.atTheDoor(NOW)).containsExactly(other);
-    assertThat(stored(shared).end(NOW)).contains(End.WITHDRAWN);
+    Invitation shared = invitations.create(ANY, 10, NOW);
+    Invitation other = invitations.create(ANY, 1, NOW);
+    invitations.recordJoin(shared, VAN);
+    assertThat(invitations.withdraw(each -> each.joinedNodes().contains(VAN), NOW))
+        .containsExactly(shared.withJoinedNode(VAN));
+    assertThat(invitations.listOpen(NOW)).containsExactly(other);
+    assertThat(invitations.allowedToLogIn(NOW)).containsExactly(other);
+    assertThat(stored(shared).endReason(NOW)).contains(EndReason.WITHDRAWN);
   }
 
   @Test
   void aNewInvitationForTheSameNameReplacesTheOldOne() throws Exception {
     Optional<NodeId> van = Optional.of(new NodeId("van-2"));
-    Invitation lost = invitations.make(van, 1, NOW);
-    Invitation made = invitations.make(van, 1, NOW);
-    assertThat(invitations.open(NOW)).containsExactly(made);
-    assertThat(stored(lost).end(NOW)).contains(End.WITHDRAWN);
+    Invitation lost = invitations.create(van, 1, NOW);
+    Invitation made = invitations.create(van, 1, NOW);
+    assertThat(invitations.listOpen(NOW)).containsExactly(made);
+    assertThat(stored(lost).endReason(NOW)).contains(EndReason.WITHDRAWN);
   }
 
   @Test
   void onlyTheLatestEndedInvitationsAreKept() throws Exception {
-    Invitation first = invitations.make(ANY, 1, NOW);
-    for (int i = 0; i < Invitations.OVER_MAX; i++) {
-      invitations.make(ANY, 1, NOW);
+    Invitation first = invitations.create(ANY, 1, NOW);
+    for (int i = 0; i < Invitations.ENDED_MAX; i++) {
+      invitations.create(ANY, 1, NOW);
     }
-    assertThat(invitations.withdraw(each -> true, NOW)).hasSize(Invitations.OVER_MAX + 1);
-    assertThat(invitations.named(first.id())).isEmpty();
-    assertThat(invitations.turnedAway(NOW)).hasSize(Invitations.OVER_MAX);
+    assertThat(invitations.withdraw(each -> true, NOW)).hasSize(Invitations.ENDED_MAX + 1);
+    assertThat(invitations.findById(first.id())).isEmpty();
+    assertThat(invitations.refusedAtLogin(NOW)).hasSize(Invitations.ENDED_MAX);
   }
 
   private Invitation stored(Invitation made) throws Exception {
-    return new Invitations(folder.resolve("keys")).named(made.id()).orElseThrow();
+    return new Invitations(folder.resolve("keys")).findById(made.id()).orElseThrow();
   }
 }

@@ -29,7 +29,7 @@ class InviteCodeTest {
       InviteCode code = code(random);
       assertThat(InviteCode.parse(code.text())).isEqualTo(code);
       String typed = code.text().toLowerCase(Locale.ROOT).replace('0', 'o').replace('1', 'l');
-      String word = code.word() + "-";
+      String word = code.prefix() + "-";
       assertThat(InviteCode.parse(" " + word + typed.substring(word.length()) + "\n"))
           .isEqualTo(code);
     }
@@ -54,8 +54,8 @@ class InviteCodeTest {
     Bytes secret = bytes(new Random(6), Invitation.SECRET_BYTES);
     Bytes pin = bytes(new Random(7), InviteCode.PIN_BYTES);
     InviteCode code =
-        new InviteCode("north", secret, pin, many, InviteCode.USUAL_TOPICS, List.of());
-    assertThat(code.own()).hasSize(InviteCode.IPV4_MAX + InviteCode.IPV6_MAX);
+        new InviteCode("north", secret, pin, many, InviteCode.DEFAULT_TOPICS, List.of());
+    assertThat(code.brokerEndpoints()).hasSize(InviteCode.IPV4_MAX + InviteCode.IPV6_MAX);
     assertThat(InviteCode.parse(code.text())).isEqualTo(code);
   }
 
@@ -98,7 +98,7 @@ class InviteCodeTest {
     }
     Bytes pin = own.isEmpty() ? Bytes.EMPTY : bytes(random, InviteCode.PIN_BYTES);
     String topics =
-        random.nextBoolean() ? InviteCode.USUAL_TOPICS : "farm/cell-" + random.nextInt(9);
+        random.nextBoolean() ? InviteCode.DEFAULT_TOPICS : "farm/cell-" + random.nextInt(9);
     List<String> others =
         random.nextBoolean() ? List.of() : List.of("mqtt://10.0.0.9:1883", "mqtt://hub:1883");
     return new InviteCode(

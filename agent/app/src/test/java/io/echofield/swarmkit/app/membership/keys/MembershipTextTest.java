@@ -31,7 +31,7 @@ class MembershipTextTest {
   void aMembershipIsReadAsItWasWritten() throws Exception {
     String text = TEXT.text();
     MembershipText read = MembershipText.parse(text);
-    assertThat(MembershipText.isOne(text)).isTrue();
+    assertThat(MembershipText.isMembership(text)).isTrue();
     assertThat(read.text()).isEqualTo(text);
     assertThat(read.node()).isEqualTo(TEXT.node());
     assertThat(read.signer().publicKey()).isEqualTo(TEXT.signer().publicKey());

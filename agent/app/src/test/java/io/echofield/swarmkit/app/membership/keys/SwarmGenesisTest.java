@@ -50,7 +50,7 @@ class SwarmGenesisTest {
       folders.add(folder);
       members.add(member("node-" + i, signer));
     }
-    NewSwarm swarm = ceremony.make("demo", members, NOW);
+    NewSwarm swarm = ceremony.create("demo", members, NOW);
     for (Path folder : folders) {
       swarm.install(folder);
       assertThat(SwarmKeyFile.load(folder)).contains(swarm.credentials());
@@ -70,7 +70,7 @@ class SwarmGenesisTest {
     Ed25519Signer one = Ed25519Signer.generate(new Random(11));
     Ed25519Signer two = Ed25519Signer.generate(new Random(12));
     List<Member> members = List.of(member("node-1", one), member("node-2", two));
-    NewSwarm swarm = ceremony.make("demo", members, NOW);
+    NewSwarm swarm = ceremony.create("demo", members, NOW);
     Bytes authorityKey = swarm.credentials().authorityPublicKey().orElseThrow();
     Ed25519Verifier verifier = new Ed25519Verifier();
     assertThat(swarm.roster()).extracting(Entry::seq).containsExactly(1L, 2L);
@@ -92,8 +92,8 @@ class SwarmGenesisTest {
   @Test
   void eachCeremonyMakesAnotherSwarm() throws Exception {
     List<Member> members = List.of(member("a", Ed25519Signer.generate(new Random(2))));
-    SwarmCredentials first = ceremony.make("demo", members, NOW).credentials();
-    SwarmCredentials second = ceremony.make("demo", members, NOW).credentials();
+    SwarmCredentials first = ceremony.create("demo", members, NOW).credentials();
+    SwarmCredentials second = ceremony.create("demo", members, NOW).credentials();
     assertThat(first.swarmId()).isNotEqualTo(second.swarmId());
     assertThat(first.frameKey()).isNotEqualTo(second.frameKey());
     assertThat(first.frameKey()).isNotEqualTo(first.accountKey());
@@ -105,10 +105,10 @@ class SwarmGenesisTest {
   void theAuthoritysKeyIsKeptOnlyOnRequestAndNeverOverwritten() throws Exception {
     NewSwarm swarm = swarmOfOne();
     Path folder = temporary.resolve("keys");
-    swarm.keepAuthority(folder);
+    swarm.saveAuthorityKey(folder);
     assertThat(NewSwarm.authority(folder).orElseThrow().publicKey())
         .isEqualTo(swarm.credentials().authorityPublicKey().orElseThrow());
-    assertThatThrownBy(() -> swarm.keepAuthority(folder))
+    assertThatThrownBy(() -> swarm.saveAuthorityKey(folder))
         .isInstanceOf(KeyException.class)
         .hasMessageContaining("never overwritten");
     Files.move(folder.resolve("authority.key"), folder.resolve("node.key"));
@@ -224,12 +224,12 @@ class SwarmGenesisTest {
   }
 
   private NewSwarm swarmOfOne() throws KeyException {
-    return ceremony.make(
+    return ceremony.create(
         "demo", List.of(member("node-1", Ed25519Signer.generate(new Random(5)))), NOW);
   }
 
   private void assertRefused(String name, List<Member> members, String reason) {
-    assertThatThrownBy(() -> ceremony.make(name, members, NOW))
+    assertThatThrownBy(() -> ceremony.create(name, members, NOW))
         .isInstanceOf(KeyException.class)
         .hasMessageContaining(reason);
   }

@@ -49,13 +49,13 @@ class SwarmKeysTest {
   @BeforeEach
   void makeSwarm() throws Exception {
     SwarmGenesis ceremony = new SwarmGenesis(new Random(4), id -> new EntryWire(new SwarmHash(id)));
-    swarm = ceremony.make("swarm", List.of(member("base", base), member("van", van)), NOW);
+    swarm = ceremony.create("swarm", List.of(member("base", base), member("van", van)), NOW);
     hash = new SwarmHash(swarm.credentials().swarmId());
     codec = new EntryWire(hash);
     book = book(base);
     merge(swarm.roster());
     PrivateFiles.folder(temporary.resolve("keys"));
-    swarm.keepAuthority(temporary.resolve("keys"));
+    swarm.saveAuthorityKey(temporary.resolve("keys"));
     authority = NewSwarm.authority(temporary.resolve("keys")).orElseThrow();
   }
 
@@ -66,12 +66,12 @@ class SwarmKeysTest {
     Bytes old = keys.get().current();
     AtomicInteger changes = new AtomicInteger();
     keys.onChange(changes::incrementAndGet);
-    assertThat(keys.follow(book, 0)).isFalse();
+    assertThat(keys.updateFrom(book, 0)).isFalse();
     assertThat(keys.keyVersion()).isEqualTo(SwarmKeys.FIRST_VERSION);
 
     merge(composer(5).compose(start(keys), RosterChange.rotate(), NOW));
-    assertThat(keys.follow(book, 10_000)).isTrue();
-    assertThat(keys.follow(book, 10_001)).isFalse();
+    assertThat(keys.updateFrom(book, 10_000)).isTrue();
+    assertThat(keys.updateFrom(book, 10_001)).isFalse();
     assertThat(changes).hasValue(1);
     assertThat(keys.keyVersion()).isEqualTo(2);
     assertThat(keys.currentSwarmKey()).isNotEqualTo(swarm.credentials().accountKey());
@@ -81,7 +81,7 @@ class SwarmKeysTest {
     Bytes next = keys.get().accepted().get(0);
     assertThat(keys.switchIfDue(12_000)).isTrue();
     assertThat(keys.get()).isEqualTo(new FrameKeys(next, List.of(), List.of(old)));
-    assertThat(keys.switchMono()).isEqualTo(Long.MAX_VALUE);
+    assertThat(keys.switchDueMono()).isEqualTo(Long.MAX_VALUE);
     assertThat(keys(van).get()).isEqualTo(keys.get());
   }
 
@@ -93,7 +93,7 @@ class SwarmKeysTest {
     Bytes old = keys.get().current();
     assertThat(keys.switchIfDue(0)).isFalse();
     merge(composer(5).compose(start(keys), RosterChange.rotate(), NOW));
-    assertThat(keys.follow(book, 10_000)).isTrue();
+    assertThat(keys.updateFrom(book, 10_000)).isTrue();
     Bytes next = keys.get().accepted().get(0);
     keys.acceptedHeard();
     assertThat(keys.get()).isEqualTo(new FrameKeys(next, List.of(), List.of(old)));
@@ -163,7 +163,7 @@ class SwarmKeysTest {
     merge(one);
     SwarmKeys running = keys(base);
     merge(two);
-    boolean unused = running.follow(book, 0);
+    boolean unused = running.updateFrom(book, 0);
     assertThat(running.currentSwarmKey())
         .isEqualTo(keys(base).currentSwarmKey())
         .isEqualTo(keys(van).currentSwarmKey());
@@ -189,7 +189,7 @@ class SwarmKeysTest {
   void anOpenSwarmHasOneKey() {
     SwarmCredentials open = SwarmCredentials.open("swarm");
     SwarmKeys keys = new SwarmKeys(open, SwarmKeys.FIRST_VERSION, base);
-    keys.begin(book);
+    keys.initialise(book);
     assertThat(keys.get()).isEqualTo(FrameKeys.of(open.frameKey()));
     assertThat(keys.currentSwarmKey()).isEqualTo(open.accountKey());
   }
@@ -211,7 +211,7 @@ class SwarmKeysTest {
   /** Returns the keys as after a start. */
   private SwarmKeys keys(Ed25519Signer node) {
     SwarmKeys keys = new SwarmKeys(swarm.credentials(), SwarmKeys.FIRST_VERSION, node);
-    keys.begin(book(node));
+    keys.initialise(book(node));
     return keys;
   }
 

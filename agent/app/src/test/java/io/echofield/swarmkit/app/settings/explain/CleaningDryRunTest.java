@@ -22,7 +22,7 @@ class CleaningDryRunTest {
 
   @TempDir private Path folder;
 
-  private Optional<CleaningDryRun.Told> told(Path video, String olderThan) {
+  private Optional<CleaningDryRun.Preview> told(Path video, String olderThan) {
     Settings settings = new SettingsFixture(folder).settings(RULE.formatted(video, olderThan));
     ActionName action = settings.remediation().rules().get(0).steps().get(0);
     return new CleaningDryRun(settings).of(action);
@@ -39,7 +39,8 @@ class CleaningDryRunTest {
         .startsWith("It would delete at most 3 files, 3.0 kB, in " + video);
     assertThat(video).isDirectoryContaining("glob:**.mp4");
     assertThat(told(video, "1d"))
-        .contains(new CleaningDryRun.Told(false, "It would delete nothing in " + video + " now."));
+        .contains(
+            new CleaningDryRun.Preview(false, "It would delete nothing in " + video + " now."));
   }
 
   @Test

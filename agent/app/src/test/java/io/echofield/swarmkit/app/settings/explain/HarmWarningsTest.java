@@ -31,7 +31,7 @@ class HarmWarningsTest {
   private List<List<String>> dangers(String limits, String... rules) {
     String yaml = YAML.formatted(limits, String.join(", ", rules));
     return new RuleSentences(new SettingsFixture(folder).settings(yaml))
-        .rules().stream().map(RuleSentences.Told::dangers).toList();
+        .rules().stream().map(RuleSentences.Explanation::dangers).toList();
   }
 
   private String danger(String rule) {

@@ -200,6 +200,6 @@ class PreflightTest {
   }
 
   private static List<String> lines(Preflight obstacles, SettingsResult.Loaded loaded) {
-    return obstacles.lines(loaded.settings(), loaded.chosen(), loaded.file());
+    return obstacles.warnings(loaded.settings(), loaded.chosen(), loaded.file());
   }
 }

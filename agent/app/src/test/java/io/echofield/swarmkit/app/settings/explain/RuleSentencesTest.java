@@ -117,7 +117,7 @@ class RuleSentencesTest {
   @Test
   void theDescribedLimitOfAllRulesIsTheOneEnforced() {
     String rules = "{when: web down, do: {restart: web}}, {when: wan down, do: reboot}";
-    assertThat(told(rules).together())
+    assertThat(told(rules).sharedLimit())
         .contains(
             "All rules together: at most 6 repairs an hour, then one for each rule; one at a time.");
     assertThat(held(rules, 0, 6)).isEmpty();
@@ -125,7 +125,7 @@ class RuleSentencesTest {
     assertThat(held(rules, 1, 5))
         .contains(
             WaitCode.WAIT_LIMIT.reason().with("of", ActionHistory.ALL).with("limit", "6 in 1h"));
-    assertThat(told("{when: web down, do: {notify: web}}").together()).isEmpty();
+    assertThat(told("{when: web down, do: {notify: web}}").sharedLimit()).isEmpty();
   }
 
   @Test
@@ -137,7 +137,7 @@ class RuleSentencesTest {
             .formatted("{when: web down, do: {restart: web}}")
             .replace("poweroff: 1 per week", "all: 2 per day");
     Settings settings = new SettingsFixture(folder).settings(limited);
-    assertThat(new RuleSentences(settings).together())
+    assertThat(new RuleSentences(settings).sharedLimit())
         .contains(
             "All rules together: at most 2 repairs a day, then one for each rule; one at a time.");
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.settings.links.BrokerSelection.Candidate;
+import io.echofield.swarmkit.app.settings.links.BrokerSelection.NewLink;
 import io.echofield.swarmkit.app.settings.links.BrokerSelection.Step;
-import io.echofield.swarmkit.app.settings.links.BrokerSelection.Wanted;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -35,15 +35,15 @@ class BrokerSelectionTest {
       now += 1_000;
       Set<LinkName> up = new HashSet<>(links);
       up.removeAll(broken);
-      Step step = brokers.look(seen, covered, up, now);
-      step.end().forEach(links::remove);
-      step.begin().stream().map(Wanted::name).forEach(links::add);
-      step.examine()
+      Step step = brokers.poll(seen, covered, up, now);
+      step.linksToClose().forEach(links::remove);
+      step.linksToOpen().stream().map(NewLink::name).forEach(links::add);
+      step.brokerToProbe()
           .ifPresent(
               one -> {
                 examined.add(one.owner().text());
-                brokers.examined(
-                    one, Optional.of(one.places().get(0)).filter(any -> answers.test(one)), now);
+                brokers.onProbeResult(
+                    one, Optional.of(one.addresses().get(0)).filter(any -> answers.test(one)), now);
               });
       assertThat(links).hasSizeLessThanOrEqualTo(BrokerSelection.LINKS_MAX + 1);
     }
@@ -130,9 +130,9 @@ class BrokerSelectionTest {
     after(1);
     broken.clear();
     now += 1_000;
-    Step step = brokers.look(seen, covered, links, now);
-    assertThat(step.begin())
-        .containsExactly(new Wanted(new LinkName("near-van-1"), "mqtts://10.0.0.99:8883"));
+    Step step = brokers.poll(seen, covered, links, now);
+    assertThat(step.linksToOpen())
+        .containsExactly(new NewLink(new LinkName("near-van-1"), "mqtts://10.0.0.99:8883"));
   }
 
   @Test
@@ -160,7 +160,7 @@ class BrokerSelectionTest {
   @Test
   @Shows("N-6")
   void strangersNeverKeepABrokerOfTheSwarmOut() {
-    answers = one -> !one.stranger();
+    answers = one -> !one.thirdParty();
     IntStream.range(0, 200).mapToObj(BrokerSelectionTest::stranger).forEach(seen::add);
     after(100);
     assertThat(names()).isEmpty();

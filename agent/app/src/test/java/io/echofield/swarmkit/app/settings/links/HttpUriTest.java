@@ -23,7 +23,7 @@ class HttpUriTest {
                 reason -> {
                   throw new AssertionError(reason);
                 });
-    return (HttpLinkSetting) draft.make().apply(draft.name().orElse(new LinkName("x")));
+    return (HttpLinkSetting) draft.factory().apply(draft.name().orElse(new LinkName("x")));
   }
 
   @ParameterizedTest

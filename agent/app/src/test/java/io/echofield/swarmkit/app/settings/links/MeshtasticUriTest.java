@@ -27,7 +27,8 @@ class MeshtasticUriTest {
   void givesTheAddressOrTheReason(String written, String beginning) {
     String read =
         LinkTexts.uri(written, Origin.flag("--link"), HERE, HERE)
-            .fold(draft -> draft.make().apply(new LinkName("radio")).address(), reason -> reason);
+            .fold(
+                draft -> draft.factory().apply(new LinkName("radio")).address(), reason -> reason);
 
     assertThat(read).startsWith(beginning);
     assertThat(read.equals(beginning)).isEqualTo(beginning.startsWith("meshtastic:"));

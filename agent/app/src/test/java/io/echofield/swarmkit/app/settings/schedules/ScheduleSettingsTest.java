@@ -50,7 +50,7 @@ class ScheduleSettingsTest {
               - {do: notify, params: {text: alive}, every: 7d}
             """);
 
-    assertThat(ScheduleCheck.of(loaded.settings()))
+    assertThat(ScheduleCheck.schedulesOf(loaded.settings()))
         .extracting(schedule -> schedule.name() + ": " + schedule.text())
         .containsExactly(
             "update-maps: update-maps at 03:00",
@@ -117,7 +117,7 @@ class ScheduleSettingsTest {
               - {do: reboot, cron: "0 4 15 * *"}
             """);
 
-    assertThat(ScheduleCheck.of(loaded.settings()))
+    assertThat(ScheduleCheck.schedulesOf(loaded.settings()))
         .extracting(schedule -> schedule.text() + " " + schedule.when().spreadMillis())
         .containsExactly(
             "report by cron \"52 6 1 * *\", parallel 0",
@@ -190,7 +190,7 @@ class ScheduleSettingsTest {
           .singleElement()
           .asString()
           .contains("runs as root");
-      assertThat(ScheduleCheck.of(own.settings().with(shared.values()))).isEmpty();
+      assertThat(ScheduleCheck.schedulesOf(own.settings().with(shared.values()))).isEmpty();
     } else {
       assertThat(warnings)
           .singleElement()
@@ -214,7 +214,7 @@ class ScheduleSettingsTest {
             line -> assertThat(line).contains("own file has a schedule for maps"),
             line -> assertThat(line).contains("its limit is 1"));
     assertThat(second).isEmpty();
-    assertThat(ScheduleCheck.of(own.settings().with(shared.values())))
+    assertThat(ScheduleCheck.schedulesOf(own.settings().with(shared.values())))
         .extracting(schedule -> schedule.text() + " " + schedule.shared())
         .containsExactly("maps at 03:00 false", "sync every 2h true", "reboot at 04:00 true");
   }

@@ -25,7 +25,7 @@ class MaskedKeysTest {
     String received = NewerKeys.split(keys.mask(yaml)).whole();
     keys.check("a.yaml", yaml, faults);
 
-    assertThat(NewerKeys.braces(NewerKeys.entries(received, faults).stream()))
+    assertThat(NewerKeys.toFlowMapping(NewerKeys.entries(received, faults).stream()))
         .doesNotContain("collect", "mqtt");
     assertThat(faults.inOrder()).isEmpty();
     assertThat(keys.unmask(received)).isEqualTo(yaml);

@@ -22,11 +22,11 @@ class NewerKeysTest {
   void anEarlierReleaseReadsAParallelScheduleAsAnOrdinaryOne(String yaml) {
     SplitText split = NewerKeys.split(yaml);
     Faults faults = new Faults();
-    SharedReader.Read earlier =
+    SharedReader.Result earlier =
         SharedReader.read("", split.newer(), List.of(), ActionName::isLegal, faults);
 
     assertThat(faults.inOrder()).isEmpty();
-    assertThat(earlier.schedules()).isEqualTo(yaml.contains("do: b") ? 2 : 1);
+    assertThat(earlier.scheduleCount()).isEqualTo(yaml.contains("do: b") ? 2 : 1);
     assertThat(split.newer().replaceAll("#.*", "")).doesNotContain("parallel");
     assertThat(split.whole()).isEqualTo(yaml);
   }
@@ -45,7 +45,7 @@ class NewerKeysTest {
             "%s",
             "{do: b, at: [1:00, 2:00], catch_up: true, params: {text: '\"ü🚐\\ #written: x'}}");
     SplitText split = NewerKeys.split(yaml);
-    SharedReader.Read earlier = read(split.newer());
+    SharedReader.Result earlier = read(split.newer());
 
     assertThat(earlier.layer().orElse(SettingKey.SCHEDULES, List.of()))
         .singleElement()
@@ -70,20 +70,22 @@ class NewerKeysTest {
           - {do: c, every: 1h, catch_up: false}
         """;
 
-    assertThat(NewerKeys.lacking(yaml))
+    assertThat(NewerKeys.unsupportedRemarks(yaml))
         .singleElement()
         .asString()
         .contains("lacks the schedules a, c:");
-    assertThat(NewerKeys.lacking("schedules: [{do: a, every: 1h, parallel: on}]"))
+    assertThat(NewerKeys.unsupportedRemarks("schedules: [{do: a, every: 1h, parallel: on}]"))
         .containsExactly("its release ignores parallel");
-    assertThat(NewerKeys.lacking("schedules: [{do: cron, every: 1h}] # cron: no")).isEmpty();
-    assertThat(read(NewerKeys.split("schedules: [{do: a, cron: '@daily'}]").newer()).schedules())
+    assertThat(NewerKeys.unsupportedRemarks("schedules: [{do: cron, every: 1h}] # cron: no"))
+        .isEmpty();
+    assertThat(
+            read(NewerKeys.split("schedules: [{do: a, cron: '@daily'}]").newer()).scheduleCount())
         .isZero();
   }
 
-  private static SharedReader.Read read(String yaml) {
+  private static SharedReader.Result read(String yaml) {
     Faults faults = new Faults();
-    SharedReader.Read read = SharedReader.read("", yaml, List.of(), ActionName::isLegal, faults);
+    SharedReader.Result read = SharedReader.read("", yaml, List.of(), ActionName::isLegal, faults);
     assertThat(faults.inOrder()).as(yaml).isEmpty();
     return read;
   }

@@ -73,7 +73,7 @@ class SecretGuessTest {
 
   private static boolean hasSecret(String interpreter, String line) {
     Faults faults = new Faults();
-    SecretGuess.inScript("a", "#!/usr/bin/env " + interpreter + "\n" + line, faults);
+    SecretGuess.checkScript("a", "#!/usr/bin/env " + interpreter + "\n" + line, faults);
     return !faults.isEmpty();
   }
 }

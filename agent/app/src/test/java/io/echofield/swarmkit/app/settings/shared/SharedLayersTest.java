@@ -90,7 +90,7 @@ class SharedLayersTest {
       })
   void refusesWithLineAndColumn(String line, int column) {
     Faults faults = new Faults();
-    SharedReader.Read unused =
+    SharedReader.Result unused =
         SharedReader.check(
             "a.yaml",
             new SharedContent("\n" + line, new TreeMap<>()),
@@ -231,7 +231,7 @@ class SharedLayersTest {
                 .findFirst()
                 .orElse(""))
         .isEqualTo(mode);
-    assertThat(String.join(" ", Consent.told(merged).needs())).isEqualTo(needs);
+    assertThat(String.join(" ", Consent.forProfile(merged).needs())).isEqualTo(needs);
   }
 
   @Test
@@ -400,7 +400,7 @@ class SharedLayersTest {
       changed[random.nextInt(words.length)] = words[random.nextInt(words.length)];
       SharedText text =
           new SharedText("1", 1, "", "base", String.join(" ", changed), new TreeMap<>());
-      Settings merged = SharedLayers.over(own, List.of(text)).settings();
+      Settings merged = SharedLayers.apply(own, List.of(text)).settings();
 
       assertThat(merged.checks().named()).noneMatch(check -> check.subject() instanceof Plugin);
       assertThat(merged.remediation().actions())
@@ -424,7 +424,7 @@ class SharedLayersTest {
     assertThat(settings.features().get(CollectModule.SOURCES))
         .extracting(source -> source.folder() + " " + source.shared())
         .containsExactly("/own/a false", "/data/new/b true", "/data true");
-    assertThat(Consent.told(settings).needs()).containsExactly("files=/data2");
+    assertThat(Consent.forProfile(settings).needs()).containsExactly("files=/data2");
   }
 
   @ParameterizedTest
@@ -467,7 +467,7 @@ class SharedLayersTest {
       assertThat(SharedLayers.fault(text)).isEmpty();
       texts.add(text);
     }
-    return SharedLayers.over((SettingsResult.Loaded) load(own), texts);
+    return SharedLayers.apply((SettingsResult.Loaded) load(own), texts);
   }
 
   private SettingsResult load(String own) throws IOException {

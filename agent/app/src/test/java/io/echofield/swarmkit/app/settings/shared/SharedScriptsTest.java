@@ -161,6 +161,6 @@ class SharedScriptsTest {
     Surroundings here = new Surroundings(Map.of(), folder, folder, "van", file);
     SettingsResult loaded =
         new SettingsLoader(here).load(AgentFlags.none().with(Flag.DATA_DIR, folder.toString()));
-    return SharedLayers.over((SettingsResult.Loaded) loaded, List.of(texts));
+    return SharedLayers.apply((SettingsResult.Loaded) loaded, List.of(texts));
   }
 }

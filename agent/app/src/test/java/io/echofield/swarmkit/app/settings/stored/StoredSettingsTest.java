@@ -32,7 +32,7 @@ class StoredSettingsTest {
         StoredSettings.NONE
             .withLinks(List.of("mqtts://10.0.0.1:8883" + OTHER_PIN + "&name=base"))
             .withLinks(List.of("mqtts://10.0.0.2:8883" + PIN + "&name=base"));
-    assertThat(kept.over(configured()).links())
+    assertThat(kept.applyTo(configured()).links())
         .extracting(link -> link.name() + " " + link.address())
         .containsExactly(
             "mine mqtt://hub:1883", "base mqtts://10.0.0.1:8883", "base-2 mqtts://10.0.0.2:8883");
@@ -45,7 +45,7 @@ class StoredSettingsTest {
             .withLinks(List.of("mqtts://127.0.0.1:8883" + PIN, "mqtts://127.0.0.1:9" + OTHER_PIN))
             .withNames(configured())
             .withLinks(List.of("mqtts://10.0.0.9:8883" + PIN));
-    assertThat(kept.over(configured()).links())
+    assertThat(kept.applyTo(configured()).links())
         .extracting(link -> link.name() + " " + link.address())
         .containsExactly(
             "mine mqtt://hub:1883",
@@ -91,12 +91,12 @@ class StoredSettingsTest {
     String lost = "mqtts://10.0.0.1:8883" + OTHER_PIN + "&name=base";
     String next = "mqtts://10.0.0.2:8883" + PIN + "&name=base";
     StoredSettings kept = StoredSettings.NONE.withLinks(List.of(lost)).withLinks(List.of(next));
-    assertThat(kept.without(configured(), "base").links())
+    assertThat(kept.withoutLink(configured(), "base").links())
         .as("the other one keeps its name")
         .containsExactly(next + "-2");
-    assertThatThrownBy(() -> kept.without(configured(), "mine"))
+    assertThatThrownBy(() -> kept.withoutLink(configured(), "mine"))
         .hasMessageContaining("comes from the configuration");
-    assertThatThrownBy(() -> kept.without(configured(), "bass"))
+    assertThatThrownBy(() -> kept.withoutLink(configured(), "bass"))
         .hasMessageContaining("there is no link bass");
   }
 
@@ -111,10 +111,10 @@ class StoredSettingsTest {
             Optional.of(new HostPort("0.0.0.0", 8883)),
             List.of(),
             List.of());
-    assertThatThrownBy(() -> closed.without(configured(), "local"))
+    assertThatThrownBy(() -> closed.withoutLink(configured(), "local"))
         .hasMessage(
             "the link local leads to this node's own broker, and stays as long as that runs");
-    assertThatThrownBy(() -> StoredSettings.NONE.without(configured(), "local"))
+    assertThatThrownBy(() -> StoredSettings.NONE.withoutLink(configured(), "local"))
         .hasMessageContaining("there is no link local");
   }
 
@@ -126,7 +126,7 @@ class StoredSettingsTest {
             .withInbox(Path.of("/media/b"))
             .withInbox(Path.of("/media/b"));
     assertThat(kept.inboxes(configured())).hasToString("{b=/media/b, mine-2=/media/a/Mine}");
-    assertThat(kept.without(configured(), "mine-2").inboxes()).containsExactly("/media/b");
+    assertThat(kept.withoutLink(configured(), "mine-2").inboxes()).containsExactly("/media/b");
   }
 
   @Test
@@ -141,7 +141,7 @@ class StoredSettingsTest {
             .withInbox(Path.of("/media/stick"));
     kept.write(folders);
     assertThat(StoredSettings.read(folders)).isEqualTo(kept);
-    Settings settings = kept.over(configured());
+    Settings settings = kept.applyTo(configured());
     assertThat(settings.topicRoot() + "/" + settings.cell()).isEqualTo("farm/north");
   }
 
@@ -152,7 +152,7 @@ class StoredSettingsTest {
             .withName(new NodeId("van-2"))
             .withBroker(BrokerSetting.everywhere(8883))
             .withLinks(List.of("mqtts://10.0.0.1:8883" + PIN + "&name=base"));
-    Map<String, EffectiveSetting> shown = kept.inForce(configured(), Map.of());
+    Map<String, EffectiveSetting> shown = kept.effectiveSettings(configured(), Map.of());
     assertThat(shown.values()).allMatch(one -> one.origin().text().endsWith("fleet.yaml"));
     assertThat(shown.entrySet())
         .extracting(one -> one.getKey() + " " + one.getValue().value())
@@ -169,7 +169,7 @@ class StoredSettingsTest {
         AgentFlags.none().with(Flag.BROKER, "0.0.0.0:1883").with(Flag.INSECURE, "true");
     Settings plain = new SettingsFixture(folder).loaded(flags).settings();
     BrokerSetting both =
-        StoredSettings.NONE.withBroker(BrokerSetting.everywhere(8883)).over(plain).broker();
+        StoredSettings.NONE.withBroker(BrokerSetting.everywhere(8883)).applyTo(plain).broker();
     assertThat(both.plain().text()).isEqualTo("0.0.0.0:1883");
     assertThat(both.tls()).contains(BrokerSetting.everywhere(8883));
   }

@@ -138,7 +138,7 @@ final class AgentProcess {
               RunningAgents.of(Surroundings.ofThisProcess()),
               Optional.of(ChildBroker::new));
       agent.reloadFrom(() -> RequiredSettings.read(flags));
-      if (!mounted && Files.exists(ConsentFile.in(data).path())) {
+      if (!mounted && Files.exists(ConsentFile.inDataDir(data).path())) {
         // The consent file's disk was mounted after the settings were read, so reload. The agent
         // logs any failure.
         ApiAnswer unused = agent.api().call("agent.reload", Map.of());

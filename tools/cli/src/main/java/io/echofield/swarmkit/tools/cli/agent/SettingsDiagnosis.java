@@ -32,7 +32,7 @@ final class SettingsDiagnosis {
     List<Fault> faults =
         file.isEmpty() || (Files.exists(Path.of(file)) && !Files.isReadable(Path.of(file)))
             ? List.of()
-            : ToleratedErrors.refused(
+            : ToleratedErrors.strict(
                     RequiredSettings.read(AgentFlags.none().with(Flag.CONFIG, file)))
                 .fold(loaded -> List.of(), faulty -> faulty.faults());
     if (!faults.isEmpty()) {

@@ -80,7 +80,7 @@ public final class ConfigAcceptCommand extends Subcommand {
   @Override
   public Integer call() {
     StoredConsent stored = new StoredConsent(globals);
-    if (!stored.file().ofRoot() && AgentChoice.running(globals).isEmpty()) {
+    if (!stored.file().rootOwned() && AgentChoice.running(globals).isEmpty()) {
       Settings unused = AgentChoice.settingsOfStopped(globals); // Throws if the node has no data.
     }
     ConsentFile.Content content = changed(stored.before());
@@ -120,7 +120,7 @@ public final class ConfigAcceptCommand extends Subcommand {
    */
   private List<String> notRemoved(StoredConsent stored, Consent applied) {
     Stream<String> absent =
-        stored.before().consent().lacking(removed).stream()
+        stored.before().consent().notGranted(removed).stream()
             .map(word -> "Not removed: " + stored.file().path() + " has no " + word + ".");
     Stream<String> covered =
         Stream.of("repairs=", "logs=")
@@ -171,10 +171,10 @@ public final class ConfigAcceptCommand extends Subcommand {
     table.row("orders", flag.apply("orders"), "reboot, and restart named services");
     table.row("scripts", flag.apply("scripts"), "share scripts and schedules");
     table.row("nearby", flag.apply("nearby"), "reach it through its neighbours");
-    for (Consent.Listed kind : Consent.Listed.values()) {
+    for (Consent.ListKind kind : Consent.ListKind.values()) {
       List<String> items = consent.items(kind);
       String named =
-          kind == Consent.Listed.UPGRADES
+          kind == Consent.ListKind.UPGRADES
               ? Plural.of(items.size(), "key")
               : String.join(",", items);
       table.row(

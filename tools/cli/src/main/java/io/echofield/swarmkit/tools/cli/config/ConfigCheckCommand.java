@@ -117,7 +117,7 @@ public final class ConfigCheckCommand extends Subcommand {
     AgentFlags flags = AgentOptions.globalFlags(globals).with(Flag.CONFIG, file);
     return wouldStart
         ? starts(RequiredSettings.load(flags))
-        : ToleratedErrors.refused(RequiredSettings.read(flags)).fold(this::right, this::wrong);
+        : ToleratedErrors.strict(RequiredSettings.read(flags)).fold(this::right, this::wrong);
   }
 
   /**
@@ -127,8 +127,8 @@ public final class ConfigCheckCommand extends Subcommand {
     loaded.file().ifPresent(OwnerProcess::judge);
     NodeFolders folder = new NodeFolders(loaded.settings().dataDir());
     try {
-      LostKeys.refuse(
-          folder, Optional.of(StoredSettings.read(folder).over(loaded.settings()).nodeId()));
+      LostKeys.requireKeys(
+          folder, Optional.of(StoredSettings.read(folder).applyTo(loaded.settings()).nodeId()));
     } catch (AgentException e) {
       throw new Failure(Exit.CONFIG, e.getMessage(), e.next(), e);
     }
@@ -149,7 +149,7 @@ public final class ConfigCheckCommand extends Subcommand {
       return Files.isRegularFile(path)
           && !path.equals(ServiceNode.file())
           && !path.endsWith("echo_config.yaml")
-          && ScriptList.isIn(FileText.read(path, SharedText.BYTES_MAX));
+          && ScriptList.hasScriptsKey(FileText.read(path, SharedText.BYTES_MAX));
     } catch (IOException | InvalidPathException e) {
       return false; // The regular check reports the error.
     }
@@ -173,7 +173,7 @@ public final class ConfigCheckCommand extends Subcommand {
           foreign.add(name);
           return true;
         };
-    SharedReader.Read read = SharedReader.check(file, content, known, noted, false, faults);
+    SharedReader.Result read = SharedReader.check(file, content, known, noted, false, faults);
     List<String> warnings = new ArrayList<>();
     faults.inOrder().forEach(fault -> warnings.add(Table.printable(fault.line())));
     foreign.forEach(name -> warnings.add(name + " is not shared; each machine needs that action"));
@@ -206,7 +206,7 @@ public final class ConfigCheckCommand extends Subcommand {
     if (!faults.isEmpty()) {
       return wrong(new SettingsResult.Faulty(faults));
     }
-    SettingsResult.Loaded loaded = SharedLayers.over(own, shared(own));
+    SettingsResult.Loaded loaded = SharedLayers.apply(own, shared(own));
     List<String> obstacles = loaded.obstacles();
     RulesReport rules = new RulesReport(loaded, readings(loaded), obstacles);
     String read = loaded.file().map(Path::toString).orElse("");

@@ -41,18 +41,18 @@ final class RulesReport {
     this.latest = latest;
     this.sentences = new RuleSentences(loaded.settings());
     this.cleaning = new CleaningDryRun(loaded.settings());
-    List<RuleSentences.Told> told = sentences.rules();
+    List<RuleSentences.Explanation> told = sentences.rules();
     for (int i = 0; i < told.size(); i++) {
       add(loaded.settings().remediation().rules().get(i), told.get(i), known);
     }
   }
 
-  private void add(Rule rule, RuleSentences.Told told, List<String> known) {
+  private void add(Rule rule, RuleSentences.Explanation told, List<String> known) {
     String at = loaded.chosen().get("remediation.rules." + rule.name()).origin().text() + ": ";
     Map<String, Object> row = told.document();
     rows.add(row);
-    Optional<RuleEvaluation.Now> now = latest.now().map(readings -> readings.of(rule));
-    Optional<Boolean> holds = now.flatMap(RuleEvaluation.Now::holds);
+    Optional<RuleEvaluation.Result> now = latest.now().map(readings -> readings.of(rule));
+    Optional<Boolean> holds = now.flatMap(RuleEvaluation.Result::holds);
     List<String> lines = holds.orElse(false) ? acting : calm;
     lines.addAll(Paragraph.lines(told.sentence()));
     now.ifPresent(state -> lines.addAll(Paragraph.below(state.sentence())));
@@ -60,9 +60,9 @@ final class RulesReport {
     holds.ifPresent(is -> row.put("holds", is));
     told.warnings().forEach(why -> warnings.add(at + why));
     for (ActionName step : rule.steps().stream().distinct().toList()) {
-      Optional<CleaningDryRun.Told> would = cleaning.of(step);
+      Optional<CleaningDryRun.Preview> would = cleaning.of(step);
       would.ifPresent(answer -> row.put("cleaning", answer.text()));
-      if (would.filter(CleaningDryRun.Told::isRefused).isEmpty()) {
+      if (would.filter(CleaningDryRun.Preview::isRefused).isEmpty()) {
         would.ifPresent(answer -> lines.addAll(Paragraph.below(answer.text())));
       } else if (known.stream().noneMatch(line -> line.contains(would.get().text()))) {
         warnings.add(at + would.get().text());
@@ -82,7 +82,7 @@ final class RulesReport {
     List<String> lines = new ArrayList<>(calm);
     lines.addAll(acting);
     sentences.limits().ifPresent(limit -> lines.addAll(Paragraph.lines(limit)));
-    sentences.together().ifPresent(limit -> lines.addAll(Paragraph.lines(limit)));
+    sentences.sharedLimit().ifPresent(limit -> lines.addAll(Paragraph.lines(limit)));
     sentences.mode().ifPresent(mode -> lines.addAll(Paragraph.lines(mode)));
     if (!rows.isEmpty() && !latest.line().isEmpty()) {
       lines.addAll(Paragraph.lines(latest.line()));
@@ -99,7 +99,7 @@ final class RulesReport {
 
   void put(Map<String, Object> document) {
     document.put("rules", rows);
-    sentences.together().ifPresent(limit -> document.put("limit", limit));
+    sentences.sharedLimit().ifPresent(limit -> document.put("limit", limit));
     sentences.mode().ifPresent(mode -> document.put("mode", mode));
     latest.from().ifPresent(node -> document.put("readings_of", node));
   }

@@ -116,7 +116,7 @@ public final class ShareCommands {
       String yaml = text(file, SharedText.BYTES_MAX, "32 kB", "remove comments");
       SortedMap<String, String> scripts = new TreeMap<>();
       String tooLong = "let a short script fetch the rest";
-      for (ScriptList.Listed script : ScriptList.in(file.toString(), yaml)) {
+      for (ScriptList.Script script : ScriptList.parse(file.toString(), yaml)) {
         Path path = file.resolveSibling(PathArgument.parse(script.path()));
         if (!Files.exists(path)) {
           // "config shared --text" prints the file name sync_data as sync-data, so look for other
@@ -129,7 +129,7 @@ public final class ShareCommands {
         if (!Files.isRegularFile(path)) {
           throw new Failure(
               Exit.CONFIG,
-              script.at().text() + ": no such file: " + path,
+              script.origin().text() + ": no such file: " + path,
               "paths are relative to the folder of "
                   + file
                   + "; if it is already shared, print it with: echofield config shared --script "

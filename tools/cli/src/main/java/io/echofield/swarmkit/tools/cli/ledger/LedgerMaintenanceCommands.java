@@ -122,20 +122,20 @@ public final class LedgerMaintenanceCommands {
         return DryRun.say(globals, "repair the ledger in " + settings.dataDir());
       }
 
-      LedgerMaintenance.Repaired repaired =
+      LedgerMaintenance.RepairResult repaired =
           LedgerOpener.whileStopped(
               globals,
               settings,
               (care, line) -> care.repair(settings, Optional.ofNullable(snapshot), line::at));
       Map<String, Object> document = Documents.of("ledger.repair");
-      document.put("done", repaired.done());
+      document.put("done", repaired.steps());
       if (repaired.entriesBefore() >= 0) {
         document.put("entries_before", repaired.entriesBefore());
       }
-      document.put("missing", repaired.after().missing());
-      document.put("snapshot_whole", repaired.snapshotWhole());
-      document.put("after", of(repaired.after()));
-      boolean good = repaired.after().good() && repaired.snapshotWhole();
+      document.put("missing", repaired.finalCheck().missing());
+      document.put("snapshot_whole", repaired.snapshotIntact());
+      document.put("after", of(repaired.finalCheck()));
+      boolean good = repaired.finalCheck().good() && repaired.snapshotIntact();
       ApiAnswer answer = new ApiAnswer(good ? Exit.OK : Exit.FAILED, document);
       return print(answer, "done", (doc, colours, now) -> LedgerFormatter.repaired(doc, colours));
     }

@@ -43,7 +43,7 @@ public final class BrokerTestCommand extends Subcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    return print(BrokerCheck.judged(test()), "findings", LinkFormatter::broker);
+    return print(BrokerCheck.withExitCode(test()), "findings", LinkFormatter::broker);
   }
 
   /**

@@ -41,7 +41,7 @@ public final class HealthRunCommand extends Subcommand {
     loaded.file().ifPresent(OwnerProcess::judge);
     RunningAgent agent = AgentChoice.running(globals).orElse(null);
     Path data = agent == null ? loaded.settings().dataDir() : agent.dataDir();
-    Settings settings = SharedLayers.over(loaded.settings(), SharedFile.read(data).texts());
+    Settings settings = SharedLayers.apply(loaded.settings(), SharedFile.read(data).texts());
     // The future data folder will be on the disk of its nearest existing parent.
     Path folder = agent == null ? FileErrors.nearestFolder(settings.dataDir()) : agent.dataDir();
     String node = agent == null ? settings.nodeId().text() : agent.node().text();

@@ -130,7 +130,7 @@ public final class JoinCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(EFFORT);
         SecretText.Secret secret =
             SecretText.code(globals, Optional.ofNullable(code), !consent.isEmpty())) {
-      boolean isFile = MembershipText.isOne(secret.text());
+      boolean isFile = MembershipText.isMembership(secret.text());
       ApiAnswer answer =
           request("join")
               .with(isFile ? "membership" : "code", secret.text())

@@ -61,7 +61,7 @@ final class JoinOptions {
   /** Records the options with which the node joins. */
   void record(ConsentOptions consent, List<String> links) {
     try {
-      ConsentFile.in(earlier).write(consent.alone());
+      ConsentFile.inDataDir(earlier).write(consent.alone());
       write("links", links);
     } catch (IOException e) {
       throw Failure.cannotWrite(earlier, e, "");
@@ -69,7 +69,7 @@ final class JoinOptions {
   }
 
   private void applyConsent(ConsentOptions options) throws IOException {
-    ConsentFile.Content old = ConsentFile.in(earlier).read(new ArrayList<>());
+    ConsentFile.Content old = ConsentFile.inDataDir(earlier).read(new ArrayList<>());
     ConsentFile.Content wanted = options.alone();
     StoredConsent stored = new StoredConsent(globals);
     Consent consent = stored.before().consent();
@@ -82,7 +82,7 @@ final class JoinOptions {
       labels.putAll(wanted.labels());
     }
     stored.store(new ConsentFile.Content(consent, labels));
-    ConsentFile.in(earlier).write(wanted);
+    ConsentFile.inDataDir(earlier).write(wanted);
     say("Accepted: " + consent.words() + "; labels: " + labels);
   }
 
@@ -100,7 +100,7 @@ final class JoinOptions {
         .forEach(text -> links.removeIf(link -> place(link).equals(place(text))));
     for (String text : wanted) {
       if (!old.contains(text)) {
-        LinkDraft unused = StoredSettings.draft(text, Origin.flag("--link"), folders.root());
+        LinkDraft unused = StoredSettings.parseLink(text, Origin.flag("--link"), folders.root());
         links.add(completed(text, known));
       }
     }
@@ -108,8 +108,8 @@ final class JoinOptions {
       say("The removed links were kept, because the node has no others.");
       return;
     }
-    StoredSettings changed = stored.withOnly(links);
-    Settings unused = changed.over(configured); // Validate now rather than at the next start.
+    StoredSettings changed = stored.withOnlyLinks(links);
+    Settings unused = changed.applyTo(configured); // Validate now rather than at the next start.
     write("known", known);
     changed.write(folders);
     write("links", wanted);
@@ -127,8 +127,13 @@ final class JoinOptions {
     for (StoredLink other : known.stream().map(StoredLink::new).toList()) {
       if (place(other.text()).equals(place(text))) {
         StoredLink same = link.withKeyOf(other);
-        return link.name().or(other::name).map(LinkName::new).map(same::named).orElse(same).text();
-      } else if (!hasAccount && other.kind().equals(link.kind())) {
+        return link.name()
+            .or(other::name)
+            .map(LinkName::new)
+            .map(same::withName)
+            .orElse(same)
+            .text();
+      } else if (!hasAccount && other.scheme().equals(link.scheme())) {
         moved = moved.withKeyOf(other);
       }
     }
@@ -140,7 +145,7 @@ final class JoinOptions {
    * named may be gone.
    */
   private static String place(String link) {
-    return new StoredLink(link.replaceFirst("://(?:[^/?]*@)?([^?]*).*", "://$1")).place();
+    return new StoredLink(link.replaceFirst("://(?:[^/?]*@)?([^?]*).*", "://$1")).address();
   }
 
   private List<String> read(String name) throws IOException {

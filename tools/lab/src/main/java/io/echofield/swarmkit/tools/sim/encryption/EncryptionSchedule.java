@@ -227,7 +227,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     try {
       base.node.importEntries(
           composer.compose(
-              composer.base(core.roster(), core.ledger(), base.keys()),
+              composer.readBase(core.roster(), core.ledger(), base.keys()),
               change,
               HybridTime.ofWall(base.node.wallMillis())));
     } catch (KeyException e) {
@@ -280,7 +280,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
   @Override
   public Event event(VirtualNode node, Event event) {
     SwarmKeys keys = keyed.get(node).keys();
-    keys.begin(node.core().roster());
+    keys.initialise(node.core().roster());
     ClosedSwarm known = keysBefore.get(node);
     if (known == null
         || known.encrypted() != keys.get().encrypted()

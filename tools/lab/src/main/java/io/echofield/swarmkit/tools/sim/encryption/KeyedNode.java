@@ -79,7 +79,7 @@ public final class KeyedNode implements RosterPort {
     SwarmParts parts = swarm.parts();
     keys = new SwarmKeys(joined, SwarmKeys.FIRST_VERSION, self);
     if (marked) {
-      keys.encrypt();
+      keys.enableEncryption();
     }
     keys.onEncryption(() -> marked = true);
     router =
@@ -104,7 +104,7 @@ public final class KeyedNode implements RosterPort {
 
   /** Does what the agent does after each commit. */
   public void attend() {
-    keys.begin(node.core().roster());
+    keys.initialise(node.core().roster());
     Now now = node.clock.now();
     long due = watch.attend(this, node.core(), now);
     if (due != Long.MAX_VALUE && (due < wakeMono || wakeMono <= now.monoMillis())) {
@@ -159,7 +159,7 @@ public final class KeyedNode implements RosterPort {
                     peer.soon(
                         5,
                         () -> {
-                          peer.router.received(link, read);
+                          peer.router.onMessage(link, read);
                           peer.attend();
                         }));
       }
@@ -177,13 +177,13 @@ public final class KeyedNode implements RosterPort {
   }
 
   @Override
-  public void clear(NodeId gone) {
+  public void clearRetained(NodeId gone) {
     // A broker may ignore the request, so the simulated ones keep a removed member's retained
     // messages.
   }
 
   @Override
-  public void introduceAgain() {
+  public void resendRetained() {
     soon(
         0,
         () -> {

@@ -164,7 +164,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
       broker.appear();
     }
     // A metered van may regain its contact only when the other hubs have closed.
-    swarm.run(2 * Contact.REGAINED_MILLIS + SYNC_MILLIS_MAX);
+    swarm.run(2 * Contact.RECOVERED_AFTER_MILLIS + SYNC_MILLIS_MAX);
     expect(site.links() == 0, site.links() + " found links outlast the return of the base");
     order(base, swarm.nodes(), "the base returned");
   }
@@ -315,7 +315,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     try {
       base.importEntries(
           composer.compose(
-              composer.base(core.roster(), core.ledger(), keyed.get(base).keys()),
+              composer.readBase(core.roster(), core.ledger(), keyed.get(base).keys()),
               change,
               HybridTime.ofWall(base.wallMillis())));
     } catch (KeyException e) {
@@ -330,7 +330,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
 
   @Override
   public Event event(VirtualNode node, Event event) {
-    keyed.get(node).keys().begin(node.core().roster());
+    keyed.get(node).keys().initialise(node.core().roster());
     return event;
   }
 

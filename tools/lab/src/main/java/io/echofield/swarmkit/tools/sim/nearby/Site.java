@@ -91,7 +91,7 @@ final class Site {
             (member, taken) -> machine(member).hub.name(),
             swarm.nowMillis());
     long process = node.startsAndStops();
-    swarm.plan(swarm.random().nextLong(Neighbours.LOOK_MILLIS), () -> look(machine, process));
+    swarm.plan(swarm.random().nextLong(Neighbours.POLL_MILLIS), () -> look(machine, process));
   }
 
   void crash(VirtualNode node) {
@@ -132,20 +132,20 @@ final class Site {
     if (node.startsAndStops() != process) {
       return;
     }
-    Neighbours.Step step = machine.neighbours.look(node.core(), false, swarm.nowMillis());
-    if (!step.carried().isEmpty() || !machine.carried.isEmpty() || step.open()) {
-      node.carry(step.carried());
+    Neighbours.Step step = machine.neighbours.poll(node.core(), false, swarm.nowMillis());
+    if (!step.carriedMembers().isEmpty() || !machine.carried.isEmpty() || step.hubOpen()) {
+      node.carry(step.carriedMembers());
     }
-    machine.carried = step.carried();
-    step.end().forEach(link -> node.detach(machine.called.remove(link).hub().hub));
-    step.begin().forEach(call -> begin(machine, call));
-    if (step.again()) {
+    machine.carried = step.carriedMembers();
+    step.linksToClose().forEach(link -> node.detach(machine.called.remove(link).hub().hub));
+    step.linksToOpen().forEach(call -> begin(machine, call));
+    if (step.reintroduce()) {
       for (VirtualCell cell : node.cells().stream().filter(one -> one.connected(node)).toList()) {
         node.cut(cell);
         node.heal(cell);
       }
     }
-    if (machine.called.size() > Neighbours.CALLS_MAX) {
+    if (machine.called.size() > Neighbours.CONNECTIONS_MAX) {
       violation.accept(node + " has " + machine.called.size() + " calls");
     }
     for (Called call : machine.called.values()) {
@@ -153,16 +153,16 @@ final class Site {
         violation.accept(node + " calls " + call.hub().node + ", which it knows to be no member");
       }
     }
-    if (step.open()) {
+    if (step.hubOpen()) {
       announce(machine, step);
     } else {
       close(machine);
     }
     connect(machine);
-    swarm.plan(Neighbours.LOOK_MILLIS, () -> look(machine, process));
+    swarm.plan(Neighbours.POLL_MILLIS, () -> look(machine, process));
   }
 
-  private void begin(Machine machine, Neighbours.Call call) {
+  private void begin(Machine machine, Neighbours.Connection call) {
     calls++;
     Machine hub = machine(call.hub().member());
     hub.wasCalled = true;
@@ -183,10 +183,10 @@ final class Site {
             0,
             Bytes.EMPTY,
             step.linked(),
-            step.served());
+            step.reachesOperator());
     long now = swarm.nowMillis();
     if (machine.announced.equals(Optional.of(notice))
-        && now - machine.announcedMillis < Neighbours.NOTICE_MILLIS) {
+        && now - machine.announcedMillis < Neighbours.ANNOUNCE_INTERVAL_MILLIS) {
       return;
     }
     machine.announced = Optional.of(notice);
@@ -195,7 +195,8 @@ final class Site {
       if (areNear(machine, other)
           && swarm.random().nextDouble() >= noticeLoss
           && other.node.core().roster().member(node.author()).isPresent()) {
-        other.neighbours.heard(notice, new Neighbours.Place(machine.network, node.toString()), now);
+        other.neighbours.onAnnouncement(
+            notice, new Neighbours.HubAddress(machine.network, node.toString()), now);
       }
     }
   }

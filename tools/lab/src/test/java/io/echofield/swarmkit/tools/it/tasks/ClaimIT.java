@@ -101,7 +101,7 @@ class ClaimIT {
     }
     NewSwarm swarm =
         new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)))
-            .make("swarm", members, HybridTime.ofWall(System.currentTimeMillis()));
+            .create("swarm", members, HybridTime.ofWall(System.currentTimeMillis()));
     for (String name : NAMES) {
       swarm.install(lab.data(name).resolve("keys"));
     }

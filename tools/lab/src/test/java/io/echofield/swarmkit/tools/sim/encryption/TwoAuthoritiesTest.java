@@ -211,7 +211,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
     RosterComposer composer = composer();
     authority.importEntries(
         composer.compose(
-            composer.base(core.roster(), core.ledger(), keyed.get(authority).keys()),
+            composer.readBase(core.roster(), core.ledger(), keyed.get(authority).keys()),
             change,
             HybridTime.ofWall(authority.wallMillis())));
   }
@@ -270,7 +270,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
 
   @Override
   public Event event(VirtualNode node, Event event) {
-    keyed.get(node).keys().begin(node.core().roster());
+    keyed.get(node).keys().initialise(node.core().roster());
     return event;
   }
 
