@@ -27,7 +27,7 @@ import java.util.Optional;
  * Passes each CONNECT to {@link AccessPolicy} and stores the admitted account in the connection.
  */
 final class AccessAuthenticator implements SimpleAuthenticator {
-  private static final String ACCOUNT = "swarmkit.account";
+  private static final String ACCOUNT_ATTRIBUTE = "swarmkit.account";
 
   private final AccessPolicy policy;
   private final Logins logins;
@@ -39,16 +39,19 @@ final class AccessAuthenticator implements SimpleAuthenticator {
 
   /** Returns the account of a connection; empty if none was admitted. */
   static Optional<Account> accountOf(ConnectionInformation connection) {
-    return connection.getConnectionAttributeStore().getAsString(ACCOUNT).map(Account::parse);
+    return connection
+        .getConnectionAttributeStore()
+        .getAsString(ACCOUNT_ATTRIBUTE)
+        .map(Account::parse);
   }
 
   @Override
   public void onConnect(SimpleAuthInput input, SimpleAuthOutput output) {
     ConnectionInformation connection = input.getConnectionInformation();
-    Admission admission = policy.admit(applicant(input.getConnectPacket(), connection));
+    Admission admission = policy.admit(toConnectingClient(input.getConnectPacket(), connection));
     if (admission instanceof Admitted admitted) {
       ConnectionAttributeStore attributes = connection.getConnectionAttributeStore();
-      attributes.putAsString(ACCOUNT, admitted.account().text());
+      attributes.putAsString(ACCOUNT_ATTRIBUTE, admitted.account().text());
       logins.put(input.getConnectPacket().getClientId(), admitted.account());
       // Deny by default, in case the broker does not call the authorizer.
       output.getDefaultPermissions().setDefaultBehaviour(DefaultAuthorizationBehaviour.DENY);
@@ -57,22 +60,23 @@ final class AccessAuthenticator implements SimpleAuthenticator {
       input
           .getConnectPacket()
           .getWillPublish()
-          .ifPresent(will -> output.getDefaultPermissions().add(toPublish(will.getTopic())));
+          .ifPresent(
+              will -> output.getDefaultPermissions().add(publishPermission(will.getTopic())));
       if (admitted.account().kind() == Kind.NODE) {
         output.getOutboundUserProperties().addUserProperty(GatewayRight.PROPERTY, "1");
       }
       output.authenticateSuccessfully();
     } else if (admission instanceof Refused refused) {
-      output.failAuthentication(code(refused.refusal()), refused.text());
+      output.failAuthentication(reasonCode(refused.refusal()), refused.text());
     }
   }
 
-  private static ConnectingClient applicant(
+  private static ConnectingClient toConnectingClient(
       ConnectPacket connect, ConnectionInformation connection) {
     return new ConnectingClient(
         connect.getClientId(),
         connect.getUserName(),
-        connect.getPassword().map(AccessAuthenticator::bytes),
+        connect.getPassword().map(AccessAuthenticator::toBytes),
         connect.getWillPublish().map(will -> will.getTopic()),
         origin(connection),
         keepAliveSeconds(connect));
@@ -102,13 +106,13 @@ final class AccessAuthenticator implements SimpleAuthenticator {
         : connect.getKeepAlive();
   }
 
-  static Bytes bytes(ByteBuffer buffer) {
+  static Bytes toBytes(ByteBuffer buffer) {
     byte[] array = new byte[buffer.remaining()];
     buffer.duplicate().get(array);
     return Bytes.copyOf(array);
   }
 
-  private static ConnackReasonCode code(Refusal refusal) {
+  private static ConnackReasonCode reasonCode(Refusal refusal) {
     return switch (refusal) {
       case CLIENT_ID -> ConnackReasonCode.CLIENT_IDENTIFIER_NOT_VALID;
       case CREDENTIALS -> ConnackReasonCode.BAD_USER_NAME_OR_PASSWORD;
@@ -116,7 +120,7 @@ final class AccessAuthenticator implements SimpleAuthenticator {
     };
   }
 
-  private static TopicPermission toPublish(String topic) {
+  private static TopicPermission publishPermission(String topic) {
     return Builders.topicPermission()
         .topicFilter(topic)
         .activity(TopicPermission.MqttActivity.PUBLISH)

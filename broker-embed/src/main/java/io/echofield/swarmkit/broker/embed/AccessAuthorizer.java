@@ -28,7 +28,7 @@ final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorize
             .map(
                 account ->
                     policy.mayPublish(account, topic)
-                        || policy.mayShow(account, topic, payload(publish)))
+                        || policy.mayRelayHealth(account, topic, payload(publish)))
             .orElse(false);
     if (allowed) {
       output.authorizeSuccessfully();
@@ -38,7 +38,7 @@ final class AccessAuthorizer implements PublishAuthorizer, SubscriptionAuthorize
   }
 
   private static Bytes payload(PublishPacket publish) {
-    return publish.getPayload().map(AccessAuthenticator::bytes).orElse(Bytes.EMPTY);
+    return publish.getPayload().map(AccessAuthenticator::toBytes).orElse(Bytes.EMPTY);
   }
 
   @Override

@@ -52,7 +52,7 @@ final class AccessExtension implements ExtensionMain {
 
   /** Removes everything that belongs to removed accounts. Call it only while the broker runs. */
   void evict() {
-    eviction.run(() -> internals.retained().getWithWildcards("#"));
+    eviction.run(() -> internals.retainedMessages().getWithWildcards("#"));
   }
 
   @Override
@@ -67,7 +67,7 @@ final class AccessExtension implements ExtensionMain {
         .setClientInitializer(
             (client, context) -> {
               context.addPublishInboundInterceptor(relay);
-              tolerateBursts(client.getClientInformation().getClientId());
+              installBackpressure(client.getClientInformation().getClientId());
             });
     long startNanos = System.nanoTime();
     eviction =
@@ -84,7 +84,7 @@ final class AccessExtension implements ExtensionMain {
    * Installs backpressure on a tool's connection. A tool that connects during startup gets it only
    * when it reconnects.
    */
-  private void tolerateBursts(String clientId) {
+  private void installBackpressure(String clientId) {
     if (ClientIds.isTool(clientId)) {
       Optional.ofNullable(internals)
           .map(parts -> parts.connections().get(clientId))

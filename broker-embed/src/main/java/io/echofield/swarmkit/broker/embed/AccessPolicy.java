@@ -20,7 +20,7 @@ import java.util.Set;
  * topics of the swarm, and may publish the health of other members as their gateway. Tools read and
  * write what their account allows, but never write below the swarm's root. A client without a user
  * name, if admitted at all, reads {@code <root>/health/#} on the plain listener from loopback. The
- * rule for a publish also applies to a will. Thread-safe; {@link #replace} applies to the next
+ * rule for a publish also applies to a will. Thread-safe; {@link #replaceTable} applies to the next
  * packet.
  */
 final class AccessPolicy {
@@ -34,7 +34,7 @@ final class AccessPolicy {
     this.table = table;
   }
 
-  void replace(AccessTable next) {
+  void replaceTable(AccessTable next) {
     table = next;
   }
 
@@ -50,7 +50,7 @@ final class AccessPolicy {
       return ClientIds.ofAnonymous(clientId);
     }
     return table
-        .tool(userName.get(), password.orElse(Bytes.EMPTY))
+        .authenticateTool(userName.get(), password.orElse(Bytes.EMPTY))
         .map(tool -> ClientIds.ofTool(tool.name(), clientId))
         .orElse(clientId);
   }
@@ -61,7 +61,7 @@ final class AccessPolicy {
       return new Refused(
           Refusal.CREDENTIALS,
           applicant.userName().isPresent()
-              ? over(applicant).orElse("user name or password is wrong")
+              ? refusalReason(applicant).orElse("user name or password is wrong")
               : "a user name is needed here");
     }
     Account account = found.get();
@@ -71,7 +71,7 @@ final class AccessPolicy {
       return new Refused(
           Refusal.RIGHTS, "keep-alive must be 1 to " + BrokerLimits.KEEP_ALIVE_SECONDS_MAX + " s");
     }
-    if (!ClientIds.fits(account, applicant.clientId())) {
+    if (!ClientIds.isAllowedFor(account, applicant.clientId())) {
       return new Refused(Refusal.CLIENT_ID, clientIdRule(account));
     }
     if (applicant.willTopic().filter(will -> !mayPublish(account, will)).isPresent()) {
@@ -81,8 +81,8 @@ final class AccessPolicy {
   }
 
   boolean mayPublish(Account account, String topic) {
-    AccessTable now = table;
-    if (!now.keeps(account)) {
+    AccessTable currentTable = table;
+    if (!currentTable.isValid(account)) {
       return false;
     }
     if (topics.contains(topic)) {
@@ -91,7 +91,7 @@ final class AccessPolicy {
               || topics.writerOf(topic).filter(account.name()::equals).isPresent());
     }
     return account.kind() == Kind.TOOL
-        ? now.mayToolWrite(account.name(), topic)
+        ? currentTable.mayToolWrite(account.name(), topic)
         : account.kind() == Kind.NODE && AlertTopics.contains(topic);
   }
 
@@ -99,46 +99,46 @@ final class AccessPolicy {
    * Whether a node may publish the health of another member as its gateway. The document must name
    * the gateway, and must not look like the will of that member. An empty payload deletes it.
    */
-  boolean mayShow(Account account, String topic, Bytes payload) {
-    AccessTable now = table;
-    Optional<String> shown = topics.isHealth(topic) ? topics.writerOf(topic) : Optional.empty();
+  boolean mayRelayHealth(Account account, String topic, Bytes payload) {
+    AccessTable currentTable = table;
+    Optional<String> subject = topics.isHealth(topic) ? topics.writerOf(topic) : Optional.empty();
     return account.kind() == Kind.NODE
-        && now.keeps(account)
-        && shown.filter(now::hasMember).isPresent()
+        && currentTable.isValid(account)
+        && subject.filter(currentTable::hasMember).isPresent()
         && (payload.isEmpty()
             || HealthJson.via(payload)
                 .filter(health -> health.via().text().equals(account.name()))
-                .filter(health -> health.node().text().equals(shown.get()))
+                .filter(health -> health.node().text().equals(subject.get()))
                 .filter(health -> !health.offline() || health.session() == 0)
                 .isPresent());
   }
 
-  boolean isPacket(String topic) {
-    return topics.isPacket(topic);
+  boolean isTransferPacket(String topic) {
+    return topics.isTransferPacket(topic);
   }
 
   boolean maySubscribe(Account account, String filter) {
-    AccessTable now = table;
-    return now.keeps(account)
+    AccessTable currentTable = table;
+    return currentTable.isValid(account)
         && switch (account.kind()) {
           case NODE, INVITED -> topics.contains(filter);
-          case TOOL -> now.mayToolRead(account.name(), filter);
+          case TOOL -> currentTable.mayToolRead(account.name(), filter);
           case ANONYMOUS -> topics.isHealth(filter);
         };
   }
 
   /** Whether an account that was admitted earlier still exists. */
-  boolean keeps(Account account) {
-    return table.keeps(account);
+  boolean isValid(Account account) {
+    return table.isValid(account);
   }
 
   /** Whether a stored session belongs to an existing account. */
-  boolean keepsSession(String clientId) {
+  boolean shouldKeepSession(String clientId) {
     if (ClientIds.isAnonymous(clientId)) {
       return anonymous != Anonymous.NONE;
     }
     String owner = ClientIds.ownerOf(clientId);
-    return ClientIds.isTool(clientId) ? table.hasTool(owner) : keepsNode(owner, Set.of());
+    return ClientIds.isTool(clientId) ? table.hasTool(owner) : shouldKeepNode(owner, Set.of());
   }
 
   /**
@@ -146,17 +146,20 @@ final class AccessPolicy {
    *
    * @param guests the names of connected nodes, needed because an invitation may not specify a name
    */
-  boolean keepsRetained(String topic, Set<String> guests) {
+  boolean shouldKeepRetained(String topic, Set<String> guests) {
     if (!topics.contains(topic)) {
       return table.mayAnyToolWrite(topic);
     }
     return topics.isShared(topic)
-        || topics.writerOf(topic).filter(writer -> keepsNode(writer, guests)).isPresent();
+        || topics.writerOf(topic).filter(writer -> shouldKeepNode(writer, guests)).isPresent();
   }
 
-  private boolean keepsNode(String name, Set<String> guests) {
-    AccessTable now = table;
-    return !now.knowsNodes() || now.hasMember(name) || now.expects(name) || guests.contains(name);
+  private boolean shouldKeepNode(String name, Set<String> guests) {
+    AccessTable currentTable = table;
+    return !currentTable.isMembershipKnown()
+        || currentTable.hasMember(name)
+        || currentTable.hasInvitationFor(name)
+        || guests.contains(name);
   }
 
   private Optional<Account> accountOf(ConnectingClient applicant) {
@@ -166,12 +169,14 @@ final class AccessPolicy {
     }
     String userName = applicant.userName().get();
     Bytes password = applicant.password().orElse(Bytes.EMPTY);
-    AccessTable now = table;
-    return now.tool(userName, password)
+    AccessTable currentTable = table;
+    return currentTable
+        .authenticateTool(userName, password)
         .or(
             () ->
                 NodeId.isLegal(userName)
-                    ? now.node(new NodeId(userName), password, applicant.origin())
+                    ? currentTable.authenticateNode(
+                        new NodeId(userName), password, applicant.origin())
                     : Optional.empty());
   }
 
@@ -179,12 +184,12 @@ final class AccessPolicy {
    * Returns why a removed member or the holder of an ended invitation is refused; empty for other
    * clients.
    */
-  private Optional<String> over(ConnectingClient applicant) {
+  private Optional<String> refusalReason(ConnectingClient applicant) {
     Bytes password = applicant.password().orElse(Bytes.EMPTY);
     return applicant
         .userName()
         .filter(NodeId::isLegal)
-        .flatMap(name -> table.over(new NodeId(name), password, applicant.origin()));
+        .flatMap(name -> table.refusalReason(new NodeId(name), password, applicant.origin()));
   }
 
   private static String clientIdRule(Account account) {

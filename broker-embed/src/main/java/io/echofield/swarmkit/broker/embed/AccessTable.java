@@ -26,7 +26,8 @@ final class AccessTable {
    * The credential of a client that was admitted without a valid password. Such a client is never
    * treated as a member.
    */
-  private static final String UNPROVEN = digest(new Invited(Optional.empty(), Bytes.EMPTY));
+  private static final String UNVERIFIED_CREDENTIAL =
+      digest(new Invited(Optional.empty(), Bytes.EMPTY));
 
   private final BrokerAccess access;
   private final List<Bytes> ownPins;
@@ -35,7 +36,7 @@ final class AccessTable {
   private final Map<Boolean, List<Invited>> invitationsByIsOpen;
 
   /** Tool accounts by user name. */
-  private final Map<String, Tool> tools = new HashMap<>();
+  private final Map<String, Tool> toolByName = new HashMap<>();
 
   private record Tool(ToolAccount rights, Account account) {}
 
@@ -51,7 +52,7 @@ final class AccessTable {
     for (ToolAccount tool : access.tools()) {
       String credential =
           digest(String.join("\n", tool.passwordHash().hex(), "" + tool.read(), "" + tool.write()));
-      tools.put(tool.name(), new Tool(tool, new Account(Kind.TOOL, tool.name(), credential)));
+      toolByName.put(tool.name(), new Tool(tool, new Account(Kind.TOOL, tool.name(), credential)));
     }
   }
 
@@ -59,25 +60,25 @@ final class AccessTable {
    * Whether the table has membership information. Returns false for a closed swarm whose members
    * are not known yet. Such a table admits no node, but does not mean that all were removed.
    */
-  boolean knowsNodes() {
+  boolean isMembershipKnown() {
     return access.open() || !access.members().isEmpty();
   }
 
   /** Returns the tool with this name and password. */
-  Optional<Account> tool(String userName, Bytes password) {
+  Optional<Account> authenticateTool(String userName, Bytes password) {
     Bytes hash = Bytes.copyOf(SwarmHash.sha256().digest(password.toArray()));
-    return Optional.ofNullable(tools.get(userName))
-        .filter(tool -> isSame(tool.rights().passwordHash(), hash))
+    return Optional.ofNullable(toolByName.get(userName))
+        .filter(tool -> constantTimeEquals(tool.rights().passwordHash(), hash))
         .map(Tool::account);
   }
 
   /** Returns the node or invited machine with this name and password. */
-  Optional<Account> node(NodeId node, Bytes password, Origin origin) {
+  Optional<Account> authenticateNode(NodeId node, Bytes password, Origin origin) {
     boolean known = access.open() || access.members().containsKey(node);
     if (known && isPasswordOfNode(node, password, origin)) {
       return Optional.of(new Account(Kind.NODE, node.text(), credentialOf(node)));
     }
-    return invitation(true, node, password, origin)
+    return findInvitation(true, node, password, origin)
         .map(one -> new Account(Kind.INVITED, node.text(), digest(one)));
   }
 
@@ -85,33 +86,34 @@ final class AccessTable {
    * Returns why a machine with this name and password may no longer log in; empty if it never
    * could.
    */
-  Optional<String> over(NodeId node, Bytes password, Origin origin) {
+  Optional<String> refusalReason(NodeId node, Bytes password, Origin origin) {
     String text = new String(password.toArray(), US_ASCII);
     boolean removed =
         access.removed().stream()
             .filter(former -> former.node().equals(node))
-            .anyMatch(former -> isSigned(former.publicKey(), node, text));
+            .anyMatch(former -> isSignedPassword(former.publicKey(), node, text));
     return removed
         ? Optional.of(BrokerAccess.REMOVED)
-        : invitation(false, node, password, origin).map(Invited::over);
+        : findInvitation(false, node, password, origin).map(Invited::over);
   }
 
-  private boolean isSigned(Bytes publicKey, NodeId node, String password) {
+  private boolean isSignedPassword(Bytes publicKey, NodeId node, String password) {
     return ownPins.stream().anyMatch(pin -> MemberPassword.isValid(publicKey, pin, node, password));
   }
 
-  private Optional<Invited> invitation(boolean open, NodeId node, Bytes password, Origin origin) {
+  private Optional<Invited> findInvitation(
+      boolean open, NodeId node, Bytes password, Origin origin) {
     // An invitation's password is derived from its secret alone, so it must not cross a network
     // unencrypted.
     return origin == Origin.PLAIN_NETWORK
         ? Optional.empty()
         : invitationsByIsOpen.get(open).stream()
-            .filter(one -> isFor(one, node))
+            .filter(one -> appliesTo(one, node))
             .filter(
                 one ->
                     one.accountKey().isEmpty()
                         ? origin == Origin.TLS && !wasRemoved(node)
-                        : isDerived(one.accountKey(), node, password))
+                        : isDerivedPassword(one.accountKey(), node, password))
             .findFirst();
   }
 
@@ -120,11 +122,11 @@ final class AccessTable {
   }
 
   /** Whether an account that was admitted under this or an earlier table is still valid. */
-  boolean keeps(Account account) {
+  boolean isValid(Account account) {
     return switch (account.kind()) {
       case ANONYMOUS -> true;
       case TOOL ->
-          Optional.ofNullable(tools.get(account.name()))
+          Optional.ofNullable(toolByName.get(account.name()))
               .filter(tool -> tool.account().equals(account))
               .isPresent();
       case NODE ->
@@ -132,7 +134,7 @@ final class AccessTable {
               && credentialOf(new NodeId(account.name())).equals(account.credential());
       // Joining ends the invitation, but the answer must still arrive over this connection.
       case INVITED ->
-          account.credential().equals(UNPROVEN)
+          account.credential().equals(UNVERIFIED_CREDENTIAL)
               ? isInvited(account) && !wasRemoved(new NodeId(account.name()))
               : hasMember(account.name()) || isInvited(account);
     };
@@ -145,41 +147,42 @@ final class AccessTable {
   }
 
   /** Whether an invitation names this node. */
-  boolean expects(String name) {
+  boolean hasInvitationFor(String name) {
     return invitationsByIsOpen.get(true).stream()
         .anyMatch(one -> one.node().map(NodeId::text).filter(name::equals).isPresent());
   }
 
   boolean hasTool(String name) {
-    return tools.containsKey(name);
+    return toolByName.containsKey(name);
   }
 
   boolean mayToolRead(String name, String filter) {
-    return hasTool(name) && TopicFilters.coversAny(tools.get(name).rights().read(), filter);
+    return hasTool(name) && TopicFilters.coversAny(toolByName.get(name).rights().read(), filter);
   }
 
   boolean mayToolWrite(String name, String topic) {
-    return hasTool(name) && TopicFilters.coversAny(tools.get(name).rights().write(), topic);
+    return hasTool(name) && TopicFilters.coversAny(toolByName.get(name).rights().write(), topic);
   }
 
   boolean mayAnyToolWrite(String topic) {
-    return tools.keySet().stream().anyMatch(name -> mayToolWrite(name, topic));
+    return toolByName.keySet().stream().anyMatch(name -> mayToolWrite(name, topic));
   }
 
   private boolean isPasswordOfNode(NodeId node, Bytes password, Origin origin) {
     if (access.open() || origin != Origin.TLS) {
-      return isDerived(access.accountKey(), node, password);
+      return isDerivedPassword(access.accountKey(), node, password);
     }
-    return isSigned(access.members().get(node), node, new String(password.toArray(), US_ASCII));
+    return isSignedPassword(
+        access.members().get(node), node, new String(password.toArray(), US_ASCII));
   }
 
   private boolean isInvited(Account account) {
     return invitationsByIsOpen.get(true).stream()
-        .filter(one -> isFor(one, new NodeId(account.name())))
+        .filter(one -> appliesTo(one, new NodeId(account.name())))
         .anyMatch(one -> digest(one).equals(account.credential()));
   }
 
-  private boolean isFor(Invited invited, NodeId node) {
+  private boolean appliesTo(Invited invited, NodeId node) {
     return invited.node().map(node::equals).orElse(!access.members().containsKey(node));
   }
 
@@ -191,13 +194,13 @@ final class AccessTable {
     return access.open() ? "open" : access.members().get(node).hex();
   }
 
-  private static boolean isDerived(Bytes accountKey, NodeId node, Bytes password) {
+  private static boolean isDerivedPassword(Bytes accountKey, NodeId node, Bytes password) {
     String expected = BrokerAccounts.password(accountKey, node);
-    return isSame(Bytes.copyOf(expected.getBytes(US_ASCII)), password);
+    return constantTimeEquals(Bytes.copyOf(expected.getBytes(US_ASCII)), password);
   }
 
   /** Compares in constant time. */
-  private static boolean isSame(Bytes expected, Bytes given) {
+  private static boolean constantTimeEquals(Bytes expected, Bytes given) {
     return MessageDigest.isEqual(expected.toArray(), given.toArray());
   }
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** An address on which the broker listens. */
 record BindAddress(InetAddress address) {
   // Only IP literals are accepted, so that parsing never causes a DNS lookup.
-  private static final Pattern LITERAL =
+  private static final Pattern IP_LITERAL =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
   /**
@@ -22,13 +22,13 @@ record BindAddress(InetAddress address) {
     if (text.equals("localhost")) {
       return parse("127.0.0.1");
     }
-    if (!LITERAL.matcher(text).matches()) {
-      throw notAnAddress(text, null);
+    if (!IP_LITERAL.matcher(text).matches()) {
+      throw invalidAddressError(text, null);
     }
     try {
       return new BindAddress(InetAddress.getByName(text));
     } catch (UnknownHostException e) {
-      throw notAnAddress(text, e);
+      throw invalidAddressError(text, e);
     }
   }
 
@@ -57,11 +57,11 @@ record BindAddress(InetAddress address) {
   }
 
   /** Returns the address at which a client on this machine reaches the listener. */
-  InetAddress dialled() {
+  InetAddress connectAddress() {
     return address.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : address;
   }
 
-  private static BrokerException notAnAddress(String text, Throwable cause) {
+  private static BrokerException invalidAddressError(String text, Throwable cause) {
     return new BrokerException(
         Reason.FAILED,
         "the broker's address must be an IP address such as 127.0.0.1, 0.0.0.0 or ::1 but was \""

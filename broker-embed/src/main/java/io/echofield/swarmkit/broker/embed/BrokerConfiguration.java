@@ -39,7 +39,7 @@ final class BrokerConfiguration {
   private static final String ROOT = "hivemq";
 
   /** Separates the texts of an element that is repeated. XML cannot contain this character. */
-  private static final String REPEATED = "\0";
+  private static final String VALUE_SEPARATOR = "\0";
 
   /**
    * TLS cipher suites in order of preference. Without the optimising compiler, Java does not use
@@ -47,7 +47,7 @@ final class BrokerConfiguration {
    */
   private static final String CIPHER_SUITES =
       String.join(
-          REPEATED,
+          VALUE_SEPARATOR,
           "TLS_CHACHA20_POLY1305_SHA256",
           "TLS_AES_128_GCM_SHA256",
           "TLS_AES_256_GCM_SHA384",
@@ -79,7 +79,7 @@ final class BrokerConfiguration {
     values.put("restrictions/max-client-id-length", text(clientIdCharactersMax()));
     values.put("restrictions/max-connections", text(BrokerLimits.CONNECTIONS_MAX));
     values.put("restrictions/max-topic-length", text(BrokerLimits.TOPIC_CHARACTERS_MAX));
-    values.put("restrictions/no-connect-idle-timeout", text(BrokerLimits.CONNECT_WAIT_MILLIS));
+    values.put("restrictions/no-connect-idle-timeout", text(BrokerLimits.CONNECT_TIMEOUT_MILLIS));
     values.put("anonymous-usage-statistics/enabled", "false");
     values.put("persistence/mode", "file");
     return values;
@@ -95,7 +95,7 @@ final class BrokerConfiguration {
     values.put(listener + "bind-address", bind);
     values.put(listener + "port", text(tls.port()));
     values.put(listener + "tls/cipher-suites/cipher-suite", CIPHER_SUITES);
-    values.put(listener + "tls/handshake-timeout", text(BrokerLimits.CONNECT_WAIT_MILLIS));
+    values.put(listener + "tls/handshake-timeout", text(BrokerLimits.CONNECT_TIMEOUT_MILLIS));
     values.put(listener + "tls/keystore/path", tls.keyStore().toString());
     values.put(listener + "tls/keystore/password", tls.password());
     values.put(listener + "tls/keystore/private-key-password", tls.password());
@@ -116,13 +116,13 @@ final class BrokerConfiguration {
     } catch (IOException | XMLStreamException e) {
       throw new BrokerException(Reason.FOLDER_NOT_WRITABLE, "cannot write " + file, e);
     }
-    requireSame(file, values);
+    verify(file, values);
   }
 
   /**
    * @throws BrokerException if the file cannot be parsed or differs in any value
    */
-  static void requireSame(Path file, NavigableMap<String, String> values) throws BrokerException {
+  static void verify(Path file, NavigableMap<String, String> values) throws BrokerException {
     NavigableMap<String, String> found;
     try {
       found = read(file);
@@ -144,7 +144,7 @@ final class BrokerConfiguration {
         XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(out, UTF_8.name());
     writer.writeStartDocument(UTF_8.name(), "1.0");
     writer.writeStartElement(ROOT);
-    writeBelow(writer, "", values);
+    writeChildren(writer, "", values);
     writer.writeEndElement();
     writer.writeEndDocument();
     writer.close();
@@ -154,7 +154,7 @@ final class BrokerConfiguration {
    * Writes the elements below a prefix. The paths are sorted, so the children of one element follow
    * each other.
    */
-  private static void writeBelow(
+  private static void writeChildren(
       XMLStreamWriter writer, String prefix, NavigableMap<String, String> values)
       throws XMLStreamException {
     Iterator<String> paths = values.navigableKeySet().tailSet(prefix).iterator();
@@ -173,11 +173,11 @@ final class BrokerConfiguration {
       previous = name;
       if (slash >= 0) {
         writer.writeStartElement(name);
-        writeBelow(writer, prefix + name + "/", values);
+        writeChildren(writer, prefix + name + "/", values);
         writer.writeEndElement();
         continue;
       }
-      for (String text : values.get(path).split(REPEATED, -1)) {
+      for (String text : values.get(path).split(VALUE_SEPARATOR, -1)) {
         writer.writeStartElement(name);
         writer.writeCharacters(text);
         writer.writeEndElement();
@@ -207,7 +207,8 @@ final class BrokerConfiguration {
       }
     }
     if (leaf) {
-      values.merge(path, element.getTextContent(), (before, next) -> before + REPEATED + next);
+      values.merge(
+          path, element.getTextContent(), (before, next) -> before + VALUE_SEPARATOR + next);
     }
   }
 
@@ -216,7 +217,7 @@ final class BrokerConfiguration {
    * plus one because the broker's limit is exclusive.
    */
   private static int clientIdCharactersMax() {
-    return BrokerLimits.CLIENT_ID_CHARACTERS_MAX + ClientIds.MARK_CHARACTERS_MAX + 1;
+    return BrokerLimits.CLIENT_ID_CHARACTERS_MAX + ClientIds.PREFIX_CHARACTERS_MAX + 1;
   }
 
   private static String text(int value) {

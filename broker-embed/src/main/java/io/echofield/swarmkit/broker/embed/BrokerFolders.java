@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 record BrokerFolders(Path configuration, Path data, Path extensions, Path temporary) {
   private static final Logger LOG = LoggerFactory.getLogger(BrokerFolders.class);
 
-  static BrokerFolders below(Path folder) {
+  static BrokerFolders of(Path folder) {
     Path root = folder.toAbsolutePath();
     return new BrokerFolders(
         root.resolve("conf"),

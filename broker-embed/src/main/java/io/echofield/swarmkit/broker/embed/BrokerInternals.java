@@ -20,17 +20,17 @@ import java.lang.reflect.Method;
 final class BrokerInternals {
   private final LocalTopicTree subscriptions;
   private final ConnectionPersistence connections;
-  private final RetainedMessagePersistence retained;
+  private final RetainedMessagePersistence retainedMessages;
   private final ChannelGroup channels;
 
   BrokerInternals(
       LocalTopicTree subscriptions,
       ConnectionPersistence connections,
-      RetainedMessagePersistence retained,
+      RetainedMessagePersistence retainedMessages,
       ChannelGroup channels) {
     this.subscriptions = subscriptions;
     this.connections = connections;
-    this.retained = retained;
+    this.retainedMessages = retainedMessages;
     this.channels = channels;
   }
 
@@ -42,8 +42,8 @@ final class BrokerInternals {
     return connections;
   }
 
-  RetainedMessagePersistence retained() {
-    return retained;
+  RetainedMessagePersistence retainedMessages() {
+    return retainedMessages;
   }
 
   ChannelGroup channels() {
@@ -51,9 +51,9 @@ final class BrokerInternals {
   }
 
   /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads} if Java allows. */
-  static BrokerInternals of(EmbeddedHiveMQ started) throws BrokerException {
+  static BrokerInternals of(EmbeddedHiveMQ broker) throws BrokerException {
     try {
-      Injector parts = injector(started);
+      Injector parts = injector(broker);
       Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
       store.setAccessible(true);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
@@ -70,9 +70,9 @@ final class BrokerInternals {
     }
   }
 
-  static Injector injector(EmbeddedHiveMQ started) throws ReflectiveOperationException {
-    Method getter = started.getClass().getDeclaredMethod("getInjector");
+  static Injector injector(EmbeddedHiveMQ broker) throws ReflectiveOperationException {
+    Method getter = broker.getClass().getDeclaredMethod("getInjector");
     getter.setAccessible(true);
-    return (Injector) getter.invoke(started);
+    return (Injector) getter.invoke(broker);
   }
 }

@@ -27,13 +27,13 @@ final class BrokerLimits {
    * Timeout for the TLS handshake, and again for the CONNECT that follows. Each can take a minute
    * on a slow connection.
    */
-  static final int CONNECT_WAIT_MILLIS = 120_000;
+  static final int CONNECT_TIMEOUT_MILLIS = 120_000;
 
   /** Maximum number of concurrent logins that get the full timeout; see {@link StalledLogins}. */
   static final int SLOW_LOGINS_MAX = 100;
 
   /** Login timeout for connections beyond {@link #SLOW_LOGINS_MAX}. */
-  static final int CROWDED_WAIT_MILLIS = 4_000;
+  static final int OVERLOAD_LOGIN_TIMEOUT_MILLIS = 4_000;
 
   /**
    * Maximum keep-alive interval. An MQTT 5 client with a longer keep-alive must use this one. An

@@ -42,21 +42,21 @@ final class BrokerMain {
     FileOutputStream agent = new FileOutputStream(FileDescriptor.out);
     System.setOut(new PrintStream(System.err, true, UTF_8));
     ChildLogging.install();
-    DisconnectLog.install(details -> report(agent, ChildProtocol.closed(details)));
-    InputStream orders = System.in;
-    BrokerSettings settings = ChildProtocol.decode(orders);
+    DisconnectLog.install(details -> report(agent, ChildProtocol.encodeClosed(details)));
+    InputStream commands = System.in;
+    BrokerSettings settings = ChildProtocol.decode(commands);
     InProcessBroker broker =
         new InProcessBroker(
-            settings, configuration -> {}, step -> report(agent, ChildProtocol.awaits(step)));
-    Daemons.start("agent-watch", () -> obey(orders, broker));
+            settings, configuration -> {}, step -> report(agent, ChildProtocol.encodeAwaits(step)));
+    Daemons.start("agent-watch", () -> processCommands(commands, broker));
     try {
-      agent.write(ChildProtocol.ready(broker.start(state -> {})));
+      agent.write(ChildProtocol.encodeReady(broker.start(state -> {})));
     } catch (BrokerException e) {
-      agent.write(ChildProtocol.failed(e));
+      agent.write(ChildProtocol.encodeFailed(e));
       halt(EXIT_FAILED);
     } catch (RuntimeException | LinkageError e) {
       // Exit even if threads of the broker still run: the supervisor starts a new process.
-      agent.write(ChildProtocol.failed(new BrokerException(Reason.FAILED, e.toString(), e)));
+      agent.write(ChildProtocol.encodeFailed(new BrokerException(Reason.FAILED, e.toString(), e)));
       halt(EXIT_FAILED);
     }
   }
@@ -76,7 +76,7 @@ final class BrokerMain {
    * <p>Without an agent, the process halts immediately, as if it had been killed. Its files survive
    * that, and a restarted agent finds the port and folder free.
    */
-  private static void obey(InputStream orders, InProcessBroker broker) {
+  private static void processCommands(InputStream commands, InProcessBroker broker) {
     // Evictions wait for a starting broker and for leaving clients, so they need a thread of their
     // own: new accounts must take effect without delay.
     ScheduledExecutorService evictions = Daemons.timer("evictions");
@@ -86,13 +86,13 @@ final class BrokerMain {
         evictions.schedule(
             broker::evict, BrokerLimits.SESSION_EXPIRY_SECONDS_MAX + 60L, TimeUnit.SECONDS);
     try {
-      int order = orders.read();
-      while (order == ChildProtocol.ADMIT) {
-        broker.know(ChildProtocol.decodeAccess(orders));
+      int command = commands.read();
+      while (command == ChildProtocol.ADMIT) {
+        broker.updateAccounts(ChildProtocol.decodeAccess(commands));
         evictions.execute(broker::evict);
-        order = orders.read();
+        command = commands.read();
       }
-      if (order != ChildProtocol.STOP) {
+      if (command != ChildProtocol.STOP) {
         halt(EXIT_ORPHANED);
       }
     } catch (IOException e) {

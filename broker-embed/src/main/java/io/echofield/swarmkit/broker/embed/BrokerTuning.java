@@ -16,7 +16,7 @@ final class BrokerTuning {
    * <p>The default for retained messages, RocksDB, uses a share of the machine's memory instead of
    * the heap: with 24 GB, 910 MB of files for 50 MB of messages, and up to 750 MB of memory.
    */
-  private static final PersistenceType STORE = PersistenceType.FILE;
+  private static final PersistenceType STORE_TYPE = PersistenceType.FILE;
 
   /**
    * Number of buckets in each store. Determines the layout on disk, so it must never change between
@@ -47,8 +47,8 @@ final class BrokerTuning {
 
   /** Applies the options. Must be called before the broker's classes are used. */
   static void apply() {
-    InternalConfigurations.RETAINED_MESSAGE_PERSISTENCE_TYPE.set(STORE);
-    InternalConfigurations.PAYLOAD_PERSISTENCE_TYPE.set(STORE);
+    InternalConfigurations.RETAINED_MESSAGE_PERSISTENCE_TYPE.set(STORE_TYPE);
+    InternalConfigurations.PAYLOAD_PERSISTENCE_TYPE.set(STORE_TYPE);
     InternalConfigurations.PERSISTENCE_BUCKET_COUNT.set(STORE_BUCKETS);
     InternalConfigurations.PAYLOAD_PERSISTENCE_BUCKET_COUNT.set(STORE_BUCKETS);
     InternalConfigurations.PERSISTENCE_SHUTDOWN_GRACE_PERIOD_MSEC.set(STOP_GRACE_MILLIS);

@@ -26,7 +26,7 @@ public final class ChildBroker implements LocalBroker {
   // Set at construction.
   private final BrokerSettings settings;
   private final String classPath;
-  private final Duration startMax;
+  private final Duration startTimeout;
   private final RandomGenerator random;
 
   // Guarded by this object's monitor.
@@ -48,10 +48,10 @@ public final class ChildBroker implements LocalBroker {
   }
 
   ChildBroker(
-      BrokerSettings settings, String classPath, Duration startMax, RandomGenerator random) {
+      BrokerSettings settings, String classPath, Duration startTimeout, RandomGenerator random) {
     this.settings = settings;
     this.classPath = classPath;
-    this.startMax = startMax;
+    this.startTimeout = startTimeout;
     this.random = random;
     this.access = settings.access();
   }
@@ -85,8 +85,8 @@ public final class ChildBroker implements LocalBroker {
       starting =
           new ChildSupervisor(
               classPath,
-              BrokerFolders.below(settings.folder()),
-              startMax,
+              BrokerFolders.of(settings.folder()),
+              startTimeout,
               random,
               access,
               onChange);
@@ -95,7 +95,7 @@ public final class ChildBroker implements LocalBroker {
     try {
       return starting.start(settings);
     } catch (BrokerException e) {
-      forget(starting);
+      clearSupervisor(starting);
       throw e;
     }
   }
@@ -113,7 +113,7 @@ public final class ChildBroker implements LocalBroker {
       current = supervisor;
     }
     if (current != null) {
-      current.admit(next);
+      current.updateAccounts(next);
     }
   }
 
@@ -125,11 +125,11 @@ public final class ChildBroker implements LocalBroker {
     }
     if (ending != null) {
       ending.stop();
-      forget(ending);
+      clearSupervisor(ending);
     }
   }
 
-  private synchronized void forget(ChildSupervisor ended) {
+  private synchronized void clearSupervisor(ChildSupervisor ended) {
     if (supervisor == ended) {
       supervisor = null;
     }

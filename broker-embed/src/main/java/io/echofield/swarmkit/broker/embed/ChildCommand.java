@@ -19,7 +19,7 @@ final class ChildCommand {
   /**
    * Main class of the child. Given as text, because referring to the class would load the broker.
    */
-  static final String MAIN = "io.echofield.swarmkit.broker.embed.BrokerMain";
+  static final String MAIN_CLASS = "io.echofield.swarmkit.broker.embed.BrokerMain";
 
   /** Heap of the child. If it is too small, the child exits and is restarted. */
   static final int HEAP_MEBIBYTES_MAX = 48;
@@ -29,7 +29,7 @@ final class ChildCommand {
 
   private static final int UNSAFE_MEMORY_FLAG_SINCE = 24;
   private static final int FINAL_FIELD_FLAG_SINCE = 26;
-  private static final Set<String> ENVIRONMENT_KEPT =
+  private static final Set<String> INHERITED_VARIABLES =
       Set.of("PATH", "LANG", "LC_ALL", "TZ", "HOME", Signals.SUSPEND_VARIABLE);
 
   private ChildCommand() {}
@@ -64,8 +64,8 @@ final class ChildCommand {
     Path own = Path.of(System.getProperty("java.home"), "bin", "java");
     // An update may remove this JVM's folder. The launcher's symbolic link then points to the new
     // JVM.
-    boolean isGone = !Files.isExecutable(own);
-    arguments.add(isGone ? System.getProperty("echofield.java", "java") : own.toString());
+    boolean javaRemoved = !Files.isExecutable(own);
+    arguments.add(javaRemoved ? System.getProperty("echofield.java", "java") : own.toString());
     arguments.addAll(
         List.of(
             "-XX:+UseSerialGC",
@@ -105,14 +105,14 @@ final class ChildCommand {
             "-Djna.tmpdir=" + folders.temporary(),
             "-Dstdout.encoding=UTF-8",
             "-Dstderr.encoding=UTF-8"));
-    if (!isGone && javaVersion >= UNSAFE_MEMORY_FLAG_SINCE) {
+    if (!javaRemoved && javaVersion >= UNSAFE_MEMORY_FLAG_SINCE) {
       arguments.add("--enable-native-access=ALL-UNNAMED");
       arguments.add("--sun-misc-unsafe-memory-access=allow");
     }
-    if (!isGone && javaVersion >= FINAL_FIELD_FLAG_SINCE) {
+    if (!javaRemoved && javaVersion >= FINAL_FIELD_FLAG_SINCE) {
       arguments.add("--enable-final-field-mutation=ALL-UNNAMED");
     }
-    arguments.addAll(List.of("-cp", classPath, MAIN));
+    arguments.addAll(List.of("-cp", classPath, MAIN_CLASS));
     return arguments;
   }
 
@@ -120,8 +120,8 @@ final class ChildCommand {
    * Removes all variables that a JVM does not need. The broker would read settings from some of
    * them.
    */
-  static void clean(Map<String, String> environment) {
-    environment.keySet().retainAll(ENVIRONMENT_KEPT);
+  static void cleanEnvironment(Map<String, String> environment) {
+    environment.keySet().retainAll(INHERITED_VARIABLES);
     // glibc's default of 8 arenas per core wastes memory for a broker of this size.
     environment.put("MALLOC_ARENA_MAX", "2");
   }

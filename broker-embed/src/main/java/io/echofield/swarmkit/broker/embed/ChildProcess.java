@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * process, however that ends, because the kernel then closes its standard input.
  */
 final class ChildProcess {
-  private static final long LAST_WORDS_MILLIS_MAX = 500;
+  private static final long DRAIN_TIMEOUT_MILLIS = 500;
   private static final Logger LOG = LoggerFactory.getLogger(ChildBroker.class);
 
   private final Process process;
@@ -39,7 +39,7 @@ final class ChildProcess {
   private final CompletableFuture<BrokerEndpoints> ready = new CompletableFuture<>();
 
   /** A description of the startup step that the child is waiting for. */
-  private volatile String awaited = "its process";
+  private volatile String startupStep = "its process";
 
   private ChildProcess(Process process) {
     this.process = process;
@@ -53,16 +53,16 @@ final class ChildProcess {
   static ChildProcess launch(List<String> arguments, BrokerSettings settings)
       throws BrokerException {
     ProcessBuilder builder = new ProcessBuilder(arguments);
-    ChildCommand.clean(builder.environment());
+    ChildCommand.cleanEnvironment(builder.environment());
     ChildProcess child;
     try {
       child = new ChildProcess(builder.start());
     } catch (IOException e) {
       throw new BrokerException(Reason.FAILED, "cannot start " + arguments.get(0), e);
     }
-    child.startDrains();
+    child.startOutputReaders();
     try {
-      child.order(ChildProtocol.encode(settings));
+      child.send(ChildProtocol.encode(settings));
     } catch (IOException e) {
       child.kill();
       throw new BrokerException(
@@ -74,12 +74,12 @@ final class ChildProcess {
   /**
    * Waits until the broker listens. If it fails, kills the child first.
    *
-   * @param millisSilent interval at which the log reports what the start is waiting for
+   * @param logIntervalMillis interval at which the log reports what the start is waiting for
    * @throws BrokerException if the child reports a failure, exits or times out
    */
-  BrokerEndpoints awaitReady(long millisMax, long millisSilent) throws BrokerException {
+  BrokerEndpoints awaitReady(long timeoutMillis, long logIntervalMillis) throws BrokerException {
     try {
-      return awaitAloud(millisMax, millisSilent);
+      return awaitAndLogProgress(timeoutMillis, logIntervalMillis);
     } catch (ExecutionException e) {
       kill();
       throw e.getCause() instanceof BrokerException reported
@@ -91,7 +91,7 @@ final class ChildProcess {
           Reason.FAILED,
           Texts.format(
               "broker process was not ready after %s, waiting for %s: %s",
-              Spans.exact(millisMax), awaited, lastLines()),
+              Spans.exact(timeoutMillis), startupStep, lastLines()),
           e);
     } catch (InterruptedException e) {
       kill();
@@ -100,25 +100,27 @@ final class ChildProcess {
     }
   }
 
-  private BrokerEndpoints awaitAloud(long millisMax, long millisSilent)
+  private BrokerEndpoints awaitAndLogProgress(long timeoutMillis, long logIntervalMillis)
       throws ExecutionException, TimeoutException, InterruptedException {
-    long passed = 0;
-    while (millisMax - passed > millisSilent) {
+    long elapsedMillis = 0;
+    while (timeoutMillis - elapsedMillis > logIntervalMillis) {
       try {
-        return ready.get(millisSilent, TimeUnit.MILLISECONDS);
+        return ready.get(logIntervalMillis, TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
-        passed += millisSilent;
+        elapsedMillis += logIntervalMillis;
         LOG.info(
-            "broker=child state=starting seconds={} waiting_for=\"{}\"", passed / 1000, awaited);
+            "broker=child state=starting seconds={} waiting_for=\"{}\"",
+            elapsedMillis / 1000,
+            startupStep);
       }
     }
-    return ready.get(millisMax - passed, TimeUnit.MILLISECONDS);
+    return ready.get(timeoutMillis - elapsedMillis, TimeUnit.MILLISECONDS);
   }
 
   /** Sends a new account table. If the child is dying, its replacement starts with that table. */
-  void admit(BrokerAccess access) {
+  void updateAccounts(BrokerAccess access) {
     try {
-      order(ChildProtocol.admit(access));
+      send(ChildProtocol.encodeAdmit(access));
     } catch (IOException e) {
       lastLines.add("cannot send accounts: " + e.getMessage());
     }
@@ -134,14 +136,14 @@ final class ChildProcess {
   }
 
   /** Asks a ready child to stop and waits. Kills it if that takes too long or it was not ready. */
-  void stop(long millisMax) {
+  void stop(long timeoutMillis) {
     if (!ready.isDone()) {
       kill();
       return;
     }
     try {
-      order((byte) ChildProtocol.STOP);
-      if (process.waitFor(millisMax, TimeUnit.MILLISECONDS)) {
+      send((byte) ChildProtocol.STOP);
+      if (process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
         return;
       }
     } catch (IOException e) {
@@ -173,28 +175,28 @@ final class ChildProcess {
   }
 
   /** Sends bytes to the child, which reads at all times, so this does not block for long. */
-  private void order(byte... bytes) throws IOException {
-    OutputStream orders = process.getOutputStream();
-    synchronized (orders) {
-      orders.write(bytes);
-      orders.flush();
+  private void send(byte... bytes) throws IOException {
+    OutputStream stdin = process.getOutputStream();
+    synchronized (stdin) {
+      stdin.write(bytes);
+      stdin.flush();
     }
   }
 
-  private void startDrains() {
+  private void startOutputReaders() {
     Thread errors = Daemons.start("broker-child-err", () -> readAll(process.getErrorStream()));
-    Daemons.start("broker-child-out", () -> readToTheEnd(errors));
+    Daemons.start("broker-child-out", () -> drainStdout(errors));
   }
 
   /**
    * Reads the output to its end. A child that ends without a result has failed to start, and its
    * standard error contains the reason.
    */
-  private void readToTheEnd(Thread errors) {
+  private void drainStdout(Thread errors) {
     readAll(process.getInputStream());
     try {
-      errors.join(LAST_WORDS_MILLIS_MAX);
-      process.waitFor(LAST_WORDS_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      errors.join(DRAIN_TIMEOUT_MILLIS);
+      process.waitFor(DRAIN_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -206,20 +208,20 @@ final class ChildProcess {
   private void readAll(InputStream stream) {
     try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        understand(line);
+        handleLine(line);
       }
     } catch (IOException e) {
       lastLines.add("output lost: " + e.getMessage());
     }
   }
 
-  private void understand(String line) {
+  private void handleLine(String line) {
     Optional<BrokerEndpoints> listening = ChildProtocol.parseReady(line);
     Optional<BrokerException> failed = ChildProtocol.parseFailed(line);
     listening.ifPresent(ready::complete);
     failed.ifPresent(ready::completeExceptionally);
     Optional<String> step = ChildProtocol.parseAwaits(line);
-    step.ifPresent(next -> awaited = next);
+    step.ifPresent(next -> startupStep = next);
     Optional<String> closed = ChildProtocol.parseClosed(line);
     closed.ifPresent(details -> LOG.info("broker connection=closed {}", details));
     if (listening.isEmpty() && failed.isEmpty() && step.isEmpty() && closed.isEmpty()) {

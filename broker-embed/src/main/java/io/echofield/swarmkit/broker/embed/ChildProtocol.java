@@ -30,16 +30,16 @@ final class ChildProtocol {
   static final int STOP = 'S';
   static final int ADMIT = 'A';
 
-  private static final String AWAITS = "swarmkit-broker awaits ";
-  private static final String CLOSED = "swarmkit-broker closed ";
-  private static final String READY = "swarmkit-broker ready ";
+  private static final String AWAITS_PREFIX = "swarmkit-broker awaits ";
+  private static final String CLOSED_PREFIX = "swarmkit-broker closed ";
+  private static final String READY_PREFIX = "swarmkit-broker ready ";
   private static final String NO_PORT = "-";
-  private static final String FAILED = "swarmkit-broker failed ";
+  private static final String FAILED_PREFIX = "swarmkit-broker failed ";
 
   private ChildProtocol() {}
 
   static byte[] encode(BrokerSettings settings) {
-    return bytes(
+    return toBytes(
         out -> {
           out.writeUTF(settings.bind());
           out.writeShort(settings.port());
@@ -83,8 +83,8 @@ final class ChildProtocol {
   }
 
   /** Encodes the command that replaces the account table. */
-  static byte[] admit(BrokerAccess access) {
-    return bytes(
+  static byte[] encodeAdmit(BrokerAccess access) {
+    return toBytes(
         out -> {
           out.writeByte(ADMIT);
           AccessCodec.write(out, access);
@@ -97,48 +97,51 @@ final class ChildProtocol {
   }
 
   /** Encodes a line that describes what a starting broker is waiting for. */
-  static byte[] awaits(String step) {
-    return line(AWAITS + step);
+  static byte[] encodeAwaits(String step) {
+    return line(AWAITS_PREFIX + step);
   }
 
   /** Encodes a line from {@link DisconnectLog}. */
-  static byte[] closed(String details) {
-    return line(CLOSED + details);
+  static byte[] encodeClosed(String details) {
+    return line(CLOSED_PREFIX + details);
   }
 
-  static byte[] ready(BrokerEndpoints endpoints) {
+  static byte[] encodeReady(BrokerEndpoints endpoints) {
     String tlsPort = endpoints.tlsPort().map(String::valueOf).orElse(NO_PORT);
     return line(
-        READY
+        READY_PREFIX
             + String.join(
                 " ", endpoints.host(), "" + endpoints.port(), "" + endpoints.pid(), tlsPort));
   }
 
-  static byte[] failed(BrokerException failure) {
+  static byte[] encodeFailed(BrokerException failure) {
     return line(
-        FAILED + failure.reason() + " " + failure.getMessage().lines().findFirst().orElse(""));
+        FAILED_PREFIX
+            + failure.reason()
+            + " "
+            + failure.getMessage().lines().findFirst().orElse(""));
   }
 
   /** Returns the details of a {@code closed} line; empty for any other line. */
   static Optional<String> parseClosed(String line) {
-    return line.startsWith(CLOSED)
-        ? Optional.of(line.substring(CLOSED.length()))
+    return line.startsWith(CLOSED_PREFIX)
+        ? Optional.of(line.substring(CLOSED_PREFIX.length()))
         : Optional.empty();
   }
 
   /** Returns the startup step of an {@code awaits} line; empty for any other line. */
   static Optional<String> parseAwaits(String line) {
-    return line.startsWith(AWAITS)
-        ? Optional.of(line.substring(AWAITS.length()))
+    return line.startsWith(AWAITS_PREFIX)
+        ? Optional.of(line.substring(AWAITS_PREFIX.length()))
         : Optional.empty();
   }
 
   /** Returns the endpoints of a {@code ready} line; empty for any other line. */
   static Optional<BrokerEndpoints> parseReady(String line) {
-    if (!line.startsWith(READY)) {
+    if (!line.startsWith(READY_PREFIX)) {
       return Optional.empty();
     }
-    String[] words = line.substring(READY.length()).split(" ", 4);
+    String[] words = line.substring(READY_PREFIX.length()).split(" ", 4);
     Optional<Integer> tlsPort =
         Optional.of(words[3]).filter(word -> !word.equals(NO_PORT)).map(Integer::valueOf);
     return Optional.of(
@@ -148,21 +151,21 @@ final class ChildProtocol {
 
   /** Returns the error of a {@code failed} line; empty for any other line. */
   static Optional<BrokerException> parseFailed(String line) {
-    if (!line.startsWith(FAILED)) {
+    if (!line.startsWith(FAILED_PREFIX)) {
       return Optional.empty();
     }
-    String[] words = line.substring(FAILED.length()).split(" ", 2);
+    String[] words = line.substring(FAILED_PREFIX.length()).split(" ", 2);
     return Optional.of(new BrokerException(Reason.valueOf(words[0]), words[1]));
   }
 
-  private interface Writing {
-    void to(DataOutputStream out) throws IOException;
+  private interface Encoder {
+    void writeTo(DataOutputStream out) throws IOException;
   }
 
-  private static byte[] bytes(Writing writing) {
+  private static byte[] toBytes(Encoder encoder) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      writing.to(out);
+      encoder.writeTo(out);
     } catch (IOException e) {
       // Writing to memory fails only for a text longer than 64 KiB.
       throw new IllegalArgumentException("broker settings are too long", e);

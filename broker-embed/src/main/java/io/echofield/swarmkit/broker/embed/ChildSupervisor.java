@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 final class ChildSupervisor {
-  private static final long STOP_MILLIS_MAX = 15_000;
+  private static final long STOP_TIMEOUT_MILLIS = 15_000;
 
   /** Delay before the first restart. It doubles after each further failure. */
   private static final long RESTART_MILLIS_MIN = 250;
@@ -32,46 +32,46 @@ final class ChildSupervisor {
   private static final long RESTART_MILLIS_MAX = 30_000;
 
   /** Uptime after which a child is considered healthy and the backoff is reset. */
-  private static final long HEALTHY_MILLIS = 60_000;
+  private static final long HEALTHY_UPTIME_MILLIS = 60_000;
 
   /** Interval at which a slow start logs what it is waiting for. */
-  private static final long SILENT_MILLIS_MAX = 5_000;
+  private static final long PROGRESS_LOG_INTERVAL_MILLIS = 5_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(ChildBroker.class);
 
   // Set at construction.
   private final String classPath;
   private final BrokerFolders folders;
-  private final Duration startMax;
+  private final Duration startTimeout;
   private final RandomGenerator random;
   private final Consumer<BrokerState> onChange;
-  private final CountDownLatch stopping = new CountDownLatch(1);
+  private final CountDownLatch stopSignal = new CountDownLatch(1);
 
   // Guarded by this object's monitor.
   private ChildProcess child;
   private Thread thread;
   private BrokerAccess access;
-  private Optional<BrokerEndpoints> listening = Optional.empty();
+  private Optional<BrokerEndpoints> boundEndpoints = Optional.empty();
 
   /**
    * Lock held while sending an account table to the child, so that the latest table arrives last.
    */
-  private final Object admitting = new Object();
+  private final Object accountsLock = new Object();
 
   // This lock guards the flag below, so that no state is reported after STOPPED.
-  private final Object notifying = new Object();
-  private boolean silent;
+  private final Object listenerLock = new Object();
+  private boolean stopReported;
 
   ChildSupervisor(
       String classPath,
       BrokerFolders folders,
-      Duration startMax,
+      Duration startTimeout,
       RandomGenerator random,
       BrokerAccess access,
       Consumer<BrokerState> onChange) {
     this.classPath = classPath;
     this.folders = folders;
-    this.startMax = startMax;
+    this.startTimeout = startTimeout;
     this.random = random;
     this.access = access;
     this.onChange = onChange;
@@ -82,22 +82,22 @@ final class ChildSupervisor {
     BrokerEndpoints endpoints = launch(settings);
 
     synchronized (this) {
-      listening = Optional.of(endpoints);
+      boundEndpoints = Optional.of(endpoints);
       thread = Daemons.start("broker-child-supervisor", () -> watch(settings));
     }
     return endpoints;
   }
 
   /** Sends a new table of accounts to the current child and all later ones. */
-  void admit(BrokerAccess next) {
-    synchronized (admitting) {
+  void updateAccounts(BrokerAccess next) {
+    synchronized (accountsLock) {
       ChildProcess current;
       synchronized (this) {
         access = next;
         current = child;
       }
       if (current != null) {
-        current.admit(next);
+        current.updateAccounts(next);
       }
     }
   }
@@ -107,7 +107,7 @@ final class ChildSupervisor {
    * ended.
    */
   void stop() {
-    stopping.countDown();
+    stopSignal.countDown();
     ChildProcess last;
     Thread watcher;
     synchronized (this) {
@@ -115,45 +115,45 @@ final class ChildSupervisor {
       watcher = thread;
     }
     if (last != null) {
-      last.stop(STOP_MILLIS_MAX);
+      last.stop(STOP_TIMEOUT_MILLIS);
     }
     if (watcher != null && watcher != Thread.currentThread()) {
       // The watcher exits as soon as its child has exited.
-      Daemons.awaitEnd(watcher, STOP_MILLIS_MAX);
+      Daemons.awaitEnd(watcher, STOP_TIMEOUT_MILLIS);
     }
-    tell(BrokerState.STOPPED);
+    notifyListener(BrokerState.STOPPED);
   }
 
   private BrokerEndpoints launch(BrokerSettings settings) throws BrokerException {
     folders.prepare();
     folders.sweepTemporary();
-    BrokerSettings given = next(settings);
-    ChildProcess fresh =
+    BrokerSettings given = nextSettings(settings);
+    ChildProcess newChild =
         ChildProcess.launch(
             ChildCommand.arguments(classPath, folders, Runtime.version().feature()), given);
-    synchronized (admitting) {
+    synchronized (accountsLock) {
       BrokerAccess latest;
       synchronized (this) {
-        child = fresh;
+        child = newChild;
         latest = access;
       }
       if (!latest.equals(given.access())) {
-        fresh.admit(latest);
+        newChild.updateAccounts(latest);
       }
     }
     if (isStopping()) {
-      fresh.kill();
+      newChild.kill();
       throw new BrokerException(Reason.FAILED, "broker was stopped during startup");
     }
-    return fresh.awaitReady(startMax.toMillis(), SILENT_MILLIS_MAX);
+    return newChild.awaitReady(startTimeout.toMillis(), PROGRESS_LOG_INTERVAL_MILLIS);
   }
 
   /** Returns the settings for the next child. One that is restarted listens where it did before. */
-  private synchronized BrokerSettings next(BrokerSettings first) {
-    Optional<Integer> tlsPort = listening.flatMap(BrokerEndpoints::tlsPort);
+  private synchronized BrokerSettings nextSettings(BrokerSettings first) {
+    Optional<Integer> tlsPort = boundEndpoints.flatMap(BrokerEndpoints::tlsPort);
     return new BrokerSettings(
         first.bind(),
-        listening.map(BrokerEndpoints::port).orElse(first.port()),
+        boundEndpoints.map(BrokerEndpoints::port).orElse(first.port()),
         first.folder(),
         first.topicRoot(),
         first.anonymous(),
@@ -171,27 +171,27 @@ final class ChildSupervisor {
     int failures = 0;
     try {
       while (true) {
-        long bornNanos = System.nanoTime();
-        ChildProcess current = current();
+        long startNanos = System.nanoTime();
+        ChildProcess current = currentChild();
         int code = current.awaitExit();
         if (isStopping()) {
           return;
         }
-        long livedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - bornNanos);
-        failures = livedMillis >= HEALTHY_MILLIS ? 1 : failures + 1;
+        long uptimeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        failures = uptimeMillis >= HEALTHY_UPTIME_MILLIS ? 1 : failures + 1;
         LOG.warn("broker=child state=died code={} last=\"{}\"", code, current.lastLines());
-        tell(BrokerState.RESTARTING);
-        failures = revive(settings, failures);
+        notifyListener(BrokerState.RESTARTING);
+        failures = restartWithBackoff(settings, failures);
         if (isStopping()) {
           return;
         }
-        tell(BrokerState.RUNNING);
+        notifyListener(BrokerState.RUNNING);
       }
     } catch (InterruptedException e) {
       // Nothing should interrupt this thread. If it happens, do not leave a child without
       // supervision.
-      current().kill();
-      tell(BrokerState.STOPPED);
+      currentChild().kill();
+      notifyListener(BrokerState.STOPPED);
     }
   }
 
@@ -199,13 +199,14 @@ final class ChildSupervisor {
    * Retries until a child listens or the broker is stopped. Returns the number of failures in a
    * row, including this death.
    */
-  private int revive(BrokerSettings settings, int failuresBefore) throws InterruptedException {
+  private int restartWithBackoff(BrokerSettings settings, int failuresBefore)
+      throws InterruptedException {
     int failures = failuresBefore;
     while (true) {
       long waitMillis =
           Backoff.delayMillis(
               failures, RESTART_MILLIS_MIN, RESTART_MILLIS_MAX, random.nextDouble());
-      if (stopping.await(waitMillis, TimeUnit.MILLISECONDS)) {
+      if (stopSignal.await(waitMillis, TimeUnit.MILLISECONDS)) {
         return failures;
       }
       try {
@@ -219,21 +220,21 @@ final class ChildSupervisor {
     }
   }
 
-  private void tell(BrokerState state) {
-    synchronized (notifying) {
-      if (silent) {
+  private void notifyListener(BrokerState state) {
+    synchronized (listenerLock) {
+      if (stopReported) {
         return;
       }
-      silent = state == BrokerState.STOPPED;
+      stopReported = state == BrokerState.STOPPED;
       onChange.accept(state);
     }
   }
 
   private boolean isStopping() {
-    return stopping.getCount() == 0;
+    return stopSignal.getCount() == 0;
   }
 
-  private synchronized ChildProcess current() {
+  private synchronized ChildProcess currentChild() {
     return child;
   }
 }

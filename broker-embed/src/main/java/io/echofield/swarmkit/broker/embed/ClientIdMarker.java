@@ -18,12 +18,12 @@ final class ClientIdMarker implements ConnectInboundInterceptor {
   @Override
   public void onConnect(ConnectInboundInput input, ConnectInboundOutput output) {
     ConnectPacket connect = input.getConnectPacket();
-    probe.connected(connect.getClientId());
+    probe.onConnect(connect.getClientId());
     String marked =
         policy.markedClientId(
             connect.getClientId(),
             connect.getUserName(),
-            connect.getPassword().map(AccessAuthenticator::bytes));
+            connect.getPassword().map(AccessAuthenticator::toBytes));
     output.getConnectPacket().setClientId(marked);
   }
 }

@@ -12,48 +12,48 @@ import java.util.regex.Pattern;
  */
 final class ClientIds {
   private static final Pattern PURPOSE = Pattern.compile("[a-z0-9-]{1,31}");
-  private static final String PURPOSE_MARK = "~";
-  private static final String ANONYMOUS_MARK = "_";
-  private static final String TOOL_MARK = "=";
+  private static final String PURPOSE_SEPARATOR = "~";
+  private static final String ANONYMOUS_PREFIX = "_";
+  private static final String TOOL_PREFIX = "=";
 
   /** Maximum length of a prefix, reached by a tool with a 32-character name. */
-  static final int MARK_CHARACTERS_MAX = 34;
+  static final int PREFIX_CHARACTERS_MAX = 34;
 
   private ClientIds() {}
 
   static String ofAnonymous(String clientId) {
-    return ANONYMOUS_MARK + clientId;
+    return ANONYMOUS_PREFIX + clientId;
   }
 
   static String ofTool(String name, String clientId) {
-    return TOOL_MARK + name + PURPOSE_MARK + clientId;
+    return TOOL_PREFIX + name + PURPOSE_SEPARATOR + clientId;
   }
 
   /** Whether this account may use a client ID in the form that it has inside the broker. */
-  static boolean fits(Account account, String clientId) {
+  static boolean isAllowedFor(Account account, String clientId) {
     return switch (account.kind()) {
-      case ANONYMOUS -> clientId.startsWith(ANONYMOUS_MARK);
+      case ANONYMOUS -> clientId.startsWith(ANONYMOUS_PREFIX);
       case TOOL -> clientId.startsWith(ofTool(account.name(), ""));
-      case NODE, INVITED -> isOfNode(account.name(), clientId);
+      case NODE, INVITED -> belongsToNode(account.name(), clientId);
     };
   }
 
   static boolean isAnonymous(String clientId) {
-    return clientId.startsWith(ANONYMOUS_MARK);
+    return clientId.startsWith(ANONYMOUS_PREFIX);
   }
 
   static boolean isTool(String clientId) {
-    return clientId.startsWith(TOOL_MARK);
+    return clientId.startsWith(TOOL_PREFIX);
   }
 
   /** Returns the node or tool to which a client ID belongs. */
   static String ownerOf(String clientId) {
-    String unmarked = isTool(clientId) ? clientId.substring(TOOL_MARK.length()) : clientId;
-    return unmarked.split(PURPOSE_MARK, 2)[0];
+    String unmarked = isTool(clientId) ? clientId.substring(TOOL_PREFIX.length()) : clientId;
+    return unmarked.split(PURPOSE_SEPARATOR, 2)[0];
   }
 
-  private static boolean isOfNode(String node, String clientId) {
-    String prefix = node + PURPOSE_MARK;
+  private static boolean belongsToNode(String node, String clientId) {
+    String prefix = node + PURPOSE_SEPARATOR;
     return clientId.equals(node)
         || (clientId.startsWith(prefix)
             && PURPOSE.matcher(clientId.substring(prefix.length())).matches());

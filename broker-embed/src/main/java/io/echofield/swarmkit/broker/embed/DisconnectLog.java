@@ -35,24 +35,24 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
   private static final String CLOSED_BY_BROKER =
       "Client ID: {}, IP: {} was disconnected. reason: {}.";
 
-  private final Consumer<String> lines;
+  private final Consumer<String> output;
   private final LongSupplier monoMillis;
 
   // Time of each recent report. Tools have their own map, so that a port scanner cannot crowd them
   // out.
-  private final Map<String, Long> tools = new HashMap<>();
-  private final Map<String, Long> others = new HashMap<>();
+  private final Map<String, Long> toolReportTimes = new HashMap<>();
+  private final Map<String, Long> otherReportTimes = new HashMap<>();
 
-  DisconnectLog(Consumer<String> lines, LongSupplier monoMillis) {
-    this.lines = lines;
+  DisconnectLog(Consumer<String> output, LongSupplier monoMillis) {
+    this.output = output;
     this.monoMillis = monoMillis;
   }
 
   /** Attaches the appender to this JVM's broker. Call it after {@link ChildLogging#install}. */
-  static void install(Consumer<String> lines) {
+  static void install(Consumer<String> output) {
     Logger events = (Logger) LoggerFactory.getLogger(EventLog.EVENT_CLIENT_DISCONNECTED);
     DisconnectLog log =
-        new DisconnectLog(lines, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        new DisconnectLog(output, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     log.setContext(events.getLoggerContext());
     log.start();
     events.setAdditive(false);
@@ -64,7 +64,7 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
   protected void append(ILoggingEvent event) {
     if (CLOSED_BY_BROKER.equals(event.getMessage())) {
       Object[] values = event.getArgumentArray();
-      closed(String.valueOf(values[0]), String.valueOf(values[1]), String.valueOf(values[2]));
+      onClosed(String.valueOf(values[0]), String.valueOf(values[1]), String.valueOf(values[2]));
     }
   }
 
@@ -72,7 +72,7 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
    * Reports a closed connection, subject to the rate limit. {@code clientId} includes the prefix of
    * {@link ClientIds}.
    */
-  void closed(String clientId, String address, String reason) {
+  void onClosed(String clientId, String address, String reason) {
     // HiveMQ also reports a failed handshake when a client hangs up. A client with an ID has
     // completed its handshake.
     boolean hungUp = !clientId.equals("UNKNOWN") && reason.startsWith("SSL handshake failed");
@@ -81,22 +81,22 @@ final class DisconnectLog extends AppenderBase<ILoggingEvent> {
     }
     boolean tool = ClientIds.isTool(clientId);
     String who =
-        tool ? "account=" + quoted(ClientIds.ownerOf(clientId)) : "client=" + quoted(clientId);
-    String what = " from=" + address + " reason=" + quoted(reason);
-    Map<String, Long> recent = tool ? tools : others;
+        tool ? "account=" + quote(ClientIds.ownerOf(clientId)) : "client=" + quote(clientId);
+    String what = " from=" + address + " reason=" + quote(reason);
+    Map<String, Long> recent = tool ? toolReportTimes : otherReportTimes;
     long now = monoMillis.getAsLong();
     recent.values().removeIf(reported -> now - reported >= WINDOW_MILLIS);
     // Other clients are deduplicated without their ID, because many choose a new one for each
     // attempt.
     if (recent.size() < LINES_MAX && recent.putIfAbsent(tool ? who + what : what, now) == null) {
-      lines.accept(who + what);
+      output.accept(who + what);
     }
   }
 
   /**
    * Truncates, sanitises and quotes text for the log, since client IDs and topics are untrusted.
    */
-  private static String quoted(String text) {
+  private static String quote(String text) {
     String cut = text.substring(0, Math.min(text.length(), TEXT_CHARACTERS_MAX));
     return '"' + Texts.withoutControls(cut).replace('"', '\'') + '"';
   }

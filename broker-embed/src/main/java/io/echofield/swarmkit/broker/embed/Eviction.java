@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Eviction {
   /** Time limit for one call to the broker; measured: 2 to 17 ms. */
-  private static final long CALL_SECONDS_MAX = 10;
+  private static final long CALL_TIMEOUT_SECONDS = 10;
 
   private static final long POLL_MILLIS = 10;
 
@@ -39,19 +39,19 @@ final class Eviction {
   private final AccessPolicy policy;
   private final Logins logins;
   private final ClientService clients;
-  private final RetainedMessageStore retained;
+  private final RetainedMessageStore retainedMessages;
   private final LongSupplier uptimeSeconds;
 
   Eviction(
       AccessPolicy policy,
       Logins logins,
       ClientService clients,
-      RetainedMessageStore retained,
+      RetainedMessageStore retainedMessages,
       LongSupplier uptimeSeconds) {
     this.policy = policy;
     this.logins = logins;
     this.clients = clients;
-    this.retained = retained;
+    this.retainedMessages = retainedMessages;
     this.uptimeSeconds = uptimeSeconds;
   }
 
@@ -66,26 +66,26 @@ final class Eviction {
       Set<String> guests = new HashSet<>();
       Queue<SessionInformation> sessions = new ConcurrentLinkedQueue<>();
       await(clients.iterateAllClients((context, session) -> sessions.add(session)));
-      int lost = 0;
+      int removedSessions = 0;
       for (SessionInformation session : sessions) {
         Optional<Account> account = logins.find(session.getClientIdentifier());
         boolean connected = isConnected(session, account);
-        if (!keeps(session, connected, account)) {
+        if (!shouldKeep(session, connected, account)) {
           remove(session.getClientIdentifier(), connected, account);
-          lost++;
+          removedSessions++;
         } else if (connected) {
           account.filter(Account::isNode).ifPresent(guest -> guests.add(guest.name()));
         }
       }
       List<String> orphans =
-          topics.get().get(CALL_SECONDS_MAX, TimeUnit.SECONDS).stream()
-              .filter(topic -> !policy.keepsRetained(topic, guests))
+          topics.get().get(CALL_TIMEOUT_SECONDS, TimeUnit.SECONDS).stream()
+              .filter(topic -> !policy.shouldKeepRetained(topic, guests))
               .toList();
       for (String topic : orphans) {
-        await(retained.remove(topic));
+        await(retainedMessages.remove(topic));
       }
-      if (lost > 0 || !orphans.isEmpty()) {
-        LOG.info("broker removed_sessions={} removed_retained={}", lost, orphans.size());
+      if (removedSessions > 0 || !orphans.isEmpty()) {
+        LOG.info("broker removed_sessions={} removed_retained={}", removedSessions, orphans.size());
       }
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("broker eviction=incomplete reason=\"{}\"", e.toString());
@@ -99,15 +99,18 @@ final class Eviction {
    * connected in its files until they log in again, which may never happen.
    */
   private boolean isConnected(SessionInformation session, Optional<Account> account) {
-    return session.isConnected() && (account.isPresent() || logins.forgotSome());
+    return session.isConnected() && (account.isPresent() || logins.hasOverflowed());
   }
 
-  private boolean keeps(SessionInformation session, boolean connected, Optional<Account> account) {
+  private boolean shouldKeep(
+      SessionInformation session, boolean connected, Optional<Account> account) {
     // A session without a known login predates the broker's start, or its login was forgotten. The
     // next login will identify it.
     return account.isPresent()
-        ? policy.keeps(account.get())
-        : !connected && !isOverdue(session) && policy.keepsSession(session.getClientIdentifier());
+        ? policy.isValid(account.get())
+        : !connected
+            && !isOverdue(session)
+            && policy.shouldKeepSession(session.getClientIdentifier());
   }
 
   /**
@@ -155,7 +158,7 @@ final class Eviction {
         // Another account has connected with this ID and owns the session now.
         return false;
       }
-      if (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(CALL_SECONDS_MAX)) {
+      if (System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(CALL_TIMEOUT_SECONDS)) {
         // Continue with the other clients.
         LOG.warn("broker client={} eviction=failed reason=\"it is still connected\"", clientId);
         return false;
@@ -167,6 +170,6 @@ final class Eviction {
 
   private static <T> T await(CompletableFuture<T> call)
       throws ExecutionException, TimeoutException, InterruptedException {
-    return call.get(CALL_SECONDS_MAX, TimeUnit.SECONDS);
+    return call.get(CALL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 }

@@ -34,32 +34,32 @@ public final class InProcessBroker implements LocalBroker {
   private static final Logger LOG = LoggerFactory.getLogger(InProcessBroker.class);
 
   /** Startup timeout, needed because the broker does not report every failure to start. */
-  static final long START_SECONDS_MAX = 90;
+  static final long START_TIMEOUT_SECONDS = 90;
 
   // Set at construction.
   private final BrokerSettings settings;
-  private final Consumer<NavigableMap<String, String>> change;
-  private final Consumer<String> steps;
+  private final Consumer<NavigableMap<String, String>> configurationEditor;
+  private final Consumer<String> stepListener;
 
   /**
    * Lock for the account table. It is held only briefly, even while the broker starts or removes
    * old data.
    */
-  private final Object accounts = new Object();
+  private final Object accountsLock = new Object();
 
   // Guarded by accountsLock.
   private BrokerAccess access;
-  private Optional<Gate> gate = Optional.empty();
+  private Optional<AccessControl> accessControl = Optional.empty();
 
   // Set while the broker is running. Guarded by this object's monitor.
-  private Running running;
+  private RunningBroker runningBroker;
   private Consumer<BrokerState> listener;
 
   /** The access policy, which exists before the broker listens. */
-  private record Gate(AccessPolicy policy, List<Bytes> ownPins) {}
+  private record AccessControl(AccessPolicy policy, List<Bytes> ownPins) {}
 
   /** A broker that listens. */
-  private record Running(
+  private record RunningBroker(
       EmbeddedHiveMQ broker, AccessExtension extension, ExecutorService loginTimer) {}
 
   public InProcessBroker(BrokerSettings settings) {
@@ -69,55 +69,57 @@ public final class InProcessBroker implements LocalBroker {
   /**
    * Creates a broker with a modified configuration file, for tests.
    *
-   * @param change modifies the configuration before it is written
+   * @param configurationEditor modifies the configuration before it is written
    */
-  InProcessBroker(BrokerSettings settings, Consumer<NavigableMap<String, String>> change) {
-    this(settings, change, step -> {});
+  InProcessBroker(
+      BrokerSettings settings, Consumer<NavigableMap<String, String>> configurationEditor) {
+    this(settings, configurationEditor, step -> {});
   }
 
   /**
-   * @param steps receives a description of each startup step
+   * @param stepListener receives a description of each startup step
    */
   InProcessBroker(
       BrokerSettings settings,
-      Consumer<NavigableMap<String, String>> change,
-      Consumer<String> steps) {
+      Consumer<NavigableMap<String, String>> configurationEditor,
+      Consumer<String> stepListener) {
     this.settings = settings;
-    this.change = change;
-    this.steps = steps;
+    this.configurationEditor = configurationEditor;
+    this.stepListener = stepListener;
     this.access = settings.access();
   }
 
   @Override
   public synchronized BrokerEndpoints start(Consumer<BrokerState> onChange) throws BrokerException {
-    if (running != null) {
+    if (runningBroker != null) {
       throw new IllegalStateException("this broker is already running");
     }
-    Listeners asked = Listeners.of(settings);
-    List<Bytes> pins = asked.ownKey().map(OwnKey::allPins).orElse(List.of());
-    AccessExtension extension = new AccessExtension(openGate(pins));
-    BrokerFolders folders = BrokerFolders.below(settings.folder());
+    Listeners requested = Listeners.of(settings);
+    List<Bytes> pins = requested.ownKey().map(OwnKey::allPins).orElse(List.of());
+    AccessExtension extension = new AccessExtension(createAccessControl(pins));
+    BrokerFolders folders = BrokerFolders.of(settings.folder());
     folders.prepare();
-    asked.requireFree();
-    NavigableMap<String, String> configuration = asked.configuration();
-    change.accept(configuration);
+    requested.requireFree();
+    NavigableMap<String, String> configuration = requested.configuration();
+    configurationEditor.accept(configuration);
     BrokerConfiguration.write(folders.configurationFile(), configuration);
     BrokerTuning.quietLogs();
     BrokerTuning.apply();
     EmbeddedHiveMQ broker = build(folders, extension);
     try {
-      steps.accept("its program and stored messages");
-      startWithin(broker, asked);
+      stepListener.accept("its program and stored messages");
+      startWithTimeout(broker, requested);
       BrokerInternals internals = BrokerInternals.of(broker);
       extension.attach(internals);
-      steps.accept("an answer on its own port");
-      BrokerEndpoints endpoints = asked.requireLive(listeners(extension), extension.probe());
+      stepListener.accept("an answer on its own port");
+      BrokerEndpoints endpoints = requested.requireLive(listeners(extension), extension.probe());
       if (pins.size() > 1) {
         InheritedKeyContexts.install(broker, internals.channels());
       }
-      steps.accept("the removal of former accounts");
+      stepListener.accept("the removal of former accounts");
       extension.evict();
-      running = new Running(broker, extension, StalledLogins.watch(internals.channels()));
+      runningBroker =
+          new RunningBroker(broker, extension, StalledLogins.watch(internals.channels()));
       listener = onChange;
       return endpoints;
     } catch (BrokerException e) {
@@ -128,7 +130,7 @@ public final class InProcessBroker implements LocalBroker {
 
   @Override
   public void admit(BrokerAccess next) {
-    know(next);
+    updateAccounts(next);
     evict();
   }
 
@@ -136,18 +138,19 @@ public final class InProcessBroker implements LocalBroker {
    * Admits only the accounts in this table from now on. Never waits, not even for a broker that is
    * starting, because its port may already be open.
    */
-  void know(BrokerAccess next) {
-    synchronized (accounts) {
+  void updateAccounts(BrokerAccess next) {
+    synchronized (accountsLock) {
       access = next;
-      gate.ifPresent(open -> open.policy().replace(new AccessTable(next, open.ownPins())));
+      accessControl.ifPresent(
+          open -> open.policy().replaceTable(new AccessTable(next, open.ownPins())));
     }
   }
 
   /** Removes everything that belongs to removed accounts. Waits for a broker that is starting. */
   void evict() {
-    Running current;
+    RunningBroker current;
     synchronized (this) {
-      current = running;
+      current = runningBroker;
     }
     if (current != null) {
       current.extension().evict();
@@ -156,20 +159,20 @@ public final class InProcessBroker implements LocalBroker {
 
   @Override
   public synchronized void stop() {
-    if (running == null) {
+    if (runningBroker == null) {
       return;
     }
-    EmbeddedHiveMQ broker = running.broker();
-    running.loginTimer().shutdownNow();
-    running = null;
+    EmbeddedHiveMQ broker = runningBroker.broker();
+    runningBroker.loginTimer().shutdownNow();
+    runningBroker = null;
     close(broker);
     listener.accept(BrokerState.STOPPED);
   }
 
-  private AccessPolicy openGate(List<Bytes> ownPins) throws BrokerException {
-    synchronized (accounts) {
+  private AccessPolicy createAccessControl(List<Bytes> ownPins) throws BrokerException {
+    synchronized (accountsLock) {
       AccessPolicy policy = policy(new AccessTable(access, ownPins));
-      gate = Optional.of(new Gate(policy, ownPins));
+      accessControl = Optional.of(new AccessControl(policy, ownPins));
       return policy;
     }
   }
@@ -202,18 +205,18 @@ public final class InProcessBroker implements LocalBroker {
     return broker;
   }
 
-  private void startWithin(EmbeddedHiveMQ broker, Listeners asked) throws BrokerException {
+  private void startWithTimeout(EmbeddedHiveMQ broker, Listeners requested) throws BrokerException {
     // The broker replaces the handler of the whole JVM with one that may exit.
     Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
     try {
-      broker.start().get(START_SECONDS_MAX, TimeUnit.SECONDS);
+      broker.start().get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       // Another program may have taken a port since the check.
-      asked.requireFree();
-      throw new BrokerException(Reason.FAILED, "broker did not start: " + rootOf(e), e);
+      requested.requireFree();
+      throw new BrokerException(Reason.FAILED, "broker did not start: " + rootCauseMessage(e), e);
     } catch (TimeoutException e) {
       throw new BrokerException(
-          Reason.FAILED, "broker did not start within " + START_SECONDS_MAX + " s", e);
+          Reason.FAILED, "broker did not start within " + START_TIMEOUT_SECONDS + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BrokerException(Reason.FAILED, "interrupted while starting the broker", e);
@@ -241,13 +244,13 @@ public final class InProcessBroker implements LocalBroker {
     try {
       broker.close();
     } catch (ExecutionException e) {
-      LOG.warn("broker=in-process close=failed reason=\"{}\"", rootOf(e));
+      LOG.warn("broker=in-process close=failed reason=\"{}\"", rootCauseMessage(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static String rootOf(Throwable failure) {
+  private static String rootCauseMessage(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null) {
       root = root.getCause();

@@ -36,10 +36,10 @@ final class InheritedKeyContexts extends SslContextFactory {
   }
 
   /** Replaces the context of a running broker, and those that it makes for renewed certificates. */
-  static void install(EmbeddedHiveMQ started, ChannelGroup channels) throws BrokerException {
+  static void install(EmbeddedHiveMQ broker, ChannelGroup channels) throws BrokerException {
     InheritedKeyContexts factory = new InheritedKeyContexts(channels);
     try {
-      SslContextStore store = BrokerInternals.injector(started).getInstance(SslContextStore.class);
+      SslContextStore store = BrokerInternals.injector(broker).getInstance(SslContextStore.class);
       FinalFields.trySet(
           field("sslContextFactory"),
           store,

@@ -21,19 +21,19 @@ import java.util.concurrent.TimeUnit;
 final class ListenerProbe {
   static final String ID_PREFIX = "-probe-";
 
-  private static final int WAIT_MILLIS_MAX = 5_000;
+  private static final int TIMEOUT_MILLIS = 5_000;
   private static final int KEEP_ALIVE_SECONDS = 10;
 
   /** The probe's user name, which belongs to no node or tool. */
   private static final String USER_NAME = "-";
 
   private final String clientId = ID_PREFIX + UUID.randomUUID();
-  private final CountDownLatch arrived = new CountDownLatch(1);
+  private final CountDownLatch probeReceived = new CountDownLatch(1);
 
   /** Called for each client that connects to this broker. */
-  void connected(String other) {
-    if (other.equals(clientId)) {
-      arrived.countDown();
+  void onConnect(String connectingId) {
+    if (connectingId.equals(clientId)) {
+      probeReceived.countDown();
     }
   }
 
@@ -42,24 +42,24 @@ final class ListenerProbe {
    *
    * @throws BrokerException with {@code PORT_IN_USE} if another program listens there, or none
    */
-  void requireOwn(InetSocketAddress listener) throws BrokerException {
+  void requireOwnListener(InetSocketAddress listener) throws BrokerException {
     try (Socket socket = new Socket()) {
-      socket.connect(listener, WAIT_MILLIS_MAX);
+      socket.connect(listener, TIMEOUT_MILLIS);
       byte[] connect = ProbePackets.connect(clientId, Optional.of(USER_NAME), KEEP_ALIVE_SECONDS);
       socket.getOutputStream().write(connect);
-      if (arrived.await(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+      if (probeReceived.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         return;
       }
-      throw taken(listener, null);
+      throw portInUseError(listener, null);
     } catch (IOException e) {
-      throw taken(listener, e);
+      throw portInUseError(listener, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BrokerException(Reason.FAILED, "interrupted while starting the broker", e);
     }
   }
 
-  private static BrokerException taken(InetSocketAddress listener, Throwable cause) {
+  private static BrokerException portInUseError(InetSocketAddress listener, Throwable cause) {
     return new BrokerException(
         Reason.PORT_IN_USE,
         "port "

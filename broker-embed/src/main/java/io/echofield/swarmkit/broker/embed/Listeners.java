@@ -40,7 +40,7 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
   NavigableMap<String, String> configuration() {
     NavigableMap<String, String> values = BrokerConfiguration.values(plain.text(), port);
     tls.ifPresent(
-        other -> BrokerConfiguration.addTls(values, other.bind().text(), other.listener()));
+        secure -> BrokerConfiguration.addTls(values, secure.bind().text(), secure.listener()));
     return values;
   }
 
@@ -53,8 +53,9 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
     List<InetSocketAddress> addresses = new ArrayList<>();
     addresses.add(new InetSocketAddress(plain.address(), port));
     tls.ifPresent(
-        other ->
-            addresses.add(new InetSocketAddress(other.bind().address(), other.listener().port())));
+        secure ->
+            addresses.add(
+                new InetSocketAddress(secure.bind().address(), secure.listener().port())));
     Ports.requireFree(addresses);
   }
 
@@ -65,20 +66,21 @@ record Listeners(BindAddress plain, int port, Optional<Tls> tls) {
    * @throws BrokerException if the broker listens elsewhere, or another program answers
    */
   BrokerEndpoints requireLive(List<LiveListener> live, ListenerProbe probe) throws BrokerException {
-    List<LiveListener> asked = new ArrayList<>();
-    asked.add(new LiveListener(LiveListener.PLAIN, plain.text(), port));
+    List<LiveListener> requested = new ArrayList<>();
+    requested.add(new LiveListener(LiveListener.PLAIN, plain.text(), port));
     tls.ifPresent(
-        other ->
-            asked.add(
-                new LiveListener(LiveListener.TLS, other.bind().text(), other.listener().port())));
-    List<Integer> ports = LiveListener.requireOnly(live, asked);
-    probe.requireOwn(new InetSocketAddress(plain.dialled(), ports.get(0)));
+        secure ->
+            requested.add(
+                new LiveListener(
+                    LiveListener.TLS, secure.bind().text(), secure.listener().port())));
+    List<Integer> ports = LiveListener.requireOnly(live, requested);
+    probe.requireOwnListener(new InetSocketAddress(plain.connectAddress(), ports.get(0)));
     Optional<Integer> tlsPort = Optional.empty();
     if (tls.isPresent()) {
       tlsPort = Optional.of(ports.get(1));
       tls.get()
           .key()
-          .requireServed(new InetSocketAddress(tls.get().bind().dialled(), ports.get(1)));
+          .requireServed(new InetSocketAddress(tls.get().bind().connectAddress(), ports.get(1)));
     }
     return new BrokerEndpoints(plain.text(), ports.get(0), ProcessHandle.current().pid(), tlsPort);
   }

@@ -16,19 +16,19 @@ record LiveListener(String kind, String bind, int port) {
   static final String TLS = "TLS_TCP_LISTENER";
 
   /**
-   * Returns the ports in use, in the order of {@code asked}, if the broker has exactly these
+   * Returns the ports in use, in the order of {@code requested}, if the broker has exactly these
    * listeners.
    *
    * @throws BrokerException if the listeners differ, because the broker may listen where it should
    *     not
    */
-  static List<Integer> requireOnly(List<LiveListener> live, List<LiveListener> asked)
+  static List<Integer> requireOnly(List<LiveListener> live, List<LiveListener> requested)
       throws BrokerException {
     List<LiveListener> rest = new ArrayList<>(live);
     List<Integer> ports = new ArrayList<>();
-    for (LiveListener wanted : asked) {
+    for (LiveListener wanted : requested) {
       rest.stream()
-          .filter(wanted::isMetBy)
+          .filter(wanted::matches)
           .findFirst()
           .ifPresent(
               found -> {
@@ -36,14 +36,14 @@ record LiveListener(String kind, String bind, int port) {
                 ports.add(found.port());
               });
     }
-    if (!rest.isEmpty() || ports.size() != asked.size()) {
+    if (!rest.isEmpty() || ports.size() != requested.size()) {
       throw new BrokerException(
-          Reason.FAILED, "broker should listen on " + asked + " but listens on " + live);
+          Reason.FAILED, "broker should listen on " + requested + " but listens on " + live);
     }
     return ports;
   }
 
-  private boolean isMetBy(LiveListener found) {
+  private boolean matches(LiveListener found) {
     boolean portFits = port == 0 ? found.port() > 0 : found.port() == port;
     return portFits && found.kind().equals(kind) && found.bind().equals(bind);
   }

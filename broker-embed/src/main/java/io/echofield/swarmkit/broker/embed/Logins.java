@@ -16,29 +16,29 @@ final class Logins {
    */
   static final int IDS_MAX = 2 * BrokerLimits.CONNECTIONS_MAX;
 
-  private final Map<String, Account> accounts = new LinkedHashMap<>();
-  private boolean forgotSome;
+  private final Map<String, Account> accountByClientId = new LinkedHashMap<>();
+  private boolean overflowed;
 
   synchronized void put(String clientId, Account account) {
-    accounts.remove(clientId);
-    accounts.put(clientId, account);
-    if (accounts.size() > IDS_MAX) {
-      accounts.remove(accounts.keySet().iterator().next());
-      forgotSome = true;
+    accountByClientId.remove(clientId);
+    accountByClientId.put(clientId, account);
+    if (accountByClientId.size() > IDS_MAX) {
+      accountByClientId.remove(accountByClientId.keySet().iterator().next());
+      overflowed = true;
     }
   }
 
   /** Whether a client may be connected although its ID is missing here. */
-  synchronized boolean forgotSome() {
-    return forgotSome;
+  synchronized boolean hasOverflowed() {
+    return overflowed;
   }
 
   synchronized Optional<Account> find(String clientId) {
-    return Optional.ofNullable(accounts.get(clientId));
+    return Optional.ofNullable(accountByClientId.get(clientId));
   }
 
   /** Removes an ID unless another account uses it by now. */
   synchronized void forget(String clientId, Optional<Account> account) {
-    account.ifPresent(gone -> accounts.remove(clientId, gone));
+    account.ifPresent(gone -> accountByClientId.remove(clientId, gone));
   }
 }

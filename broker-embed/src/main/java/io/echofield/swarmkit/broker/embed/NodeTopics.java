@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * {@code <root>/ledger/+/<node>/#} belong to one node, {@code <root>/sync/#} to all.
  */
 record NodeTopics(String root) {
-  private static final Pattern ROOT = Pattern.compile("[a-z0-9-]{1,32}");
+  private static final Pattern ROOT_PATTERN = Pattern.compile("[a-z0-9-]{1,32}");
   private static final String HEALTH = "health";
   private static final String LEDGER = "ledger";
   private static final String SYNC = "sync";
@@ -19,7 +19,7 @@ record NodeTopics(String root) {
    * @throws IllegalArgumentException if the root is not one plain topic level
    */
   NodeTopics {
-    Texts.requireMatch("topic root", ROOT, root);
+    Texts.requireMatch("topic root", ROOT_PATTERN, root);
   }
 
   boolean contains(String topicOrFilter) {
@@ -32,7 +32,7 @@ record NodeTopics(String root) {
   }
 
   /** Whether this topic carries file transfer packets. */
-  boolean isPacket(String topic) {
+  boolean isTransferPacket(String topic) {
     return topic.startsWith(root + "/" + LEDGER + "/file/");
   }
 

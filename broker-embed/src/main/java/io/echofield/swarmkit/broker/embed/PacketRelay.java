@@ -31,7 +31,7 @@ final class PacketRelay implements PublishInboundInterceptor {
    */
   private static final int CLIENT_BYTES_MAX = 2 << 20;
 
-  private static final int ALL_BYTES_MAX = 8 << 20;
+  private static final int TOTAL_BYTES_MAX = 8 << 20;
 
   /** Estimated memory overhead of the broker's objects for one message. */
   private static final int ENVELOPE_BYTES = 512;
@@ -40,8 +40,8 @@ final class PacketRelay implements PublishInboundInterceptor {
   private volatile BrokerInternals broker;
 
   // Guarded by this object's monitor.
-  private final Map<String, Integer> waiting = new HashMap<>();
-  private int allWaiting;
+  private final Map<String, Integer> queuedBytesByClient = new HashMap<>();
+  private int totalQueuedBytes;
 
   PacketRelay(AccessPolicy policy) {
     this.policy = policy;
@@ -57,7 +57,7 @@ final class PacketRelay implements PublishInboundInterceptor {
     String topic = packet.getTopic();
     // This interceptor runs before the authorizer, so it skips unauthorised packets and lets the
     // authorizer reject them.
-    if (!policy.isPacket(topic)
+    if (!policy.isTransferPacket(topic)
         || AccessAuthenticator.accountOf(input.getConnectionInformation())
             .filter(account -> policy.mayPublish(account, topic))
             .isEmpty()) {
@@ -69,7 +69,7 @@ final class PacketRelay implements PublishInboundInterceptor {
       return;
     }
     byte[] payload =
-        packet.getPayload().map(AccessAuthenticator::bytes).orElse(Bytes.EMPTY).toArray();
+        packet.getPayload().map(AccessAuthenticator::toBytes).orElse(Bytes.EMPTY).toArray();
     for (SubscriberWithIdentifiers subscriber :
         parts.subscriptions().findTopicSubscribers(topic).getSubscribers()) {
       ClientConnection connection = parts.connections().get(subscriber.getSubscriber());
@@ -94,25 +94,26 @@ final class PacketRelay implements PublishInboundInterceptor {
             .withMessageExpiryInterval(PUBLISH.MESSAGE_EXPIRY_INTERVAL_NOT_SET)
             .build();
     // This future completes when the connection accepts the message or closes.
-    SettableFuture<PublishStatus> taken = SettableFuture.create();
-    taken.addListener(() -> release(client, bytes), MoreExecutors.directExecutor());
+    SettableFuture<PublishStatus> completion = SettableFuture.create();
+    completion.addListener(() -> release(client, bytes), MoreExecutors.directExecutor());
     connection
         .getPublishFlushHandler()
-        .sendPublishes(List.of(new PublishWithFuture(publish, taken, false)));
+        .sendPublishes(List.of(new PublishWithFuture(publish, completion, false)));
   }
 
   private synchronized boolean reserve(String client, int bytes) {
-    int own = waiting.getOrDefault(client, 0) + bytes;
-    if (own > CLIENT_BYTES_MAX || allWaiting + bytes > ALL_BYTES_MAX) {
+    int clientBytes = queuedBytesByClient.getOrDefault(client, 0) + bytes;
+    if (clientBytes > CLIENT_BYTES_MAX || totalQueuedBytes + bytes > TOTAL_BYTES_MAX) {
       return false;
     }
-    waiting.put(client, own);
-    allWaiting += bytes;
+    queuedBytesByClient.put(client, clientBytes);
+    totalQueuedBytes += bytes;
     return true;
   }
 
   private synchronized void release(String client, int bytes) {
-    waiting.computeIfPresent(client, (key, own) -> own == bytes ? null : own - bytes);
-    allWaiting -= bytes;
+    queuedBytesByClient.computeIfPresent(
+        client, (key, clientBytes) -> clientBytes == bytes ? null : clientBytes - bytes);
+    totalQueuedBytes -= bytes;
   }
 }

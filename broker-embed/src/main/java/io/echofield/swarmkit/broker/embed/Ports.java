@@ -26,14 +26,14 @@ final class Ports {
     List<ServerSocket> probes = new ArrayList<>();
     try {
       for (InetSocketAddress address : addresses) {
-        probes.add(take(address));
+        probes.add(bind(address));
       }
     } finally {
       probes.forEach(Sockets::close);
     }
   }
 
-  private static ServerSocket take(InetSocketAddress address) throws BrokerException {
+  private static ServerSocket bind(InetSocketAddress address) throws BrokerException {
     ServerSocket probe = null;
     try {
       probe = new ServerSocket();

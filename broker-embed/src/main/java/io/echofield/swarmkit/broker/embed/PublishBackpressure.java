@@ -18,7 +18,7 @@ import io.netty.channel.ChannelPromise;
  * connection's thread.
  */
 final class PublishBackpressure extends ChannelDuplexHandler {
-  private int unanswered;
+  private int unacknowledgedCount;
   private boolean paused;
 
   /** Replaces HiveMQ's flow control handler, which only MQTT 5 connections have. Thread-safe. */
@@ -37,8 +37,8 @@ final class PublishBackpressure extends ChannelDuplexHandler {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
     if (message instanceof PUBLISH publish && publish.getQoS() != QoS.AT_MOST_ONCE) {
-      unanswered++;
-      if (unanswered >= BrokerLimits.RECEIVE_MAXIMUM) {
+      unacknowledgedCount++;
+      if (unacknowledgedCount >= BrokerLimits.RECEIVE_MAXIMUM) {
         paused = true;
         context.channel().config().setAutoRead(false);
       }
@@ -52,8 +52,8 @@ final class PublishBackpressure extends ChannelDuplexHandler {
     // Count PUBREC rather than PUBCOMP, which answers a PUBREL that a paused connection would never
     // read.
     if (message instanceof PUBACK || message instanceof PUBREC) {
-      unanswered = Math.max(0, unanswered - 1);
-      if (paused && unanswered < BrokerLimits.RECEIVE_MAXIMUM) {
+      unacknowledgedCount = Math.max(0, unacknowledgedCount - 1);
+      if (paused && unacknowledgedCount < BrokerLimits.RECEIVE_MAXIMUM) {
         paused = false;
         context.channel().config().setAutoRead(true);
       }

@@ -20,9 +20,9 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   private final PublishPayloadPersistence store;
 
   // Guarded by this object's monitor.
-  private final Map<Long, byte[]> payloads = new HashMap<>();
+  private final Map<Long, byte[]> payloadById = new HashMap<>();
   private final Multiset<Long> references = HashMultiset.create();
-  private int bytes;
+  private int totalBytes;
 
   QueuedPayloads(PublishPayloadPersistence store) {
     this.store = store;
@@ -34,7 +34,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
     // to the store.
     String caller =
         StackWalker.getInstance().walk(calls -> calls.skip(1).findFirst()).get().getMethodName();
-    if (!caller.equals("addQos0Publish") || !hold(payload, id)) {
+    if (!caller.equals("addQos0Publish") || !tryKeepInMemory(payload, id)) {
       store.add(payload, id);
     }
   }
@@ -43,7 +43,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   public byte[] get(long id) {
     byte[] payload;
     synchronized (this) {
-      payload = payloads.get(id);
+      payload = payloadById.get(id);
     }
     return payload == null ? store.get(id) : payload;
   }
@@ -70,13 +70,13 @@ final class QueuedPayloads implements PublishPayloadPersistence {
     store.closeDB();
   }
 
-  private synchronized boolean hold(byte[] payload, long id) {
+  private synchronized boolean tryKeepInMemory(byte[] payload, long id) {
     if (!references.contains(id)) {
-      if (bytes + payload.length > BYTES_MAX) {
+      if (totalBytes + payload.length > BYTES_MAX) {
         return false;
       }
-      payloads.put(id, payload);
-      bytes += payload.length;
+      payloadById.put(id, payload);
+      totalBytes += payload.length;
     }
     return references.add(id);
   }
@@ -84,7 +84,7 @@ final class QueuedPayloads implements PublishPayloadPersistence {
   private synchronized boolean release(long id) {
     int before = references.remove(id, 1);
     if (before == 1) {
-      bytes -= payloads.remove(id).length;
+      totalBytes -= payloadById.remove(id).length;
     }
     return before > 0;
   }

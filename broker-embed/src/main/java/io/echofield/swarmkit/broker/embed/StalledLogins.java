@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * cannot lock out a machine on a slow link. Not thread-safe.
  */
 final class StalledLogins {
-  private static final long CHECK_MILLIS = 1_000;
+  private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
   private final Collection<Channel> connections;
   private final Map<Channel, Long> firstSeenMillis = new HashMap<>();
@@ -38,8 +38,8 @@ final class StalledLogins {
     var unused =
         timer.scheduleWithFixedDelay(
             () -> logins.closeExcess(LinkThread.monoMillis()),
-            CHECK_MILLIS,
-            CHECK_MILLIS,
+            CHECK_INTERVAL_MILLIS,
+            CHECK_INTERVAL_MILLIS,
             TimeUnit.MILLISECONDS);
     return timer;
   }
@@ -71,7 +71,8 @@ final class StalledLogins {
         .limit(Math.max(0, excess))
         .filter(
             connection ->
-                monoMillis - firstSeenMillis.get(connection) >= BrokerLimits.CROWDED_WAIT_MILLIS)
+                monoMillis - firstSeenMillis.get(connection)
+                    >= BrokerLimits.OVERLOAD_LOGIN_TIMEOUT_MILLIS)
         .forEach(
             connection -> {
               var unused = connection.close();

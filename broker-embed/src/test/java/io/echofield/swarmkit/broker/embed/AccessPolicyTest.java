@@ -80,22 +80,25 @@ class AccessPolicyTest {
   })
   void aNodeReportsAnotherNodeOnlyWithAnAllowedDocument(
       String topic, String node, String via, String state, boolean allowed) {
-    assertThat(policy.mayShow(N1, topic, document(node, via, state, 0))).isEqualTo(allowed);
-    assertThat(policy.mayShow(Account.ANONYMOUS, topic, document(node, via, state, 0))).isFalse();
+    assertThat(policy.mayRelayHealth(N1, topic, document(node, via, state, 0))).isEqualTo(allowed);
+    assertThat(policy.mayRelayHealth(Account.ANONYMOUS, topic, document(node, via, state, 0)))
+        .isFalse();
   }
 
   @Test
   void aGatewayDeletesNothingButHealth() {
-    assertThat(policy.mayShow(N1, "swarm/health/n2", Bytes.EMPTY)).isTrue();
-    assertThat(policy.mayShow(N1, "swarm/beacon/n2", Bytes.EMPTY)).isFalse();
-    assertThat(policy.mayShow(N1, "swarm/health/n2/x", Bytes.EMPTY)).isFalse();
-    assertThat(policy.mayShow(Account.ANONYMOUS, "swarm/health/n2", Bytes.EMPTY)).isFalse();
+    assertThat(policy.mayRelayHealth(N1, "swarm/health/n2", Bytes.EMPTY)).isTrue();
+    assertThat(policy.mayRelayHealth(N1, "swarm/beacon/n2", Bytes.EMPTY)).isFalse();
+    assertThat(policy.mayRelayHealth(N1, "swarm/health/n2/x", Bytes.EMPTY)).isFalse();
+    assertThat(policy.mayRelayHealth(Account.ANONYMOUS, "swarm/health/n2", Bytes.EMPTY)).isFalse();
   }
 
   @Test
   void aGatewayPublishesNoWillForAnotherNode() {
-    assertThat(policy.mayShow(N1, "swarm/health/n2", document("n2", "n1", "offline", 7))).isFalse();
-    assertThat(policy.mayShow(N1, "swarm/health/n2", document("n2", "n1", "ok", 7))).isTrue();
+    assertThat(policy.mayRelayHealth(N1, "swarm/health/n2", document("n2", "n1", "offline", 7)))
+        .isFalse();
+    assertThat(policy.mayRelayHealth(N1, "swarm/health/n2", document("n2", "n1", "ok", 7)))
+        .isTrue();
   }
 
   private static Bytes document(String node, String via, String state, int session) {
@@ -172,7 +175,7 @@ class AccessPolicyTest {
     BrokerAccess.Invited over =
         new BrokerAccess.Invited(Optional.empty(), invitation, "this code was withdrawn");
     BrokerAccess access = new BrokerAccess(KEY, new TreeMap<>(), false, List.of(over), List.of());
-    policy.replace(new AccessTable(access, List.of()));
+    policy.replaceTable(new AccessTable(access, List.of()));
     String password = BrokerAccounts.password(invitation, new NodeId("join-1"));
     assertThat(policy.admit(node("join-1", "join-1", password, null)))
         .isEqualTo(new Refused(Refusal.CREDENTIALS, "this code was withdrawn"));
@@ -190,16 +193,16 @@ class AccessPolicyTest {
     AccessTable open =
         new AccessTable(
             new BrokerAccess(KEY, new TreeMap<>(), false, any, List.of(), removed), List.of());
-    Account guest = open.node(van, KEY, Origin.TLS).orElseThrow();
-    assertThat(open.keeps(guest)).isTrue();
-    assertThat(open.node(van, KEY, Origin.PLAIN_LOOPBACK)).isEmpty();
-    assertThat(open.node(gone, KEY, Origin.TLS)).isEmpty();
+    Account guest = open.authenticateNode(van, KEY, Origin.TLS).orElseThrow();
+    assertThat(open.isValid(guest)).isTrue();
+    assertThat(open.authenticateNode(van, KEY, Origin.PLAIN_LOOPBACK)).isEmpty();
+    assertThat(open.authenticateNode(gone, KEY, Origin.TLS)).isEmpty();
 
     BrokerAccess known =
         new BrokerAccess(KEY, new TreeMap<>(Map.of(van, KEY)), false, any, List.of());
     AccessTable later = new AccessTable(known, List.of());
-    assertThat(later.keeps(guest)).as("it must log in as that member").isFalse();
-    assertThat(later.node(van, KEY, Origin.TLS)).isEmpty();
+    assertThat(later.isValid(guest)).as("it must log in as that member").isFalse();
+    assertThat(later.authenticateNode(van, KEY, Origin.TLS)).isEmpty();
   }
 
   @Test
@@ -215,7 +218,7 @@ class AccessPolicyTest {
             List.of(),
             List.of(),
             List.of(new BrokerAccess.Removed(van, key.publicKey())));
-    policy.replace(new AccessTable(access, List.of(pin)));
+    policy.replaceTable(new AccessTable(access, List.of(pin)));
     String password = MemberPassword.of(key, pin, van);
     assertThat(policy.admit(node("van-1", "van-1", password, null)))
         .isEqualTo(new Refused(Refusal.CREDENTIALS, BrokerAccess.REMOVED));

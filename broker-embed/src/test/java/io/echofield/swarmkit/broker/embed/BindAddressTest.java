@@ -31,7 +31,7 @@ class BindAddressTest {
         .hasMessageNotContaining("\n");
     BindAddress permitted = BindAddress.parsePlain(text, true);
     assertThat(permitted).isEqualTo(BindAddress.parse(text));
-    assertThat(permitted.dialled().isAnyLocalAddress()).isFalse();
+    assertThat(permitted.connectAddress().isAnyLocalAddress()).isFalse();
   }
 
   @ParameterizedTest

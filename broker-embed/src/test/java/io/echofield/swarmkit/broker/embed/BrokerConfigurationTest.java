@@ -24,7 +24,7 @@ class BrokerConfigurationTest {
   void theConfigurationIsReadAsItWasWritten() throws Exception {
     Path file = folder.resolve("config.xml");
     BrokerConfiguration.write(file, values);
-    BrokerConfiguration.requireSame(file, values);
+    BrokerConfiguration.verify(file, values);
     assertThat(Files.readString(file, UTF_8))
         .contains(
             "<listeners><tcp-listener><bind-address>127.0.0.1</bind-address><port>1883</port>")
@@ -43,7 +43,7 @@ class BrokerConfigurationTest {
         .isEqualTo("rw-------");
     assertThat(folder).isDirectoryContaining(file::equals).isDirectoryNotContaining("glob:**.new");
     values.put("listeners/tls-tcp-listener/tls/keystore/password", "other");
-    assertThatThrownBy(() -> BrokerConfiguration.requireSame(file, values))
+    assertThatThrownBy(() -> BrokerConfiguration.verify(file, values))
         .hasMessageContaining("keystore/password")
         .hasMessageNotContaining("secret");
   }
@@ -67,7 +67,7 @@ class BrokerConfigurationTest {
     Path file = folder.resolve("config.xml");
     BrokerConfiguration.write(file, values);
     Files.writeString(file, Files.readString(file, UTF_8).replace(from, to), UTF_8);
-    assertThatThrownBy(() -> BrokerConfiguration.requireSame(file, values))
+    assertThatThrownBy(() -> BrokerConfiguration.verify(file, values))
         .isInstanceOf(BrokerException.class)
         .hasMessageContaining("config.xml");
   }

@@ -15,7 +15,7 @@ class BrokerFoldersTest {
 
   @Test
   void missingFoldersAreMadeAndNoProbeStays() throws Exception {
-    BrokerFolders folders = BrokerFolders.below(folder.resolve("a/b"));
+    BrokerFolders folders = BrokerFolders.of(folder.resolve("a/b"));
     folders.prepare();
     folders.prepare();
     assertThat(folders.data()).isEmptyDirectory();
@@ -26,7 +26,7 @@ class BrokerFoldersTest {
   @Test
   void aFileInPlaceOfAFolderIsReportedInOneLine() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
-    assertThatThrownBy(() -> BrokerFolders.below(file.resolve("broker")).prepare())
+    assertThatThrownBy(() -> BrokerFolders.of(file.resolve("broker")).prepare())
         .isInstanceOfSatisfying(
             BrokerException.class,
             e -> assertThat(e.reason()).isEqualTo(Reason.FOLDER_NOT_WRITABLE))
@@ -36,7 +36,7 @@ class BrokerFoldersTest {
 
   @Test
   void theSweepEmptiesTheTemporaryFolderOnly() throws Exception {
-    BrokerFolders folders = BrokerFolders.below(folder);
+    BrokerFolders folders = BrokerFolders.of(folder);
     folders.prepare();
     Files.createFile(Files.createDirectory(folders.temporary().resolve("d")).resolve("f"));
     Files.createFile(folders.data().resolve("kept"));

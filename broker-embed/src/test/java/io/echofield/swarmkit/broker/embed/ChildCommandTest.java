@@ -28,8 +28,7 @@ class ChildCommandTest {
 
   @Test
   void argumentsEndWithClassPathAndMainAndHoldNoSettings() {
-    List<String> arguments =
-        ChildCommand.arguments("a.jar", BrokerFolders.below(Path.of("/x")), 17);
+    List<String> arguments = ChildCommand.arguments("a.jar", BrokerFolders.of(Path.of("/x")), 17);
     assertThat(arguments).endsWith("-cp", "a.jar", BrokerMain.class.getName());
     assertThat(arguments).contains("-Djava.io.tmpdir=/x/tmp", "-Xmx48m");
     assertThat(arguments).doesNotContain("--sun-misc-unsafe-memory-access=allow");
@@ -37,14 +36,14 @@ class ChildCommandTest {
 
   @Test
   void newerJavaGetsTheFlagsThatKeepItQuiet() {
-    assertThat(ChildCommand.arguments("a", BrokerFolders.below(Path.of("/x")), 25))
+    assertThat(ChildCommand.arguments("a", BrokerFolders.of(Path.of("/x")), 25))
         .contains("--sun-misc-unsafe-memory-access=allow");
   }
 
   @Test
   void finalFieldsAreEnabledOnlyOnAJavaThatKnowsTheFlag() {
     String flag = "--enable-final-field-mutation=ALL-UNNAMED";
-    BrokerFolders folders = BrokerFolders.below(Path.of("/x"));
+    BrokerFolders folders = BrokerFolders.of(Path.of("/x"));
     assertThat(ChildCommand.arguments("a", folders, 25)).doesNotContain(flag);
     assertThat(ChildCommand.arguments("a", folders, 26)).contains(flag);
   }
@@ -89,7 +88,7 @@ class ChildCommandTest {
   void environmentIsCutToWhatAJvmNeeds() {
     Map<String, String> environment =
         new HashMap<>(Map.of("PATH", "/bin", "HIVEMQ_HOME", "/h", "SECRET", "s"));
-    ChildCommand.clean(environment);
+    ChildCommand.cleanEnvironment(environment);
     assertThat(environment)
         .containsOnly(Map.entry("PATH", "/bin"), Map.entry("MALLOC_ARENA_MAX", "2"));
   }

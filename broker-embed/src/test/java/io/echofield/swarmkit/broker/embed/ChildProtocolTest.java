@@ -60,7 +60,7 @@ class ChildProtocolTest {
 
   @Test
   void aNewAccessTableFollowsTheAdmitCommand() throws Exception {
-    ByteArrayInputStream stream = new ByteArrayInputStream(ChildProtocol.admit(ACCESS));
+    ByteArrayInputStream stream = new ByteArrayInputStream(ChildProtocol.encodeAdmit(ACCESS));
     assertThat(stream.read()).isEqualTo(ChildProtocol.ADMIT);
     assertThat(ChildProtocol.decodeAccess(stream)).isEqualTo(ACCESS);
     assertThat(stream.read()).isEqualTo(-1);
@@ -87,7 +87,7 @@ class ChildProtocolTest {
   }
 
   private static void readyLineCarries(BrokerEndpoints endpoints) {
-    String line = new String(ChildProtocol.ready(endpoints), UTF_8);
+    String line = new String(ChildProtocol.encodeReady(endpoints), UTF_8);
     assertThat(line).endsWith("\n");
     assertThat(ChildProtocol.parseReady(line.strip())).contains(endpoints);
     assertThat(ChildProtocol.parseFailed(line.strip())).isEmpty();
@@ -96,7 +96,7 @@ class ChildProtocolTest {
   @Test
   void failedLineCarriesReasonAndTheFirstLineOfTheMessage() {
     BrokerException failure = new BrokerException(Reason.PORT_IN_USE, "port 1 is in use\nmore");
-    String line = new String(ChildProtocol.failed(failure), UTF_8);
+    String line = new String(ChildProtocol.encodeFailed(failure), UTF_8);
     BrokerException parsed = ChildProtocol.parseFailed(line.strip()).orElseThrow();
     assertThat(parsed.reason()).isEqualTo(Reason.PORT_IN_USE);
     assertThat(parsed).hasMessage("port 1 is in use");
@@ -105,7 +105,7 @@ class ChildProtocolTest {
 
   @Test
   void aProgressLineIsNeitherReadyNorFailed() {
-    String line = new String(ChildProtocol.awaits("its ready files"), UTF_8).strip();
+    String line = new String(ChildProtocol.encodeAwaits("its ready files"), UTF_8).strip();
     assertThat(ChildProtocol.parseAwaits(line)).contains("its ready files");
     assertThat(ChildProtocol.parseReady(line)).isEmpty();
     assertThat(ChildProtocol.parseFailed(line)).isEmpty();

@@ -14,7 +14,7 @@ class DisconnectLogTest {
   @Test
   void aToolThatKeepsFailingIsReportedOnceAMinute() {
     for (; now <= DisconnectLog.WINDOW_MILLIS; now += 1_000) {
-      log.closed(ClientIds.ofTool("tank", "id-" + now), "192.0.2.7", "too large");
+      log.onClosed(ClientIds.ofTool("tank", "id-" + now), "192.0.2.7", "too large");
     }
 
     assertThat(lines)
@@ -25,23 +25,23 @@ class DisconnectLogTest {
   @Test
   void strangersNeitherFloodTheLogNorHideATool() {
     for (int host = 1; host < 200; host++) {
-      log.closed("scanner", "192.0.2." + host, "no TLS");
+      log.onClosed("scanner", "192.0.2." + host, "no TLS");
     }
-    log.closed(ClientIds.ofTool("tank", ""), "192.0.2.7", "too large");
+    log.onClosed(ClientIds.ofTool("tank", ""), "192.0.2.7", "too large");
 
     assertThat(lines).hasSize(DisconnectLog.LINES_MAX + 1).last().asString().contains("tank");
   }
 
   @Test
   void aClientCannotForgeLinesOrFields() {
-    log.closed("a\"\nb" + "c".repeat(60_000), "192.0.2.7", "d\re");
+    log.onClosed("a\"\nb" + "c".repeat(60_000), "192.0.2.7", "d\re");
 
     assertThat(lines.get(0)).doesNotContain("\n", "\r", "a\"").hasSizeLessThan(400);
   }
 
   @Test
   void aToolThatHasLoggedInIsNotBlamedForAFailedHandshake() {
-    log.closed(ClientIds.ofTool("tank", ""), "192.0.2.7", "SSL handshake failed on port: 8883");
+    log.onClosed(ClientIds.ofTool("tank", ""), "192.0.2.7", "SSL handshake failed on port: 8883");
 
     assertThat(lines).isEmpty();
   }

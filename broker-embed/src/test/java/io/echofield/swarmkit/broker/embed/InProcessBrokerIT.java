@@ -84,7 +84,8 @@ class InProcessBrokerIT {
         new InProcessBroker(
             Swarm.settings(folder, 0),
             configuration ->
-                CompletableFuture.runAsync(() -> starting.get().know(BrokerAccess.open(newKey)))
+                CompletableFuture.runAsync(
+                        () -> starting.get().updateAccounts(BrokerAccess.open(newKey)))
                     .orTimeout(Waits.ample().toSeconds(), TimeUnit.SECONDS)
                     .join());
     starting.set(broker);
