@@ -25,7 +25,7 @@ public final class EchoField {
       new RootProcess(System.err).serve(System.in, System.out);
       return;
     }
-    Optional<Integer> exit = AgentRunParser.of(arguments);
+    Optional<Integer> exit = AgentRunParser.tryRun(arguments);
     System.exit(exit.isPresent() ? exit.get() : CommandLineRun.ofProcess(arguments));
   }
 }

@@ -30,13 +30,13 @@ public final class ActiveSettings {
   }
 
   /** Returns the shared settings stored in the node's data folder. */
-  public static List<SharedText> stored(SettingsResult.Loaded loaded) {
+  public static List<SharedText> storedSharedTexts(SettingsResult.Loaded loaded) {
     return SharedFile.read(loaded.settings().dataDir()).texts();
   }
 
   /** Returns the settings that an agent would load from the local files. */
   public static Map<String, Object> ofFiles(SettingsResult.Loaded loaded, boolean effective) {
-    return ofFiles(loaded, stored(loaded), effective);
+    return ofFiles(loaded, storedSharedTexts(loaded), effective);
   }
 
   /** Returns the settings of a file, merged with the given shared settings. */
@@ -53,9 +53,9 @@ public final class ActiveSettings {
    * Returns the chosen agent if it is running. Also empty if several agents match, or if the
    * configuration file that would select one is invalid.
    */
-  public static Optional<RunningAgent> running(Globals globals) {
+  public static Optional<RunningAgent> findRunningAgent(Globals globals) {
     try {
-      return AgentChoice.running(globals);
+      return AgentChoice.findRunning(globals);
     } catch (Failure e) {
       if (e.exit() == Exit.CONFIG || e.exit() == Exit.USAGE) {
         return Optional.empty();

@@ -40,14 +40,14 @@ public final class AgentChoice {
 
   private AgentChoice() {}
 
-  private static RunningAgents known() {
+  private static RunningAgents runningAgents() {
     return RunningAgents.of(Surroundings.ofThisProcess());
   }
 
   /** Connects to the selected agent. If it is not running, opens its store in this process. */
   static AgentCalls open(Globals globals) {
-    Optional<RunningAgent> running = running(globals);
-    if (running.isEmpty() && globals.effort().onlyRunning()) {
+    Optional<RunningAgent> running = findRunning(globals);
+    if (running.isEmpty() && globals.requirement().mustBeRunning()) {
       throw notRunning(globals);
     }
     if (running.isPresent()) {
@@ -55,14 +55,16 @@ public final class AgentChoice {
     }
     return openStore(
         globals,
-        globals.effort().makesNode() ? settingsToCreate(globals) : settingsToWrite(globals));
+        globals.requirement().mayCreateNode()
+            ? settingsToCreate(globals)
+            : settingsToWrite(globals));
   }
 
   /** Returns the error for a command that requires the selected agent to be running. */
   public static Failure notRunning(Globals globals) {
     try {
-      SettingsResult.Loaded loaded = chosen(globals);
-      return notHere(globals, loaded)
+      SettingsResult.Loaded loaded = selectedSettings(globals);
+      return unknownNodeFailure(globals, loaded)
           .orElseGet(
               () ->
                   notFound(
@@ -71,7 +73,7 @@ public final class AgentChoice {
     } catch (Failure e) {
       // Monitoring tools treat this exit code as "node down", so use it whatever prevents the
       // start.
-      return new Failure(Exit.UNAVAILABLE, e.what(), e.next(), e);
+      return new Failure(Exit.UNAVAILABLE, e.message(), e.next(), e);
     }
   }
 
@@ -79,30 +81,32 @@ public final class AgentChoice {
    * Returns a failure if {@code -n} matches none of this machine's existing nodes. The user may
    * mean another machine, and must not start a second node of that name here.
    */
-  public static Optional<Failure> notHere(Globals globals, SettingsResult.Loaded loaded) {
+  public static Optional<Failure> unknownNodeFailure(
+      Globals globals, SettingsResult.Loaded loaded) {
     Path folder = loaded.settings().dataDir();
     if (globals.nodeId().isEmpty() || globals.config().or(globals::dataDir).isPresent()) {
       return Optional.empty();
     } else if (!hasDefaultFolder(loaded)) {
       return HostNodes.lastNodeName(folder, MachineIdentity.ofThisMachine())
-          .filter(owner -> isAnother(globals, owner))
+          .filter(owner -> selectsOtherNode(globals, owner))
           .map(owner -> noSuchNode(globals, List.of(owner.text())));
     } else if (!Files.notExists(folder)) {
       return Optional.empty();
     }
-    List<String> here = known().list().stream().map(agent -> agent.node().text()).toList();
-    if (here.isEmpty() && ServiceNode.isInstalled()) {
+    List<String> localNames =
+        runningAgents().list().stream().map(agent -> agent.node().text()).toList();
+    if (localNames.isEmpty() && ServiceNode.isInstalled()) {
       return Optional.of(serviceStopped());
     }
     Stream<String> stopped = subfolders(folder.getParent()).stream().map(AgentChoice::name);
-    return Optional.of(Stream.concat(here.stream(), stopped).distinct().toList())
+    return Optional.of(Stream.concat(localNames.stream(), stopped).distinct().toList())
         .filter(names -> !names.isEmpty())
         .map(names -> noSuchNode(globals, names));
   }
 
   /** Whether {@code -n} differs from both the given node and the node in the configuration file. */
-  private static boolean isAnother(Globals globals, NodeId node) {
-    Optional<NodeId> configured = unchosen().map(own -> own.settings().nodeId());
+  private static boolean selectsOtherNode(Globals globals, NodeId node) {
+    Optional<NodeId> configured = defaultSettings().map(own -> own.settings().nodeId());
     return globals
         .nodeId()
         .map(AgentChoice::nodeId)
@@ -110,13 +114,13 @@ public final class AgentChoice {
         .isPresent();
   }
 
-  private static Failure noSuchNode(Globals globals, List<String> here) {
+  private static Failure noSuchNode(Globals globals, List<String> localNames) {
     String typed = globals.nodeId().orElseThrow();
     return notFound(
-        "this machine has no node " + typed + ", only " + MessageCatalog.joinNames(here),
+        "this machine has no node " + typed + ", only " + MessageCatalog.joinNames(localNames),
         "if it is on another machine, run the command there, or see: echofield why node "
             + typed
-            + (here.size() == 1 ? "" : " -n " + ShellWord.of(here.get(0))));
+            + (localNames.size() == 1 ? "" : " -n " + ShellWord.of(localNames.get(0))));
   }
 
   private static Failure serviceStopped() {
@@ -125,17 +129,17 @@ public final class AgentChoice {
   }
 
   /** Returns the settings that apply without any option; empty if they are invalid. */
-  static Optional<SettingsResult.Loaded> unchosen() {
+  static Optional<SettingsResult.Loaded> defaultSettings() {
     return RequiredSettings.read(AgentFlags.none()).fold(Optional::of, faulty -> Optional.empty());
   }
 
   /** Whether the user means the service, because they chose no node and have none of their own. */
-  public static boolean meansService(Globals globals) {
+  public static boolean targetsService(Globals globals) {
     return ServiceNode.isInstalled()
         && nodeOptions(globals).isEmpty()
-        && unchosen()
+        && defaultSettings()
             .filter(own -> own.file().isEmpty() && hasDefaultFolder(own))
-            .filter(own -> others(globals, own).isEmpty())
+            .filter(own -> otherDataFolders(globals, own).isEmpty())
             .isPresent();
   }
 
@@ -143,7 +147,9 @@ public final class AgentChoice {
    * Returns the command that starts the node behind {@code calls}; empty if it is already running.
    */
   public static Optional<String> startCommand(AgentCalls calls) {
-    return calls instanceof OfflineCalls stored ? Optional.of(stored.start) : Optional.empty();
+    return calls instanceof OfflineCalls offline
+        ? Optional.of(offline.startCommand)
+        : Optional.empty();
   }
 
   /** Returns the options with which the user chose the node, to be appended to a command. */
@@ -161,13 +167,15 @@ public final class AgentChoice {
    */
   public static Optional<String> newNodeHint(Globals globals, SettingsResult.Loaded loaded) {
     List<Path> others =
-        Files.notExists(loaded.settings().dataDir()) ? others(globals, loaded) : List.of();
+        Files.notExists(loaded.settings().dataDir())
+            ? otherDataFolders(globals, loaded)
+            : List.of();
     if (others.isEmpty()) {
       NodeId node = loaded.settings().nodeId();
       boolean isNew = hasDefaultFolder(loaded) && Files.notExists(loaded.settings().dataDir());
       return isNew
               && ServiceNode.isInstalled()
-              && (globals.nodeId().isEmpty() || ServiceNode.isCalled(node))
+              && (globals.nodeId().isEmpty() || ServiceNode.hasName(node))
           ? Optional.of(
               node
                   + " is a new, empty node; if you mean the service: "
@@ -180,20 +188,20 @@ public final class AgentChoice {
             .formatted(
                 loaded.settings().nodeId(),
                 others.size() == 1 ? names : "one of " + names,
-                StartAdvice.ANY,
+                StartAdvice.GENERIC_COMMAND,
                 others.size() == 1 ? names : "NAME"));
   }
 
   /** Like {@link #settingsToWrite}, but the node may have no data yet. */
   private static Settings settingsToCreate(Globals globals) {
-    Settings settings = chosen(globals).settings();
-    if (meansService(globals) && !ServiceNode.owns(settings.dataDir())) {
+    Settings settings = selectedSettings(globals).settings();
+    if (targetsService(globals) && !ServiceNode.owns(settings.dataDir())) {
       throw serviceStopped(); // This user cannot read the service's configuration.
     }
     if (!Files.notExists(settings.dataDir())) {
       requireReadable(settings.dataDir());
     }
-    OwnerProcess.enter(settings.dataDir());
+    OwnerProcess.requireOwner(settings.dataDir());
     return settings;
   }
 
@@ -203,8 +211,8 @@ public final class AgentChoice {
    *
    * @throws Failure if several agents match
    */
-  public static Optional<RunningAgent> running(Globals globals) {
-    RunningAgents known = known();
+  public static Optional<RunningAgent> findRunning(Globals globals) {
+    RunningAgents known = runningAgents();
     boolean isNamed =
         Stream.of(globals.config(), globals.nodeId(), globals.dataDir())
             .anyMatch(Optional::isPresent);
@@ -215,18 +223,19 @@ public final class AgentChoice {
       if (nearest.size() == 1) {
         return nearest.stream().findFirst();
       } else if (nearest.isEmpty()) {
-        return inUsualFolder(globals, known);
+        return findInConfiguredFolder(globals, known);
       }
     }
-    List<RunningAgent> found = isNamed ? matching(globals, known) : configured(globals, known);
+    List<RunningAgent> found =
+        isNamed ? findMatching(globals, known) : findConfigured(globals, known);
     if (found.size() > 1 || (found.isEmpty() && !isNamed)) {
-      throw several(globals.nodeId().isPresent() ? found : all);
+      throw ambiguousAgentFailure(globals.nodeId().isPresent() ? found : all);
     }
     return found.stream().findFirst();
   }
 
   /** Returns the error that asks the user to select one of these agents. */
-  static Failure several(List<RunningAgent> agents) {
+  static Failure ambiguousAgentFailure(List<RunningAgent> agents) {
     if (agents.stream().map(RunningAgent::node).distinct().count() == 1) {
       return new Failure(
           Exit.USAGE,
@@ -246,17 +255,17 @@ public final class AgentChoice {
 
   /** Connects to the agent that runs on the given data folder, if there is one. */
   public static Optional<AgentCalls> find(Path dataDir) {
-    return known().find(Optional.empty(), Optional.of(dataDir)).stream()
+    return runningAgents().find(Optional.empty(), Optional.of(dataDir)).stream()
         .findFirst()
         .map(agent -> calls(agent, DEMO_TIMEOUT_MILLIS));
   }
 
   public static AgentCalls calls(RunningAgent agent, int timeoutMillis) {
     try {
-      return addingOnce(agent.calls(timeoutMillis), agent.dataDir());
+      return withTaskDeduplication(agent.calls(timeoutMillis), agent.dataDir());
     } catch (NoSuchFileException e) {
       if (!agent.tokenFile().startsWith(agent.dataDir())) {
-        return new Stopping(agent.node());
+        return new StoppingCalls(agent.node());
       }
       throw new Failure(
           Exit.UNAVAILABLE,
@@ -273,10 +282,10 @@ public final class AgentChoice {
   }
 
   /** Rejects all calls to a service that is stopping and has already removed its token copy. */
-  private static final class Stopping implements AgentCalls {
+  private static final class StoppingCalls implements AgentCalls {
     private final NodeId node;
 
-    Stopping(NodeId node) {
+    StoppingCalls(NodeId node) {
       this.node = node;
     }
 
@@ -289,7 +298,7 @@ public final class AgentChoice {
     public void close() {}
   }
 
-  private static AgentCalls addingOnce(AgentCalls calls, Path dataDir) {
+  private static AgentCalls withTaskDeduplication(AgentCalls calls, Path dataDir) {
     Path folder = Surroundings.ofThisProcess().stateFolder().resolve("unanswered");
     return new TasksAddedOnce(calls, dataDir, new UnansweredTasks(folder));
   }
@@ -298,31 +307,32 @@ public final class AgentChoice {
    * Finds agents by node ID and data folder, as far as the user gave them. A configuration file
    * determines both.
    */
-  private static List<RunningAgent> matching(Globals globals, RunningAgents known) {
+  private static List<RunningAgent> findMatching(Globals globals, RunningAgents known) {
     if (globals.config().isPresent()) {
-      return configured(globals, known);
+      return findConfigured(globals, known);
     }
     Optional<Path> folder = globals.dataDir().map(dir -> PathArgument.parse(dir).toAbsolutePath());
     List<RunningAgent> found = known.find(globals.nodeId().map(AgentChoice::nodeId), folder);
     if (!found.isEmpty()) {
       return found;
     }
-    Optional<RunningAgent> usual = inUsualFolder(globals, known);
+    Optional<RunningAgent> inConfiguredFolder = findInConfiguredFolder(globals, known);
     // If the configuration file sets a data folder, any -n value resolves to it, so check the name.
     Optional<RunningAgent> other =
-        usual.filter(
+        inConfiguredFolder.filter(
             agent ->
                 folder.isEmpty()
-                    && unchosen().filter(own -> !hasDefaultFolder(own)).isPresent()
-                    && isAnother(globals, agent.node()));
+                    && defaultSettings().filter(own -> !hasDefaultFolder(own)).isPresent()
+                    && selectsOtherNode(globals, agent.node()));
     if (other.isPresent()) {
       throw noSuchNode(globals, List.of(other.get().node().text()));
     }
-    return usual.stream().toList();
+    return inConfiguredFolder.stream().toList();
   }
 
   /** Finds an agent by its run record in the configured data folder, whichever user runs it. */
-  private static Optional<RunningAgent> inUsualFolder(Globals globals, RunningAgents known) {
+  private static Optional<RunningAgent> findInConfiguredFolder(
+      Globals globals, RunningAgents known) {
     Optional<NodeId> node = globals.nodeId().map(AgentChoice::nodeId);
     Stream<Settings> own =
         RequiredSettings.read(AgentOptions.globalFlags(globals))
@@ -342,7 +352,7 @@ public final class AgentChoice {
         .findFirst();
   }
 
-  private static List<RunningAgent> configured(Globals globals, RunningAgents known) {
+  private static List<RunningAgent> findConfigured(Globals globals, RunningAgents known) {
     Settings settings = RequiredSettings.load(AgentOptions.globalFlags(globals)).settings();
     return known.find(Optional.empty(), Optional.of(settings.dataDir()));
   }
@@ -361,7 +371,7 @@ public final class AgentChoice {
    */
   public static Settings settingsToWrite(Globals globals) {
     Settings settings = settingsOfStopped(globals);
-    OwnerProcess.enter(settings.dataDir());
+    OwnerProcess.requireOwner(settings.dataDir());
     return settings;
   }
 
@@ -371,14 +381,14 @@ public final class AgentChoice {
    * @throws Failure if it has none, or this user may not read it
    */
   public static Settings settingsOfStopped(Globals globals) {
-    SettingsResult.Loaded loaded = chosen(globals);
+    SettingsResult.Loaded loaded = selectedSettings(globals);
     Path folder = loaded.settings().dataDir();
     requireDisk(folder);
-    Optional<Failure> notHere = notHere(globals, loaded);
+    Optional<Failure> notHere = unknownNodeFailure(globals, loaded);
     if (notHere.isPresent()) {
       throw notHere.get();
     } else if (Files.notExists(folder)) {
-      List<Path> others = others(globals, loaded);
+      List<Path> others = otherDataFolders(globals, loaded);
       if (others.size() > 1) {
         String list = names(others);
         throw new Failure(
@@ -394,9 +404,11 @@ public final class AgentChoice {
     return loaded.settings();
   }
 
-  /** Like {@link #chosen(Globals, AgentFlags)}, for a command without settings of its own. */
-  public static SettingsResult.Loaded chosen(Globals globals) {
-    return chosen(globals, AgentOptions.globalFlags(globals));
+  /**
+   * Like {@link #selectedSettings(Globals, AgentFlags)}, for a command without settings of its own.
+   */
+  public static SettingsResult.Loaded selectedSettings(Globals globals) {
+    return selectedSettings(globals, AgentOptions.globalFlags(globals));
   }
 
   /**
@@ -406,17 +418,17 @@ public final class AgentChoice {
    *
    * @param flags the flags of {@code globals}, plus any flags of the command
    */
-  static SettingsResult.Loaded chosen(Globals globals, AgentFlags flags) {
+  static SettingsResult.Loaded selectedSettings(Globals globals, AgentFlags flags) {
     SettingsResult.Loaded loaded = RequiredSettings.load(flags);
     if (!hasDefaultFolder(loaded) || !Files.notExists(loaded.settings().dataDir())) {
       return loaded;
     }
-    List<Path> others = others(globals, loaded);
+    List<Path> others = otherDataFolders(globals, loaded);
     if (others.size() == 1) {
       return RequiredSettings.load(
           flags.with(Flag.NODE_ID, others.get(0).getFileName().toString()));
     }
-    Optional<String> fault = meansService(globals) ? ServiceNode.fault() : Optional.empty();
+    Optional<String> fault = targetsService(globals) ? ServiceNode.configError() : Optional.empty();
     if (fault.isPresent()) {
       throw new Failure(
           Exit.CONFIG,
@@ -424,18 +436,18 @@ public final class AgentChoice {
           "see: " + ServiceNode.checkCommand());
     }
     NodeId self = loaded.settings().nodeId();
-    Optional<SettingsResult.Loaded> service = ServiceNode.loaded(flags);
+    Optional<SettingsResult.Loaded> service = ServiceNode.load(flags);
     if (service.isPresent()
         && loaded.file().isEmpty()
         && others.isEmpty()
-        && (globals.nodeId().isEmpty() || ServiceNode.isCalled(self))) {
+        && (globals.nodeId().isEmpty() || ServiceNode.hasName(self))) {
       return service.get();
     }
     return loaded;
   }
 
   /** Returns the data folders of this user's other nodes; none if the user chose a node. */
-  private static List<Path> others(Globals globals, SettingsResult.Loaded loaded) {
+  private static List<Path> otherDataFolders(Globals globals, SettingsResult.Loaded loaded) {
     return hasDefaultFolder(loaded) && globals.nodeId().isEmpty()
         ? subfolders(loaded.settings().dataDir().getParent())
         : List.of();
@@ -457,16 +469,16 @@ public final class AgentChoice {
    * Returns the error for an agent that was not found. If this machine runs a service that this
    * user may not access, the error reports that instead.
    *
-   * @param what the default message
+   * @param message the default message
    * @param next the default next step
    */
-  public static Failure notFound(String what, String next) {
-    return closedService().orElseGet(() -> new Failure(Exit.UNAVAILABLE, what, next));
+  public static Failure notFound(String message, String next) {
+    return serviceAccessFailure().orElseGet(() -> new Failure(Exit.UNAVAILABLE, message, next));
   }
 
   /** Returns a failure if the system service is running but this user may not access it. */
-  public static Optional<Failure> closedService() {
-    return known()
+  public static Optional<Failure> serviceAccessFailure() {
+    return runningAgents()
         .closedService()
         .map(
             service ->
@@ -513,12 +525,13 @@ public final class AgentChoice {
     long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(globals.timeoutMillis());
     while (true) {
       try {
-        Agent stored = Agent.offline(settings);
+        Agent offline = Agent.offline(settings);
         String start = StartAdvice.command(globals, settings);
-        return new OfflineCalls(addingOnce(stored.api(), settings.dataDir()), stored, start);
+        return new OfflineCalls(
+            withTaskDeduplication(offline.api(), settings.dataDir()), offline, start);
       } catch (AgentException e) {
         // The store is in use: an agent is starting, and will soon accept calls.
-        Optional<RunningAgent> started = running(globals);
+        Optional<RunningAgent> started = findRunning(globals);
         if (started.isPresent()) {
           return calls(started.get(), globals.timeoutMillis());
         } else if (!e.isHeld() || System.nanoTime() - endNanos > 0) {
@@ -531,29 +544,29 @@ public final class AgentChoice {
   /** Serves calls for a stopped node from a store that this process opened. */
   private static final class OfflineCalls implements AgentCalls {
     private final AgentCalls calls;
-    private final Agent stored;
-    private final String start;
+    private final Agent offline;
+    private final String startCommand;
 
     /**
      * Creates an instance.
      *
-     * @param start the command that starts the node
+     * @param startCommand the command that starts the node
      */
-    OfflineCalls(AgentCalls calls, Agent stored, String start) {
+    OfflineCalls(AgentCalls calls, Agent offline, String startCommand) {
       this.calls = calls;
-      this.stored = stored;
-      this.start = start;
+      this.offline = offline;
+      this.startCommand = startCommand;
     }
 
     @Override
     public ApiAnswer call(String command, Map<String, Object> arguments) {
       ApiAnswer answer = calls.call(command, arguments);
-      return new ApiAnswer(answer.exit(), StartAdvice.in(answer.document(), start));
+      return new ApiAnswer(answer.exit(), StartAdvice.substitute(answer.document(), startCommand));
     }
 
     @Override
     public void close() {
-      stored.close();
+      offline.close();
     }
   }
 }

@@ -15,10 +15,10 @@ public final class AgentRequest {
   private final String name;
   private final Map<String, Object> arguments = new LinkedHashMap<>();
 
-  private AgentRequirement effort = AgentRequirement.USUAL;
-  private Supplier<String> doing = () -> "waiting";
-  private String intent = "";
-  private UnaryOperator<ApiAnswer> judge = UnaryOperator.identity();
+  private AgentRequirement requirement = AgentRequirement.DEFAULT;
+  private Supplier<String> progressText = () -> "waiting";
+  private String dryRunText = "";
+  private UnaryOperator<ApiAnswer> answerMapper = UnaryOperator.identity();
 
   AgentRequest(Globals globals, String name) {
     this.globals = globals;
@@ -39,54 +39,54 @@ public final class AgentRequest {
   }
 
   /** Sets the call's timeout and its other requirements on the agent. */
-  public AgentRequest effort(AgentRequirement needed) {
-    effort = needed;
+  public AgentRequest require(AgentRequirement needed) {
+    requirement = needed;
     return this;
   }
 
   /** Sets the progress text for a terminal, such as {@code joining}. */
-  public AgentRequest doing(String text) {
-    return doing(() -> text);
+  public AgentRequest withProgress(String text) {
+    return withProgress(() -> text);
   }
 
-  /** Like {@link #doing(String)}, for a text that changes during the call. */
-  public AgentRequest doing(Supplier<String> text) {
-    doing = text;
+  /** Like {@link #withProgress(String)}, for a text that changes during the call. */
+  public AgentRequest withProgress(Supplier<String> text) {
+    progressText = text;
     return this;
   }
 
   /** Sets what {@code --dry-run} prints instead of the call; empty if the call changes nothing. */
-  public AgentRequest intent(String text) {
-    intent = text;
+  public AgentRequest withDryRunText(String text) {
+    dryRunText = text;
     return this;
   }
 
   /** Sets a function that inspects each answer first and may change its exit code. */
-  public AgentRequest judgedBy(UnaryOperator<ApiAnswer> function) {
-    judge = function;
+  public AgentRequest mapAnswer(UnaryOperator<ApiAnswer> function) {
+    answerMapper = function;
     return this;
   }
 
   /** Sends the call over an open connection, even with {@code --dry-run}. */
   public ApiAnswer send(AgentCalls agent) {
-    return judge.apply(ProgressDisplay.call(globals, agent, name, arguments, doing));
+    return answerMapper.apply(ProgressDisplay.call(globals, agent, name, arguments, progressText));
   }
 
   /** Like {@link #send}; throws {@link Failure} if the answer is an error. */
-  public AnswerFields ask(AgentCalls agent) {
+  public AnswerFields sendChecked(AgentCalls agent) {
     return AnswerPrinter.check(send(agent));
   }
 
-  /** Like {@link #ask(AgentCalls)}, with an agent that is opened for this call alone. */
-  public AnswerFields ask() {
-    try (AgentCalls agent = globals.agent(effort)) {
-      return ask(agent);
+  /** Like {@link #sendChecked(AgentCalls)}, with an agent that is opened for this call alone. */
+  public AnswerFields sendChecked() {
+    try (AgentCalls agent = globals.agent(requirement)) {
+      return sendChecked(agent);
     }
   }
 
   /** Like {@link #print(String, AnswerFormatter)}, for an answer that has no list. */
-  public int print(AnswerFormatter page) {
-    return print("", page);
+  public int print(AnswerFormatter formatter) {
+    return print("", formatter);
   }
 
   /**
@@ -94,12 +94,12 @@ public final class AgentRequest {
    *
    * @param listField field whose elements {@code -o jsonl} prints one by one
    */
-  public int print(String listField, AnswerFormatter page) {
-    if (globals.isDryRun() && !intent.isEmpty()) {
-      return DryRun.say(globals, intent);
+  public int print(String listField, AnswerFormatter formatter) {
+    if (globals.isDryRun() && !dryRunText.isEmpty()) {
+      return DryRun.print(globals, dryRunText);
     }
-    try (AgentCalls agent = globals.agent(effort)) {
-      return AnswerPrinter.print(globals, send(agent), listField, page);
+    try (AgentCalls agent = globals.agent(requirement)) {
+      return AnswerPrinter.print(globals, send(agent), listField, formatter);
     }
   }
 }

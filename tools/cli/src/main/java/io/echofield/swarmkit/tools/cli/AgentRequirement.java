@@ -6,12 +6,13 @@ import java.time.Duration;
  * A command's timeout, and the state in which it needs its node.
  *
  * @param timeout longest wait for an answer if the user gives no {@code --timeout}
- * @param makesNode whether the command may create a node, with its data folder
- * @param onlyRunning whether the agent must be running; otherwise the command may open the files of
- *     a stopped node
+ * @param mayCreateNode whether the command may create a node, with its data folder
+ * @param mustBeRunning whether the agent must be running; otherwise the command may open the files
+ *     of a stopped node
  */
-public record AgentRequirement(Duration timeout, boolean makesNode, boolean onlyRunning) {
-  public static final AgentRequirement USUAL = new AgentRequirement(Duration.ofSeconds(10), false);
+public record AgentRequirement(Duration timeout, boolean mayCreateNode, boolean mustBeRunning) {
+  public static final AgentRequirement DEFAULT =
+      new AgentRequirement(Duration.ofSeconds(10), false);
 
   /** For commands that poll: an open store would keep a stopped agent from starting. */
   public static final AgentRequirement RUNNING =
@@ -26,7 +27,7 @@ public record AgentRequirement(Duration timeout, boolean makesNode, boolean only
       new AgentRequirement(Duration.ofSeconds(45), false);
 
   /** Creates a requirement that accepts a running or a stopped node. */
-  public AgentRequirement(Duration timeout, boolean makesNode) {
-    this(timeout, makesNode, false);
+  public AgentRequirement(Duration timeout, boolean mayCreateNode) {
+    this(timeout, mayCreateNode, false);
   }
 }

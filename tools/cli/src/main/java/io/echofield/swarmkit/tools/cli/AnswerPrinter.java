@@ -25,11 +25,11 @@ public final class AnswerPrinter {
    * @return the exit code
    */
   public static int print(
-      Globals globals, ApiAnswer answer, String listField, AnswerFormatter page) {
+      Globals globals, ApiAnswer answer, String listField, AnswerFormatter formatter) {
     AnswerFields doc = check(answer);
     PrintStream out = globals.terminal().out();
     switch (globals.format()) {
-      case TABLE -> page.lines(doc, globals.colours(), Instant.now()).forEach(out::println);
+      case TABLE -> formatter.lines(doc, globals.colours(), Instant.now()).forEach(out::println);
       case JSON -> out.println(JsonText.of(answer.document()));
       case JSONL -> {
         List<List<?>> lists = new ArrayList<>();
@@ -76,24 +76,24 @@ public final class AnswerPrinter {
       globals.terminal().out().println(JsonText.of(failure.answer().document()));
     }
     String next = failure.next().isEmpty() ? "" : "; " + failure.next();
-    complain(globals, failure.what() + next, failure);
+    printError(globals, failure.message() + next, failure);
     return failure.exit();
   }
 
   /** Prints one line on standard error, with {@code -v} also the stack trace. */
-  public static void complain(Globals globals, String line, Throwable thrown) {
+  public static void printError(Globals globals, String line, Throwable thrown) {
     PrintStream err = globals.terminal().err();
-    String word = globals.errorPaint().red("echofield:");
-    err.println(word + " " + Table.printable(line.strip().replaceAll("\\s*\\R\\s*", " ")));
+    String prefix = globals.errorColours().red("echofield:");
+    err.println(prefix + " " + Table.printable(line.strip().replaceAll("\\s*\\R\\s*", " ")));
     if (globals.isVerbose()) {
       thrown.printStackTrace(err);
     }
   }
 
   /** Handles an exception of a command and returns the exit code. */
-  public static int failed(Globals globals, String[] arguments, Exception thrown)
+  public static int handleException(Globals globals, String[] arguments, Exception thrown)
       throws IOException, InterruptedException {
-    if (thrown instanceof OwnerProcess.Needed owner) {
+    if (thrown instanceof OwnerProcess.SwitchRequired owner) {
       try {
         return owner.run(arguments);
       } catch (Failure afterwards) {
@@ -103,9 +103,9 @@ public final class AnswerPrinter {
     if (thrown instanceof Failure failure) {
       return print(globals, failure);
     }
-    String what =
+    String message =
         Optional.ofNullable(thrown.getMessage()).orElse(thrown.getClass().getSimpleName());
     return print(
-        globals, new Failure(Exit.FAILED, what, "run it again with -v for details", thrown));
+        globals, new Failure(Exit.FAILED, message, "run it again with -v for details", thrown));
   }
 }

@@ -19,7 +19,7 @@ public final class Answers {
   }
 
   /** Replaces a secret field by the name of the file that it was written to. */
-  public static ApiAnswer written(ApiAnswer answer, String secretField, Path file) {
+  public static ApiAnswer replaceSecretWithFile(ApiAnswer answer, String secretField, Path file) {
     ApiAnswer shown = with(answer, "file", file.toString());
     shown.document().remove(secretField);
     return shown;

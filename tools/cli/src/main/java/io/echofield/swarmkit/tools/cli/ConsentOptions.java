@@ -20,7 +20,7 @@ public final class ConsentOptions {
       description =
           "what operators may do on the machine: manage, or orders, scripts, nearby,"
               + " repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
-  private List<String> words = new ArrayList<>();
+  private List<String> acceptValues = new ArrayList<>();
 
   @Option(
       names = "--label",
@@ -29,17 +29,17 @@ public final class ConsentOptions {
   private List<String> labels = new ArrayList<>();
 
   public boolean isEmpty() {
-    return words.isEmpty() && labels.isEmpty();
+    return acceptValues.isEmpty() && labels.isEmpty();
   }
 
   /**
    * Applies these options to the stored consent and labels. {@code --accept} replaces all earlier
    * consent.
    */
-  public ConsentFile.Content over(ConsentFile.Content before) {
+  public ConsentFile.Content applyTo(ConsentFile.Content stored) {
     try {
-      Consent consent = words.isEmpty() ? before.consent() : Consent.parse(words);
-      return new ConsentFile.Content(consent, before.labels()).withLabels(labels);
+      Consent consent = acceptValues.isEmpty() ? stored.consent() : Consent.parse(acceptValues);
+      return new ConsentFile.Content(consent, stored.labels()).withLabels(labels);
     } catch (IllegalArgumentException e) {
       throw new Failure(Exit.USAGE, e.getMessage(), "", e);
     }
@@ -51,12 +51,12 @@ public final class ConsentOptions {
    * @throws Failure if an option is invalid
    */
   public void check() {
-    ConsentFile.Content unused = alone();
+    ConsentFile.Content unused = toContent();
   }
 
   /** Returns the consent and labels that these options name. */
-  public ConsentFile.Content alone() {
-    return over(new ConsentFile.Content(Consent.NONE, new TreeMap<>()));
+  public ConsentFile.Content toContent() {
+    return applyTo(new ConsentFile.Content(Consent.NONE, new TreeMap<>()));
   }
 
   /**
@@ -65,7 +65,7 @@ public final class ConsentOptions {
    */
   public String addTo(String command) {
     StringBuilder line = new StringBuilder(isEmpty() ? "" : "sudo ").append(command);
-    words.forEach(word -> line.append(" --accept ").append(ShellWord.of(word)));
+    acceptValues.forEach(word -> line.append(" --accept ").append(ShellWord.of(word)));
     labels.forEach(label -> line.append(" --label ").append(ShellWord.of(label)));
     return line.toString();
   }

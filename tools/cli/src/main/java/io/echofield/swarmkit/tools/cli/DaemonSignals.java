@@ -19,9 +19,9 @@ public final class DaemonSignals {
    * Delay before checking whether the terminal is gone. A shell forwards HUP to its jobs just
    * before it exits and releases the terminal.
    */
-  private static final long SHELL_END_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long SHELL_EXIT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private static final AtomicBoolean PENDING = new AtomicBoolean();
+  private static final AtomicBoolean RELOAD_PENDING = new AtomicBoolean();
   private static final CompletableFuture<Runnable> RELOAD = new CompletableFuture<>();
 
   private DaemonSignals() {}
@@ -30,7 +30,7 @@ public final class DaemonSignals {
   public static void install() {
     boolean logsToTerminal =
         System.getProperty("echofield.terminals", "").contains("err") && hasTerminal();
-    Signals.handle("HUP", () -> hangUp(logsToTerminal));
+    Signals.handle("HUP", () -> onHangUp(logsToTerminal));
     Signals.ignore("USR1", "USR2");
   }
 
@@ -44,21 +44,21 @@ public final class DaemonSignals {
    * child has yet to read its settings.
    */
   static void forwardWith(Runnable forward) {
-    PENDING.set(false);
+    RELOAD_PENDING.set(false);
     reloadWith(forward);
   }
 
-  private static void hangUp(boolean logsToTerminal) {
+  private static void onHangUp(boolean logsToTerminal) {
     if (logsToTerminal) {
-      LockSupport.parkNanos(SHELL_END_NANOS);
+      LockSupport.parkNanos(SHELL_EXIT_WAIT_NANOS);
       if (!hasTerminal()) {
         Runtime.getRuntime().exit(Exit.OK);
       }
     }
-    if (PENDING.compareAndSet(false, true)) {
+    if (RELOAD_PENDING.compareAndSet(false, true)) {
       Runnable reload = RELOAD.join();
       synchronized (RELOAD) {
-        if (PENDING.getAndSet(false)) {
+        if (RELOAD_PENDING.getAndSet(false)) {
           reload.run();
         }
       }

@@ -12,17 +12,17 @@ import java.util.Optional;
 public final class DryRun {
   private DryRun() {}
 
-  public static int say(Globals globals, String change) {
-    return say(globals, change, List.of());
+  public static int print(Globals globals, String change) {
+    return print(globals, change, List.of());
   }
 
   /** Formats the number of machines, such as {@code 3 machines}. */
-  public static String counted(List<String> machines) {
+  public static String formatCount(List<String> machines) {
     return machines.size() + (machines.size() == 1 ? " machine" : " machines");
   }
 
   /** Prints the planned change and the affected machines, one per line. */
-  public static int say(Globals globals, String change, List<String> machines) {
+  public static int print(Globals globals, String change, List<String> machines) {
     PrintStream out = globals.terminal().out();
     if (globals.format() == Format.TABLE) {
       out.println("would " + change + "; nothing was changed");

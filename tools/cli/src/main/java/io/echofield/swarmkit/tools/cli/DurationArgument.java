@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations on the command line by the rules of the configuration file. */
 public final class DurationArgument {
-  private static final String FORMS = "use a value like 500ms, 30s, 5m, 2h or 1d";
+  private static final String FORMAT_HINT = "use a value like 500ms, 30s, 5m, 2h or 1d";
 
   private DurationArgument() {}
 
@@ -24,7 +24,7 @@ public final class DurationArgument {
                           "\""
                               + text
                               + "\" is not a duration; "
-                              + TimeSpan.advice(text).orElse(FORMS))));
+                              + TimeSpan.advice(text).orElse(FORMAT_HINT))));
     }
   }
 
@@ -44,7 +44,7 @@ public final class DurationArgument {
   }
 
   /** Formats a duration as rounded by {@link #seconds}, such as {@code 25 s} or {@code 90 min}. */
-  public static String inSeconds(Duration span) {
+  public static String formatRounded(Duration span) {
     return Spans.exact(seconds(span) * 1_000);
   }
 }

@@ -19,15 +19,15 @@ public final class Failure extends CallRefusal {
    * Creates a failure with its cause.
    *
    * @param exit one of {@link io.echofield.swarmkit.api.Exit}, not 0
-   * @param what one line: what is wrong, and where
-   * @param next the next step; empty if {@code what} contains it
+   * @param message one line: what is wrong, and where
+   * @param next the next step; empty if {@code message} contains it
    */
-  public Failure(int exit, String what, String next, Throwable cause) {
-    super(exit, what, next, cause);
+  public Failure(int exit, String message, String next, Throwable cause) {
+    super(exit, message, next, cause);
   }
 
-  public Failure(int exit, String what, String next) {
-    this(exit, what, next, null);
+  public Failure(int exit, String message, String next) {
+    this(exit, message, next, null);
   }
 
   /** Returns the failure to read a file. */
@@ -43,11 +43,11 @@ public final class Failure extends CallRefusal {
   }
 
   /** Takes exit code, message and next step from the agent's exception. */
-  public Failure(AgentException refused) {
-    this(refused.exit(), refused.getMessage(), refused.next(), refused);
+  public Failure(AgentException cause) {
+    this(cause.exit(), cause.getMessage(), cause.next(), cause);
   }
 
-  public String what() {
+  public String message() {
     return getMessage();
   }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.ScopeType;
 public final class Globals implements Runnable {
   private final Terminal terminal;
   private final boolean colourWanted;
-  private final Function<Globals, AgentCalls> agents;
+  private final Function<Globals, AgentCalls> agentConnector;
 
   @Option(
       names = {"-c", "--config"},
@@ -96,12 +96,13 @@ public final class Globals implements Runnable {
       description = "show this help")
   private boolean help;
 
-  private AgentRequirement effort = AgentRequirement.USUAL;
+  private AgentRequirement requirement = AgentRequirement.DEFAULT;
 
-  public Globals(Terminal terminal, boolean colourWanted, Function<Globals, AgentCalls> agents) {
+  public Globals(
+      Terminal terminal, boolean colourWanted, Function<Globals, AgentCalls> agentConnector) {
     this.terminal = terminal;
     this.colourWanted = colourWanted;
-    this.agents = agents;
+    this.agentConnector = agentConnector;
   }
 
   /** Returns the options of a process that runs a node with these flags. */
@@ -145,18 +146,18 @@ public final class Globals implements Runnable {
    * @throws Failure if the options do not choose one agent, or it is unreachable
    */
   public AgentCalls agent() {
-    return agents.apply(this);
+    return agentConnector.apply(this);
   }
 
   /** Like {@link #agent()}, with a non-default timeout or other requirement. */
   public AgentCalls agent(AgentRequirement needed) {
-    effort = needed;
+    requirement = needed;
     return agent();
   }
 
   /** Returns what the current command needs of its agent. */
-  AgentRequirement effort() {
-    return effort;
+  AgentRequirement requirement() {
+    return requirement;
   }
 
   public Optional<String> config() {
@@ -196,11 +197,11 @@ public final class Globals implements Runnable {
   }
 
   public int timeoutMillis() {
-    return timeoutMillis(effort);
+    return timeoutMillis(requirement);
   }
 
-  public int timeoutMillis(AgentRequirement effort) {
-    Duration longest = timeout == null ? effort.timeout() : timeout;
+  public int timeoutMillis(AgentRequirement requirement) {
+    Duration longest = timeout == null ? requirement.timeout() : timeout;
     return (int) Math.min(Integer.MAX_VALUE, Math.max(1, longest.toMillis()));
   }
 
@@ -209,10 +210,10 @@ public final class Globals implements Runnable {
   }
 
   public Colours colours() {
-    return terminal.outPaint(colourWanted && !noColor);
+    return terminal.outColours(colourWanted && !noColor);
   }
 
-  public Colours errorPaint() {
-    return terminal.errPaint(colourWanted && !noColor);
+  public Colours errorColours() {
+    return terminal.errColours(colourWanted && !noColor);
   }
 }

@@ -14,13 +14,13 @@ final class ListPrinter {
 
   private final Globals globals;
   private final String listField;
-  private final AnswerFormatter page;
+  private final AnswerFormatter formatter;
   private boolean isStarted;
 
-  ListPrinter(Globals globals, String listField, AnswerFormatter page) {
+  ListPrinter(Globals globals, String listField, AnswerFormatter formatter) {
     this.globals = globals;
     this.listField = listField;
-    this.page = page;
+    this.formatter = formatter;
   }
 
   /**
@@ -28,17 +28,17 @@ final class ListPrinter {
    *
    * @param answer the agent's document
    * @param rows the elements of its list to print
-   * @param more whether another page follows
+   * @param hasMore whether another page follows
    * @return false if the reader closed the output, as {@code | head} does
    */
-  boolean print(Map<String, Object> answer, List<?> rows, boolean more) {
+  boolean print(Map<String, Object> answer, List<?> rows, boolean hasMore) {
     PrintStream out = globals.terminal().out();
-    if (rows.isEmpty() && more) {
+    if (rows.isEmpty() && hasMore) {
       return true; // Defer the heading until a page has rows.
     }
     switch (globals.format()) {
-      case TABLE -> table(answer, rows, more).forEach(out::println);
-      case JSON -> json(out, answer, rows, more);
+      case TABLE -> table(answer, rows, hasMore).forEach(out::println);
+      case JSON -> json(out, answer, rows, hasMore);
       case JSONL -> rows.forEach(row -> out.println(JsonText.of(row)));
     }
     isStarted = true;
@@ -46,13 +46,13 @@ final class ListPrinter {
   }
 
   /** Returns the lines of a page. Only the first page has the heading. */
-  private List<String> table(Map<String, Object> answer, List<?> rows, boolean more) {
+  private List<String> table(Map<String, Object> answer, List<?> rows, boolean hasMore) {
     Map<String, Object> shown = new LinkedHashMap<>(answer);
     shown.put(listField, rows);
-    if (more) {
+    if (hasMore) {
       shown.remove(NEXT);
     }
-    List<String> lines = page.lines(new AnswerFields(shown), globals.colours(), Instant.now());
+    List<String> lines = formatter.lines(new AnswerFields(shown), globals.colours(), Instant.now());
     return isStarted ? lines.subList(1, lines.size()) : lines;
   }
 
@@ -60,7 +60,7 @@ final class ListPrinter {
    * Writes a page of the JSON document. The list follows the other fields of the first page; {@code
    * next} of the last page comes at the end.
    */
-  private void json(PrintStream out, Map<String, Object> answer, List<?> rows, boolean more) {
+  private void json(PrintStream out, Map<String, Object> answer, List<?> rows, boolean hasMore) {
     if (!isStarted) {
       Map<String, Object> others = new LinkedHashMap<>(answer);
       others.remove(NEXT);
@@ -73,7 +73,7 @@ final class ListPrinter {
       out.print(comma + JsonText.of(row));
       comma = ",";
     }
-    if (!more) {
+    if (!hasMore) {
       Object next = answer.get(NEXT);
       out.println(next == null ? "]}" : "],\"next\":" + JsonText.of(next) + "}");
     }

@@ -15,8 +15,8 @@ public final class Logging {
    *
    * @param withTraces whether a logged exception includes its stack trace
    */
-  public static void setUp(String ofOwnLines, boolean withTraces) {
-    level = Level.valueOf(ofOwnLines.toUpperCase(Locale.ROOT));
+  public static void setUp(String levelName, boolean withTraces) {
+    level = Level.valueOf(levelName.toUpperCase(Locale.ROOT));
     traces = withTraces;
   }
 

@@ -19,7 +19,7 @@ public final class MachineOptions {
       names = "--on",
       paramLabel = "NODE",
       description = "one machine, or several: van-1,van-2 or 'van-*'; to exclude one: '!van-3'")
-  private List<String> on = new ArrayList<>();
+  private List<String> namePatterns = new ArrayList<>();
 
   @Option(
       names = "--label",
@@ -29,7 +29,7 @@ public final class MachineOptions {
 
   /** Adds machines that were given as a positional parameter. */
   public void add(String names) {
-    on.add(names);
+    namePatterns.add(names);
   }
 
   /** Whether any of the options was typed. */
@@ -39,7 +39,7 @@ public final class MachineOptions {
 
   /** Whether {@code --all} or {@code --on} was typed. */
   public boolean hasNames() {
-    return all || !on.isEmpty();
+    return all || !namePatterns.isEmpty();
   }
 
   /** Whether {@code --all}, a list or a pattern was typed. */
@@ -61,13 +61,13 @@ public final class MachineOptions {
    * agent rejects that, whereas it would ignore {@code all} and act on its own machine.
    */
   public String names() {
-    String typed = String.join(",", on);
+    String typed = String.join(",", namePatterns);
     if (all
-        && !on.isEmpty()
+        && !namePatterns.isEmpty()
         && Stream.of(typed.split(",", -1)).anyMatch(name -> !name.startsWith("!"))) {
       throw new Failure(Exit.USAGE, "conflicting options", "use either --all or --on");
     }
-    return on.isEmpty() ? "*" : typed;
+    return namePatterns.isEmpty() ? "*" : typed;
   }
 
   /** Adds the arguments {@code on} and {@code labels} if their options were given. */
@@ -83,7 +83,7 @@ public final class MachineOptions {
    * @throws Failure if none matches, or the agent is too old for these options
    */
   public List<String> match(Globals globals) {
-    AnswerFields matched = addTo(new AgentRequest(globals, "node.match")).ask();
+    AnswerFields matched = addTo(new AgentRequest(globals, "node.match")).sendChecked();
     HintPrinter.notice(globals, matched);
     return matched.texts("nodes");
   }
@@ -91,17 +91,17 @@ public final class MachineOptions {
   /**
    * Makes a request for the machines and prints its answer. With {@code --dry-run} it lists them.
    *
-   * @param intent what the request does, with {@code %s} for the machines
+   * @param dryRunText what the request does, with {@code %s} for the machines
    */
   public int print(
       Globals globals,
       AgentRequest request,
-      String intent,
+      String dryRunText,
       String listField,
-      AnswerFormatter page) {
+      AnswerFormatter formatter) {
     List<String> machines = match(globals);
     return globals.isDryRun()
-        ? DryRun.say(globals, intent.replace("%s", DryRun.counted(machines)), machines)
-        : addTo(request).effort(AgentRequirement.MANY_MACHINES).print(listField, page);
+        ? DryRun.print(globals, dryRunText.replace("%s", DryRun.formatCount(machines)), machines)
+        : addTo(request).require(AgentRequirement.MANY_MACHINES).print(listField, formatter);
   }
 }

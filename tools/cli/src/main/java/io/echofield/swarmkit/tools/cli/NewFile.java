@@ -35,7 +35,7 @@ public final class NewFile implements AutoCloseable {
   }
 
   /** Creates the file with {@code bytesMax} bytes of reserved space. */
-  public static NewFile at(Path path, int bytesMax) {
+  public static NewFile createReserved(Path path, int bytesMax) {
     NewFile file = create(path);
     try {
       file.reserve(bytesMax);
@@ -100,7 +100,7 @@ public final class NewFile implements AutoCloseable {
   }
 
   /** Flushes the appended text to disk. */
-  public void keepAppended() throws IOException {
+  public void syncAppended() throws IOException {
     channel.force(true);
   }
 

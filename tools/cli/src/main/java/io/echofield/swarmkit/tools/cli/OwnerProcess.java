@@ -17,52 +17,52 @@ import java.util.Optional;
  *
  * <p>A service cannot read files that root writes into its folder, and a file with a changed owner
  * looks like one restored from a copy. So when a command of root is about to open another user's
- * node, {@link #enter} throws {@link Needed}, and the command runs again in a process of that user.
- * That process is not root, so it never starts another one.
+ * node, {@link #requireOwner} throws {@link SwitchRequired}, and the command runs again in a
+ * process of that user. That process is not root, so it never starts another one.
  */
 public final class OwnerProcess {
   /**
    * Options for setpriv that let the child access every file that root can, such as a snapshot in
    * root's home.
    */
-  private static final List<String> RIGHTS_OF_ROOT =
+  private static final List<String> ROOT_FILE_ACCESS_OPTIONS =
       List.of("--inh-caps", "+dac_override", "--ambient-caps", "+dac_override");
 
   /**
    * JVM option that disables attaching. Without it, any process of the same user could load code
    * into the child and gain root's file access.
    */
-  private static final String NO_ATTACHING = "-XX:+DisableAttachMechanism";
+  private static final String DISABLE_ATTACH_OPTION = "-XX:+DisableAttachMechanism";
 
-  private static final String MARK = "ECHOFIELD_FOR_ROOT";
+  private static final String CHILD_MARKER_VARIABLE = "ECHOFIELD_FOR_ROOT";
   private static final String SETPRIV = "setpriv";
   private static final String JAVA_OPTIONS = "ECHOFIELD_JAVA_OPTS";
-  private static final long TRIAL_SECONDS_MAX = 10;
+  private static final long PROBE_SECONDS_MAX = 10;
 
   private OwnerProcess() {}
 
   /** Whether this process is the child that re-runs a command for root. */
-  static boolean isThisOne() {
-    return System.getenv(MARK) != null;
+  static boolean isChild() {
+    return System.getenv(CHILD_MARKER_VARIABLE) != null;
   }
 
   /** Thrown when the command cannot continue as root; the caller must call {@link #run}. */
-  static final class Needed extends RuntimeException {
+  static final class SwitchRequired extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> prefix;
-    private final boolean ofService;
-    private transient Runnable finish = () -> {};
+    private final boolean isService;
+    private transient Runnable successAction = () -> {};
 
-    private Needed(List<String> prefix, boolean ofService) {
+    private SwitchRequired(List<String> prefix, boolean isService) {
       super("the command must run as the owner of the data folder", null, false, false);
       this.prefix = prefix;
-      this.ofService = ofService;
+      this.isService = isService;
     }
 
     /** Sets the steps that root runs after the child process succeeds, and returns this. */
-    Needed ifItSucceeds(Runnable steps) {
-      finish = steps;
+    SwitchRequired onSuccess(Runnable steps) {
+      successAction = steps;
       return this;
     }
 
@@ -79,28 +79,30 @@ public final class OwnerProcess {
       command.add(launcher().orElseThrow().toString());
       command.addAll(List.of(arguments));
       ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-      builder.environment().put(MARK, "1");
-      builder.environment().merge(JAVA_OPTIONS, NO_ATTACHING, (given, more) -> given + " " + more);
+      builder.environment().put(CHILD_MARKER_VARIABLE, "1");
+      builder
+          .environment()
+          .merge(JAVA_OPTIONS, DISABLE_ATTACH_OPTION, (given, more) -> given + " " + more);
       // The child must not create a class archive for root: the node's user could modify it.
       builder.environment().putIfAbsent("ECHOFIELD_CLASS_ARCHIVE", "use");
-      if (ofService) {
+      if (isService) {
         // Select the service explicitly: the child cannot tell that root has no node of its own.
         builder.environment().put("ECHOFIELD_CONFIG", ServiceNode.file().toString());
-        builder.environment().putIfAbsent("ECHOFIELD_DATA", ServiceNode.DATA);
+        builder.environment().putIfAbsent("ECHOFIELD_DATA", ServiceNode.DEFAULT_DATA_DIR);
       }
       Process process = builder.start();
       DaemonSignals.forwardWith(() -> succeeds(List.of("sh", "-c", "kill -HUP " + process.pid())));
       // The hook also runs after a normal exit, where it has no effect.
       Runtime.getRuntime()
-          .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(end(process)), "stop"));
+          .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(terminate(process)), "stop"));
       int exit = process.waitFor();
       if (exit == Exit.OK) {
-        finish.run();
+        successAction.run();
       }
       return exit;
     }
 
-    private static int end(Process process) {
+    private static int terminate(Process process) {
       process.destroy();
       return process.onExit().join().exitValue();
     }
@@ -110,11 +112,11 @@ public final class OwnerProcess {
    * Checks whether root must switch to the owner of the data folder. Must be called before a
    * command opens anything in a data folder for writing.
    *
-   * @throws Needed if this process is root and another user owns the folder
+   * @throws SwitchRequired if this process is root and another user owns the folder
    * @throws Failure if writing as root would harm that user's node, and the system does not let
    *     root change its user
    */
-  public static void enter(Path dataDir) {
+  public static void requireOwner(Path dataDir) {
     Optional<Path> launcher = launcher();
     if (launcher.isEmpty() || !ThisUser.isRoot()) {
       return;
@@ -129,12 +131,12 @@ public final class OwnerProcess {
       return;
     }
     List<String> plain = prefix(owner);
-    List<String> equipped = new ArrayList<>(plain);
-    equipped.addAll(RIGHTS_OF_ROOT);
+    List<String> privileged = new ArrayList<>(plain);
+    privileged.addAll(ROOT_FILE_ACCESS_OPTIONS);
     // A container may lack these capabilities, or even the right to change the user.
-    for (List<String> prefix : List.of(equipped, plain)) {
-      if (works(prefix, launcher.get())) {
-        throw new Needed(prefix, ServiceNode.owns(dataDir));
+    for (List<String> prefix : List.of(privileged, plain)) {
+      if (canReadLauncher(prefix, launcher.get())) {
+        throw new SwitchRequired(prefix, ServiceNode.owns(dataDir));
       }
     }
     if (owner.hasNode()) {
@@ -156,9 +158,9 @@ public final class OwnerProcess {
    * permissions.
    *
    * @param file the configuration file to check
-   * @throws Needed if this process is root and the file is that of the service
+   * @throws SwitchRequired if this process is root and the file is that of the service
    */
-  public static void judge(Path file) {
+  public static void requireServiceUser(Path file) {
     if (!file.equals(ServiceNode.file()) || launcher().isEmpty() || !ThisUser.isRoot()) {
       return;
     }
@@ -168,8 +170,8 @@ public final class OwnerProcess {
       prefix.addAll(List.of("--no-new-privs", "--bounding-set", "-all,+net_raw"));
     }
     // The user may not exist, or a container may forbid switching users.
-    if (works(prefix, launcher().get())) {
-      throw new Needed(prefix, true);
+    if (canReadLauncher(prefix, launcher().get())) {
+      throw new SwitchRequired(prefix, true);
     }
   }
 
@@ -186,7 +188,7 @@ public final class OwnerProcess {
     return prefix(uid, gid, named ? "--init-groups" : "--clear-groups");
   }
 
-  private static List<String> prefix(String user, String group, String others) {
+  private static List<String> prefix(String user, String group, String groupsOption) {
     return new ArrayList<>(
         List.of(
             // Detach from root's terminal, into which the node's user could inject input.
@@ -197,20 +199,20 @@ public final class OwnerProcess {
             user,
             "--regid",
             group,
-            others,
+            groupsOption,
             // Kill the child if this process is killed, since SIGKILL cannot be forwarded.
             "--pdeathsig",
             "KILL"));
   }
 
   /** Returns whether a process with this prefix can read the launcher. */
-  private static boolean works(List<String> prefix, Path launcher) {
+  private static boolean canReadLauncher(List<String> prefix, Path launcher) {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(List.of("cat", launcher.toString()));
     return succeeds(command);
   }
 
   private static boolean succeeds(List<String> command) {
-    return ShortProgram.succeeds(new ProcessBuilder(command), TRIAL_SECONDS_MAX);
+    return ShortProgram.succeeds(new ProcessBuilder(command), PROBE_SECONDS_MAX);
   }
 }

@@ -28,10 +28,10 @@ public abstract class PagedCommand extends Subcommand {
       names = "--after",
       paramLabel = "POSITION",
       description = "continue an earlier listing after this position")
-  private String after;
+  private String cursor;
 
   /** Converts the value of {@code --after} for the agent. */
-  protected Object place(String typed) {
+  protected Object parseCursor(String typed) {
     return typed;
   }
 
@@ -40,13 +40,13 @@ public abstract class PagedCommand extends Subcommand {
    *
    * @param listField field of each answer with its part of the list
    */
-  public final int printPages(AgentRequest request, String listField, AnswerFormatter page) {
-    if (after != null) {
-      request.with("after", place(after));
+  public final int printPages(AgentRequest request, String listField, AnswerFormatter formatter) {
+    if (cursor != null) {
+      request.with("after", parseCursor(cursor));
     }
-    ListPrinter printer = new ListPrinter(globals, listField, page);
+    ListPrinter printer = new ListPrinter(globals, listField, formatter);
     try (AgentCalls agent = globals.agent()) {
-      long left = rowsWanted();
+      long left = rowLimit();
       while (true) {
         ApiAnswer answer = request.with("limit", Math.min(left, PAGE_ROWS)).send(agent);
         AnswerPrinter.check(answer);
@@ -68,9 +68,9 @@ public abstract class PagedCommand extends Subcommand {
     return rows;
   }
 
-  private long rowsWanted() {
-    boolean people = globals.format() == Format.TABLE && globals.terminal().outIsTerminal();
-    long usual = people ? TERMINAL_ROWS : Long.MAX_VALUE;
-    return limit != null ? limit : usual;
+  private long rowLimit() {
+    boolean isInteractive = globals.format() == Format.TABLE && globals.terminal().outIsTerminal();
+    long defaultLimit = isInteractive ? TERMINAL_ROWS : Long.MAX_VALUE;
+    return limit != null ? limit : defaultLimit;
   }
 }

@@ -28,14 +28,15 @@ public final class ProgressDisplay {
   /**
    * Calls an agent and shows progress while waiting.
    *
-   * @param doing returns the progress text, which may change; called every {@value #TICK_MILLIS} ms
+   * @param progressText returns the progress text, which may change; called every {@value
+   *     #TICK_MILLIS} ms
    */
   public static ApiAnswer call(
       Globals globals,
       AgentCalls agent,
       String command,
       Map<String, Object> arguments,
-      Supplier<String> doing) {
+      Supplier<String> progressText) {
     if (!isShown(globals)) {
       return agent.call(command, arguments);
     }
@@ -47,7 +48,8 @@ public final class ProgressDisplay {
         try {
           return answer.get(TICK_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-          line.waiting(doing.get(), TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
+          line.showElapsed(
+              progressText.get(), TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
         }
       }
     } catch (ExecutionException e) {

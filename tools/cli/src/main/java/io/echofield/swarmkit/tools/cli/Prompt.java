@@ -18,14 +18,14 @@ public final class Prompt {
   }
 
   /** Returns whether the user answers {@code y} or {@code yes}. */
-  public static boolean yes(Globals globals, String question) {
-    String answer = line(globals, question + " [y/N] ").strip().toLowerCase(Locale.ROOT);
+  public static boolean askYesNo(Globals globals, String question) {
+    String answer = readLine(globals, question + " [y/N] ").strip().toLowerCase(Locale.ROOT);
     return answer.equals("y") || answer.equals("yes");
   }
 
   /** Ends the command unless the user answers yes. */
-  public static void require(Globals globals, String question) {
-    if (!yes(globals, question)) {
+  public static void requireYes(Globals globals, String question) {
+    if (!askYesNo(globals, question)) {
       throw new Failure(Exit.DENIED, "nothing was changed", "");
     }
   }
@@ -39,11 +39,11 @@ public final class Prompt {
       throw new Failure(
           Exit.USAGE, "nothing was changed", "to continue, repeat the command with --yes");
     }
-    require(globals, question);
+    requireYes(globals, question);
   }
 
   /** Returns the typed line; empty at the end of the input. */
-  static String line(Globals globals, String question) {
+  static String readLine(Globals globals, String question) {
     globals.terminal().err().print(question);
     globals.terminal().err().flush();
     InputStream in = globals.terminal().in();

@@ -15,16 +15,16 @@ import java.util.Optional;
  */
 public final class RemoteStream extends OutputStream {
   private final PrintStream target;
-  private final Optional<TerminalCodes> codes;
+  private final Optional<TerminalCodes> codeFilter;
   private final String prefix;
 
   // An incomplete character and an incomplete line, buffered until the rest arrives.
-  private Bytes character = Bytes.EMPTY;
-  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private Bytes partialCharacter = Bytes.EMPTY;
+  private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
 
   private RemoteStream(PrintStream target, boolean isTerminal, String prefix) {
     this.target = target;
-    this.codes = isTerminal ? Optional.of(new TerminalCodes()) : Optional.empty();
+    this.codeFilter = isTerminal ? Optional.of(new TerminalCodes()) : Optional.empty();
     this.prefix = prefix;
   }
 
@@ -42,7 +42,7 @@ public final class RemoteStream extends OutputStream {
   }
 
   /** Returns the length in bytes, excluding an incomplete UTF-8 character at the end. */
-  public static int wholeCharacters(Bytes bytes) {
+  public static int completeUtf8Length(Bytes bytes) {
     for (int count = 1; count <= Math.min(3, bytes.size()); count++) {
       int first = Byte.toUnsignedInt(bytes.at(bytes.size() - count));
       if (first < 0x80 || first >= 0xc0) {
@@ -74,33 +74,33 @@ public final class RemoteStream extends OutputStream {
   }
 
   public void print(Bytes bytes) {
-    Bytes all = character.concat(bytes);
-    int end = codes.isPresent() ? wholeCharacters(all) : all.size();
-    character = all.slice(end, all.size());
-    pass(all.slice(0, end).toArray());
+    Bytes all = partialCharacter.concat(bytes);
+    int end = codeFilter.isPresent() ? completeUtf8Length(all) : all.size();
+    partialCharacter = all.slice(end, all.size());
+    forward(all.slice(0, end).toArray());
   }
 
-  private void pass(byte[] bytes) {
+  private void forward(byte[] bytes) {
     byte[] safe =
-        codes
+        codeFilter
             .map(
                 filter ->
                     filter
                         .next(new String(bytes, StandardCharsets.UTF_8))
                         .getBytes(StandardCharsets.UTF_8))
             .orElse(bytes);
-    target.writeBytes(prefix.isEmpty() ? safe : wholeLines(safe));
+    target.writeBytes(prefix.isEmpty() ? safe : prefixCompleteLines(safe));
     target.flush();
   }
 
-  private byte[] wholeLines(byte[] bytes) {
+  private byte[] prefixCompleteLines(byte[] bytes) {
     ByteArrayOutputStream lines = new ByteArrayOutputStream();
     for (byte next : bytes) {
-      line.write(next);
+      partialLine.write(next);
       if (next == '\n') {
         lines.writeBytes(prefix.getBytes(StandardCharsets.UTF_8));
-        lines.writeBytes(line.toByteArray());
-        line.reset();
+        lines.writeBytes(partialLine.toByteArray());
+        partialLine.reset();
       }
     }
     return lines.toByteArray();
@@ -108,9 +108,9 @@ public final class RemoteStream extends OutputStream {
 
   @Override
   public void close() {
-    pass(character.toArray());
-    character = Bytes.EMPTY;
-    if (line.size() > 0) {
+    forward(partialCharacter.toArray());
+    partialCharacter = Bytes.EMPTY;
+    if (partialLine.size() > 0) {
       write('\n');
     }
   }

@@ -26,7 +26,7 @@ public final class SecretText {
   public static final int MEMBERSHIP_BYTES_MAX = 2_000_000;
 
   /** Prefix of each line that holds a roster page. */
-  public static final String ROSTER_MARK = "#roster ";
+  public static final String ROSTER_PREFIX = "#roster ";
 
   private static final String STANDARD_INPUT = "-";
 
@@ -38,10 +38,10 @@ public final class SecretText {
   /**
    * Returns the content of a file, or of standard input for {@code -}.
    *
-   * @param what what to call the file in messages, such as {@code recovery file}
+   * @param description what to call the file in messages, such as {@code recovery file}
    */
-  public static String file(Globals globals, String name, String what) {
-    try (Secret secret = open(globals, name, what, BYTES_MAX)) {
+  public static String readFile(Globals globals, String name, String description) {
+    try (Secret secret = open(globals, name, description, BYTES_MAX)) {
       return secret.text;
     }
   }
@@ -78,14 +78,14 @@ public final class SecretText {
     }
   }
 
-  private static Secret open(Globals globals, String name, String what, int bytesMax) {
+  private static Secret open(Globals globals, String name, String description, int bytesMax) {
     if (name.equals(STANDARD_INPUT)) {
-      return read(globals.terminal().in(), "standard input", what, bytesMax);
+      return read(globals.terminal().in(), "standard input", description, bytesMax);
     }
     try {
       InputStream in = Files.newInputStream(PathArgument.parse(name));
       try {
-        return read(in, name, what, bytesMax);
+        return read(in, name, description, bytesMax);
       } catch (Failure e) {
         in.close();
         throw e;
@@ -96,7 +96,7 @@ public final class SecretText {
     } catch (IOException | InvalidPathException e) {
       throw new Failure(
           Exit.USAGE,
-          "cannot read the " + what + " " + name + " (" + e.getClass().getSimpleName() + ")",
+          "cannot read the " + description + " " + name + " (" + e.getClass().getSimpleName() + ")",
           "check its name and its owner",
           e);
     }
@@ -108,16 +108,16 @@ public final class SecretText {
    *
    * @param hasConsent whether the command has {@code --accept} or {@code --label}
    */
-  public static Secret code(Globals globals, Optional<String> given, boolean hasConsent) {
+  public static Secret readCode(Globals globals, Optional<String> given, boolean hasConsent) {
     Secret secret;
     if (given.isEmpty() && globals.terminal().inIsTerminal()) {
-      secret = new Secret(Prompt.line(globals, "Paste the invitation code: "));
+      secret = new Secret(Prompt.readLine(globals, "Paste the invitation code: "));
     } else {
-      String word = given.orElse(STANDARD_INPUT);
+      String argument = given.orElse(STANDARD_INPUT);
       secret =
-          word.equals(STANDARD_INPUT) || isFile(word)
-              ? open(globals, word, "code", MEMBERSHIP_BYTES_MAX)
-              : new Secret(word);
+          argument.equals(STANDARD_INPUT) || isFile(argument)
+              ? open(globals, argument, "code", MEMBERSHIP_BYTES_MAX)
+              : new Secret(argument);
     }
     if (MembershipText.isMembership(secret.text)) {
       return secret;
@@ -129,7 +129,7 @@ public final class SecretText {
           "--accept and --label must be command-line options, not part of the code",
           "add them after echofield join, or give the code alone");
     }
-    String code = bare(secret.text);
+    String code = extractCode(secret.text);
     if (code.isEmpty()) {
       throw new Failure(
           Exit.USAGE,
@@ -143,7 +143,7 @@ public final class SecretText {
    * Extracts the invitation code from pasted text. Users paste the entire command, and mail
    * programs wrap the line.
    */
-  public static String bare(String text) {
+  public static String extractCode(String text) {
     return OPTIONS
         .matcher(text)
         .replaceFirst("")
@@ -155,18 +155,18 @@ public final class SecretText {
    * Whether an argument names a file. Codes contain neither dots nor slashes, so an argument with
    * one is a path, even if the file is missing.
    */
-  private static boolean isFile(String word) {
+  private static boolean isFile(String argument) {
     try {
-      return Files.isRegularFile(Path.of(word)) || word.matches("[^\\s./]*+[./]\\S*");
+      return Files.isRegularFile(Path.of(argument)) || argument.matches("[^\\s./]*+[./]\\S*");
     } catch (InvalidPathException e) {
       return false;
     }
   }
 
-  private static Secret read(InputStream in, String from, String what, int bytesMax) {
+  private static Secret read(InputStream in, String source, String description, int bytesMax) {
     try {
       byte[] first = in.readNBytes(bytesMax + 1);
-      int pages = new String(first, StandardCharsets.ISO_8859_1).indexOf("\n" + ROSTER_MARK);
+      int pages = new String(first, StandardCharsets.ISO_8859_1).indexOf("\n" + ROSTER_PREFIX);
       int end = pages < 0 ? first.length : pages + 1;
       String text = FileText.read(new ByteArrayInputStream(first, 0, end), bytesMax);
       InputStream more = new ByteArrayInputStream(first, end, first.length - end);
@@ -175,9 +175,12 @@ public final class SecretText {
           text.stripLeading(), new BufferedInputStream(new SequenceInputStream(more, in)));
     } catch (FileText.TooLongException e) {
       throw new Failure(
-          Exit.USAGE, from + " is too long to be a " + what, "check that it is the right one", e);
+          Exit.USAGE,
+          source + " is too long to be a " + description,
+          "check that it is the right one",
+          e);
     } catch (IOException e) {
-      throw new Failure(Exit.USAGE, "cannot read " + from + ": " + e.getMessage(), "", e);
+      throw new Failure(Exit.USAGE, "cannot read " + source + ": " + e.getMessage(), "", e);
     }
   }
 }

@@ -26,7 +26,7 @@ public final class ServiceNode {
   private static final String FILE = "service.yaml";
 
   /** Default data folder of the service. Must match the systemd unit. */
-  static final String DATA = "/var/lib/echofield/node";
+  static final String DEFAULT_DATA_DIR = "/var/lib/echofield/node";
 
   private ServiceNode() {}
 
@@ -35,7 +35,7 @@ public final class ServiceNode {
     return Files.exists(file());
   }
 
-  static boolean isCalled(NodeId node) {
+  static boolean hasName(NodeId node) {
     return settings().filter(service -> service.nodeId().equals(node)).isPresent();
   }
 
@@ -59,7 +59,7 @@ public final class ServiceNode {
   }
 
   /** Returns the first configuration error that prevents the service from starting. */
-  static Optional<String> fault() {
+  static Optional<String> configError() {
     return read(AgentFlags.none())
         .flatMap(
             result ->
@@ -72,19 +72,23 @@ public final class ServiceNode {
    * Returns the service's settings; empty if this machine has no service, or its file is unreadable
    * or invalid.
    */
-  static Optional<SettingsResult.Loaded> loaded(AgentFlags flags) {
+  static Optional<SettingsResult.Loaded> load(AgentFlags flags) {
     return read(flags).flatMap(result -> result.fold(Optional::of, faulty -> Optional.empty()));
   }
 
   /** Reads the service's configuration file; empty if it is missing or unreadable. */
   private static Optional<SettingsResult> read(AgentFlags flags) {
     Surroundings own = Surroundings.ofThisProcess();
-    Map<String, String> ofUnit = new HashMap<>(own.environment());
-    ofUnit.put("ECHOFIELD_DATA", DATA);
+    Map<String, String> unitEnvironment = new HashMap<>(own.environment());
+    unitEnvironment.put("ECHOFIELD_DATA", DEFAULT_DATA_DIR);
     SettingsLoader loader =
         new SettingsLoader(
             new Surroundings(
-                ofUnit, own.workingFolder(), own.homeFolder(), own.hostName(), own.systemConfig()));
+                unitEnvironment,
+                own.workingFolder(),
+                own.homeFolder(),
+                own.hostName(),
+                own.systemConfig()));
     return Files.isReadable(file())
         ? Optional.of(loader.load(flags.with(Flag.CONFIG, file().toString())))
         : Optional.empty();
@@ -97,10 +101,11 @@ public final class ServiceNode {
 
   /** Returns whether this is the service's data folder. */
   public static boolean owns(Path folder) {
-    return isInstalled() && settings().map(Settings::dataDir).orElse(Path.of(DATA)).equals(folder);
+    return isInstalled()
+        && settings().map(Settings::dataDir).orElse(Path.of(DEFAULT_DATA_DIR)).equals(folder);
   }
 
   static Optional<Settings> settings() {
-    return loaded(AgentFlags.none()).map(SettingsResult.Loaded::settings);
+    return load(AgentFlags.none()).map(SettingsResult.Loaded::settings);
   }
 }

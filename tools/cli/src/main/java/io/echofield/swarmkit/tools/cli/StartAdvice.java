@@ -13,58 +13,61 @@ import java.util.Map;
  * {@code agent run} may create a new node.
  */
 public final class StartAdvice {
-  public static final String ANY = "echofield agent run";
+  public static final String GENERIC_COMMAND = "echofield agent run";
   private static final List<String> FIELDS = List.of("next", "command");
 
   private StartAdvice() {}
 
   /** Returns the command that starts the chosen node, which has these settings. */
   public static String command(Globals globals, Settings settings) {
-    if (ServiceNode.owns(settings.dataDir()) || AgentChoice.meansService(globals)) {
+    if (ServiceNode.owns(settings.dataDir()) || AgentChoice.targetsService(globals)) {
       return ServiceNode.startCommand();
     }
     // Other commands find a user's only node automatically, but agent run needs its name.
     String options = AgentChoice.nodeOptions(globals);
     boolean needsName =
         options.isEmpty()
-            && AgentChoice.unchosen()
-                .filter(usual -> !usual.settings().dataDir().equals(settings.dataDir()))
+            && AgentChoice.defaultSettings()
+                .filter(defaults -> !defaults.settings().dataDir().equals(settings.dataDir()))
                 .isPresent();
-    return ANY + (needsName ? " -n " + settings.dataDir().getFileName() : options);
+    return GENERIC_COMMAND + (needsName ? " -n " + settings.dataDir().getFileName() : options);
   }
 
   /**
    * Adapts the suggested command of a diagnosis to the service, which is configured by a file
    * instead of options.
    */
-  public static Diagnosis forService(Diagnosis exam) {
-    String command = exam.command();
-    if (command.startsWith(ANY + " --")) {
+  public static Diagnosis forService(Diagnosis diagnosis) {
+    String command = diagnosis.command();
+    if (command.startsWith(GENERIC_COMMAND + " --")) {
       command = "sudoedit " + ShellWord.of(ServiceNode.file());
     } else if (command.startsWith("echofield agent stop") && ServiceNode.hasSystemd()) {
       command = "sudo systemctl restart echofield";
     }
-    return new Diagnosis(exam.what(), exam.verdict(), exam.found(), exam.next(), command);
+    return new Diagnosis(
+        diagnosis.what(), diagnosis.verdict(), diagnosis.found(), diagnosis.next(), command);
   }
 
   /** Returns the answer with {@code start} in place of each general command to start an agent. */
-  public static Map<String, Object> in(Map<?, ?> document, String start) {
+  public static Map<String, Object> substitute(Map<?, ?> document, String start) {
     Map<String, Object> completed = new LinkedHashMap<>();
     document.forEach(
         (name, value) ->
             completed.put(
                 String.valueOf(name),
-                FIELDS.contains(name) && value instanceof String text && text.endsWith(ANY)
-                    ? text.substring(0, text.length() - ANY.length()) + start
-                    : within(value, start)));
+                FIELDS.contains(name)
+                        && value instanceof String text
+                        && text.endsWith(GENERIC_COMMAND)
+                    ? text.substring(0, text.length() - GENERIC_COMMAND.length()) + start
+                    : substituteNested(value, start)));
     return completed;
   }
 
-  private static Object within(Object value, String start) {
+  private static Object substituteNested(Object value, String start) {
     if (value instanceof Map<?, ?> map) {
-      return in(map, start);
+      return substitute(map, start);
     } else if (value instanceof List<?> list) {
-      return list.stream().map(each -> within(each, start)).toList();
+      return list.stream().map(each -> substituteNested(each, start)).toList();
     }
     return value;
   }

@@ -29,18 +29,18 @@ public final class StoredConsent {
   private final Path dataDir;
   private final ConsentFile file;
   private final List<String> notices = new ArrayList<>();
-  private final ConsentFile.Content before;
+  private final ConsentFile.Content original;
 
   /** Reads the consent file of the selected node. */
   public StoredConsent(Globals globals) {
     this.globals = globals;
     this.dataDir =
-        AgentChoice.running(globals)
+        AgentChoice.findRunning(globals)
             .map(RunningAgent::dataDir)
-            .orElseGet(() -> AgentChoice.chosen(globals).settings().dataDir());
+            .orElseGet(() -> AgentChoice.selectedSettings(globals).settings().dataDir());
     this.file =
         ServiceNode.owns(dataDir) ? ConsentFile.ofService() : ConsentFile.inDataDir(dataDir);
-    this.before = file.read(notices);
+    this.original = file.read(notices);
   }
 
   public ConsentFile file() {
@@ -48,8 +48,8 @@ public final class StoredConsent {
   }
 
   /** Returns the content that the file had when this object was created. */
-  public ConsentFile.Content before() {
-    return before;
+  public ConsentFile.Content original() {
+    return original;
   }
 
   /** Returns warnings about ignored parts of the file. */
@@ -66,22 +66,25 @@ public final class StoredConsent {
     List<String> faults = new ArrayList<>();
     if (!file.read(faults).equals(content) || !faults.isEmpty()) {
       write(content);
-      content.consent().items(Consent.ListKind.FILES).forEach(folder -> provide(Path.of(folder)));
+      content
+          .consent()
+          .items(Consent.ListKind.FILES)
+          .forEach(folder -> createAcceptedFolder(Path.of(folder)));
     }
     // Reload even if the file is unchanged: an earlier command may have been interrupted after
     // writing it.
-    running().ifPresent(running -> reload(running, false));
+    findRunningAgent().ifPresent(running -> reload(running, false));
   }
 
   /** Finds the agent by its folder, since a join may have changed the name that -n gives. */
-  private Optional<RunningAgent> running() {
+  private Optional<RunningAgent> findRunningAgent() {
     return RunningAgents.of(Surroundings.ofThisProcess())
         .find(Optional.empty(), Optional.of(dataDir))
         .stream()
         .findFirst();
   }
 
-  private void requireRight() {
+  private void requirePermission() {
     if (file.rootOwned() && !ThisUser.isRoot()) {
       throw new Failure(
           Exit.DENIED,
@@ -91,7 +94,7 @@ public final class StoredConsent {
   }
 
   private void write(ConsentFile.Content content) {
-    requireRight();
+    requirePermission();
     try {
       file.write(content);
     } catch (IOException e) {
@@ -101,7 +104,7 @@ public final class StoredConsent {
   }
 
   /** Creates an accepted folder for the node's user, so that no further login is needed. */
-  private void provide(Path folder) {
+  private void createAcceptedFolder(Path folder) {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
@@ -119,10 +122,10 @@ public final class StoredConsent {
     }
   }
 
-  private void reload(RunningAgent running, boolean onlyChecks) {
+  private void reload(RunningAgent running, boolean checkOnly) {
     try (AgentCalls agent =
         AgentChoice.calls(running, globals.timeoutMillis(AgentRequirement.RESTART))) {
-      ApiAnswer answer = agent.call("agent.reload", Map.of("check", onlyChecks));
+      ApiAnswer answer = agent.call("agent.reload", Map.of("check", checkOnly));
       if (answer.isError()) {
         AnswerFields refusal = AnswerFields.of(answer);
         throw new Failure(
@@ -142,17 +145,17 @@ public final class StoredConsent {
    *
    * @param command receives a callback to run after joining, and returns the exit code
    */
-  public int afterJoin(ConsentFile.Content content, ToIntFunction<Runnable> command) {
-    if (OwnerProcess.isThisOne()) {
+  public int storeAfterJoin(ConsentFile.Content content, ToIntFunction<Runnable> command) {
+    if (OwnerProcess.isChild()) {
       return command.applyAsInt(() -> {}); // The parent process stores the consent as root.
-    } else if (!content.equals(before)) {
-      requireRight();
+    } else if (!content.equals(original)) {
+      requirePermission();
     }
     try {
-      AgentChoice.running(globals).ifPresent(running -> reload(running, true));
+      AgentChoice.findRunning(globals).ifPresent(running -> reload(running, true));
       return command.applyAsInt(() -> storeAsMember(content));
-    } catch (OwnerProcess.Needed e) {
-      throw e.ifItSucceeds(() -> storeAsMember(content));
+    } catch (OwnerProcess.SwitchRequired e) {
+      throw e.onSuccess(() -> storeAsMember(content));
     }
   }
 
@@ -160,7 +163,7 @@ public final class StoredConsent {
     try {
       store(content);
     } catch (Failure e) {
-      throw new Failure(e.exit(), "this machine is a member now, but " + e.what(), e.next(), e);
+      throw new Failure(e.exit(), "this machine is a member now, but " + e.message(), e.next(), e);
     }
   }
 }

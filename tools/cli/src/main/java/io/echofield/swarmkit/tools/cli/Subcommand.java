@@ -21,12 +21,12 @@ public abstract class Subcommand implements Callable<Integer> {
   }
 
   /** Prints an answer that has no list, and returns the exit code. */
-  public final int print(ApiAnswer answer, AnswerFormatter page) {
-    return print(answer, "", page);
+  public final int print(ApiAnswer answer, AnswerFormatter formatter) {
+    return print(answer, "", formatter);
   }
 
   /** See {@link AnswerPrinter#print(Globals, ApiAnswer, String, AnswerFormatter)}. */
-  public final int print(ApiAnswer answer, String listField, AnswerFormatter page) {
-    return AnswerPrinter.print(globals, answer, listField, page);
+  public final int print(ApiAnswer answer, String listField, AnswerFormatter formatter) {
+    return AnswerPrinter.print(globals, answer, listField, formatter);
   }
 }

@@ -74,7 +74,7 @@ final class TasksAddedOnce implements AgentCalls {
         ? Answers.with(
             answer,
             "unanswered_at",
-            earlier.get().ended().truncatedTo(ChronoUnit.SECONDS).toString())
+            earlier.get().endTime().truncatedTo(ChronoUnit.SECONDS).toString())
         : answer;
   }
 

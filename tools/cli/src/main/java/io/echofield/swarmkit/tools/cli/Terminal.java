@@ -48,12 +48,12 @@ public record Terminal(
   }
 
   /** Returns whether {@code out} can redraw lines in place. */
-  public boolean redraws() {
+  public boolean canRedraw() {
     return outIsTerminal && !"dumb".equals(System.getenv("TERM"));
   }
 
   /** Whether {@code out} is a pipe whose reader has stopped early, as {@code head} does. */
-  public boolean readerHasLeft() {
+  public boolean isPipeBroken() {
     try {
       // PrintStream hides the cause of an error, but a blocking pipe or socket fails only if its
       // reader is gone.
@@ -94,16 +94,16 @@ public record Terminal(
    * disk.
    */
   public boolean hasLostOutput() {
-    return out.checkError() && !readerHasLeft();
+    return out.checkError() && !isPipeBroken();
   }
 
-  Colours outPaint(boolean colourAllowed) {
+  Colours outColours(boolean colourAllowed) {
     return outIsTerminal
         ? new Colours(colourAllowed, Integer.getInteger("echofield.columns", COLUMNS))
         : new Colours(false);
   }
 
-  Colours errPaint(boolean colourAllowed) {
+  Colours errColours(boolean colourAllowed) {
     return new Colours(colourAllowed && errIsTerminal);
   }
 }

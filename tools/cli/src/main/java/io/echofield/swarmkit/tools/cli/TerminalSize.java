@@ -15,34 +15,34 @@ import java.util.regex.Pattern;
  * Where Java does not pass on that signal, it runs once a second.
  */
 public final class TerminalSize implements Supplier<ScreenSize> {
-  private static final Pattern ANSWER = Pattern.compile("([1-9]\\d{0,4}) ([1-9]\\d{0,4})");
-  private static final long ASK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final Pattern STTY_SIZE = Pattern.compile("([1-9]\\d{0,4}) ([1-9]\\d{0,4})");
+  private static final long POLL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final AtomicBoolean changed = new AtomicBoolean(true);
-  private final boolean signalled = Signals.handle("WINCH", () -> changed.set(true));
-  private ScreenSize last =
+  private final boolean hasResizeSignal = Signals.handle("WINCH", () -> changed.set(true));
+  private ScreenSize lastSize =
       new ScreenSize(
-          Integer.getInteger("echofield.columns", ScreenSize.USUAL.columns()),
-          ScreenSize.USUAL.lines());
-  private long askedNanos = System.nanoTime();
+          Integer.getInteger("echofield.columns", ScreenSize.DEFAULT.columns()),
+          ScreenSize.DEFAULT.lines());
+  private long lastQueryNanos = System.nanoTime();
 
   @Override
   public ScreenSize get() {
-    boolean due = !signalled && System.nanoTime() - askedNanos >= ASK_EVERY_NANOS;
+    boolean due = !hasResizeSignal && System.nanoTime() - lastQueryNanos >= POLL_INTERVAL_NANOS;
     if (changed.getAndSet(false) || due) {
-      askedNanos = System.nanoTime();
-      last = Stty.run("size").map(output -> parse(output, last)).orElse(last);
+      lastQueryNanos = System.nanoTime();
+      lastSize = Stty.run("size").map(output -> parse(output, lastSize)).orElse(lastSize);
     }
-    return last;
+    return lastSize;
   }
 
   /**
    * Reads lines and columns as {@code stty size} prints them. A terminal of unknown size prints 0.
    */
-  static ScreenSize parse(String output, ScreenSize otherwise) {
-    Matcher size = ANSWER.matcher(output);
+  static ScreenSize parse(String output, ScreenSize fallback) {
+    Matcher size = STTY_SIZE.matcher(output);
     return size.matches()
         ? new ScreenSize(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1)))
-        : otherwise;
+        : fallback;
   }
 }

@@ -44,9 +44,9 @@ final class UnansweredTasks {
   /**
    * A request that got no answer.
    *
-   * @param ended when its command ended
+   * @param endTime when its command ended
    */
-  record Request(String id, Instant ended) {}
+  record Request(String id, Instant endTime) {}
 
   /**
    * Returns the oldest unanswered request of a command and forgets it.
@@ -56,15 +56,15 @@ final class UnansweredTasks {
   Optional<Request> take(String command) {
     return files(hash(command) + "-" + "?".repeat(ID_DIGITS)).stream()
         .filter(UnansweredTasks::isRecent)
-        .sorted((a, b) -> a.ended.compareTo(b.ended))
+        .sorted((a, b) -> a.endTime.compareTo(b.endTime))
         .filter(file -> remove(file.path))
         .findFirst()
-        .map(file -> new Request(file.name().substring(HASH_DIGITS + 1), file.ended));
+        .map(file -> new Request(file.name().substring(HASH_DIGITS + 1), file.endTime));
   }
 
   /** Records an unanswered request, and returns whether that succeeded. */
   boolean add(String command, String request) {
-    List<Found> files = files("*-*");
+    List<RequestFile> files = files("*-*");
     files.stream().filter(file -> !isRecent(file)).forEach(file -> remove(file.path));
     if (files.size() >= FILES_MAX) {
       return false;
@@ -78,29 +78,29 @@ final class UnansweredTasks {
     }
   }
 
-  private record Found(Path path, Instant ended) {
+  private record RequestFile(Path path, Instant endTime) {
     String name() {
       return path.getFileName().toString();
     }
   }
 
-  private static boolean isRecent(Found file) {
+  private static boolean isRecent(RequestFile file) {
     // The file time may be in the future if the clock was set back.
-    return Duration.between(file.ended, Instant.now()).abs().compareTo(AGE_MAX) < 0;
+    return Duration.between(file.endTime, Instant.now()).abs().compareTo(AGE_MAX) < 0;
   }
 
-  private List<Found> files(String pattern) {
-    List<Found> files = new ArrayList<>();
+  private List<RequestFile> files(String pattern) {
+    List<RequestFile> files = new ArrayList<>();
     // Unreadable files and folders are ignored.
     for (Path file : KernelFiles.list(folder, pattern)) {
-      ended(file).ifPresent(time -> files.add(new Found(file, time)));
+      modifiedTime(file).ifPresent(time -> files.add(new RequestFile(file, time)));
     }
 
     return files;
   }
 
   /** Returns the time of a file; empty if another command has just removed it. */
-  private static Optional<Instant> ended(Path file) {
+  private static Optional<Instant> modifiedTime(Path file) {
     try {
       return Optional.of(Files.getLastModifiedTime(file).toInstant());
     } catch (IOException e) {

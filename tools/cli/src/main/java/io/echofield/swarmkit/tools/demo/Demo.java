@@ -17,7 +17,7 @@ public final class Demo implements AutoCloseable {
   private final DemoSwarm swarm;
   private final DemoStory story;
   private final DemoOptions options;
-  private volatile Optional<StoryServer> web = Optional.empty();
+  private volatile Optional<StoryServer> webServer = Optional.empty();
 
   /** Creates only the temporary folder. */
   public Demo(DemoOptions options, Screen screen, Colours colours) {
@@ -27,14 +27,14 @@ public final class Demo implements AutoCloseable {
   }
 
   /**
-   * Runs the demo. Returns when the swarm has converged. Without {@link DemoOptions#endsByItself},
-   * continues until the thread is interrupted.
+   * Runs the demo. Returns when the swarm has converged. Without {@link
+   * DemoOptions#exitsWhenConverged}, continues until the thread is interrupted.
    *
    * @throws Failure if a process ended or nothing progressed within the limit
    */
   public void run() throws InterruptedException {
     story.run();
-    if (!options.endsByItself()) {
+    if (!options.exitsWhenConverged()) {
       story.watch();
     }
   }
@@ -46,14 +46,14 @@ public final class Demo implements AutoCloseable {
    */
   public String serve() throws IOException {
     StoryServer server = new StoryServer();
-    web = Optional.of(server);
+    webServer = Optional.of(server);
     Map<String, String> links = new TreeMap<>();
     StoryPage page = new StoryPage(links, true);
     story.onChange(
         () -> {
           for (DemoNode node : swarm.nodes()) {
             if (!links.containsKey(node.name())) {
-              node.page().ifPresent(link -> links.put(node.name(), link));
+              node.dashboardLink().ifPresent(link -> links.put(node.name(), link));
             }
           }
           server.show(page.html(story.report(), swarm.last().name()));
@@ -66,8 +66,8 @@ public final class Demo implements AutoCloseable {
     return new StoryPage(Map.of(), false).html(story.report(), swarm.last().name());
   }
 
-  public boolean converged() {
-    return story.report().converged();
+  public boolean hasConverged() {
+    return story.report().hasConverged();
   }
 
   /** Returns the report so far: {@code echofield.demo/1}. */
@@ -77,7 +77,7 @@ public final class Demo implements AutoCloseable {
 
   @Override
   public void close() {
-    web.ifPresent(StoryServer::close);
+    webServer.ifPresent(StoryServer::close);
     swarm.close();
   }
 }

@@ -48,12 +48,12 @@ import picocli.CommandLine.Option;
       "  echofield demo --headless --seconds 60 -o json    for programs"
     })
 public final class DemoCommand extends Subcommand {
-  private static final int INTERRUPTED = 130;
+  private static final int EXIT_INTERRUPTED = 130;
 
   private final CountDownLatch interrupted = new CountDownLatch(1);
 
   /** Default length of the partition. */
-  private static final long CUT_MILLIS = 20_000;
+  private static final long DEFAULT_PARTITION_MILLIS = 20_000;
 
   @Option(
       names = "--nodes",
@@ -73,7 +73,7 @@ public final class DemoCommand extends Subcommand {
       paramLabel = "TIME",
       description =
           "how long one node is disconnected (default: 20s, at most a fifth of --seconds)")
-  private Duration cut;
+  private Duration partitionDuration;
 
   @Option(
       names = "--seconds",
@@ -111,7 +111,7 @@ public final class DemoCommand extends Subcommand {
     StopHook hook = StopHook.of(() -> stopNow(demo));
     try {
       if (web) {
-        show(demo);
+        serveInBrowser(demo);
       }
       exit = run(demo);
     } finally {
@@ -129,7 +129,7 @@ public final class DemoCommand extends Subcommand {
     return Optional.ofNullable(report).map(ReportFile::new);
   }
 
-  private void show(Demo demo) {
+  private void serveInBrowser(Demo demo) {
     try {
       String address = demo.serve();
       globals.terminal().err().println("Watch it in a browser: " + address);
@@ -151,7 +151,7 @@ public final class DemoCommand extends Subcommand {
       if (e.exit() != Exit.DEGRADED) {
         throw e;
       }
-      AnswerPrinter.complain(globals, e.getMessage(), e);
+      AnswerPrinter.printError(globals, e.getMessage(), e);
       return Exit.DEGRADED;
     }
   }
@@ -163,9 +163,9 @@ public final class DemoCommand extends Subcommand {
     try {
       reportFile().ifPresent(file -> file.write(demo.page()));
     } catch (Failure e) {
-      AnswerPrinter.complain(globals, e.getMessage(), e);
+      AnswerPrinter.printError(globals, e.getMessage(), e);
     }
-    Runtime.getRuntime().halt(demo.converged() ? Exit.OK : INTERRUPTED);
+    Runtime.getRuntime().halt(demo.hasConverged() ? Exit.OK : EXIT_INTERRUPTED);
   }
 
   private DemoOptions options() {
@@ -184,14 +184,16 @@ public final class DemoCommand extends Subcommand {
    * the limit.
    */
   private long cutMillis(long limitMillis) {
-    if (cut != null) {
-      return cut.toMillis();
+    if (partitionDuration != null) {
+      return partitionDuration.toMillis();
     }
-    return limitMillis == 0 ? CUT_MILLIS : Math.min(CUT_MILLIS, limitMillis / 5);
+    return limitMillis == 0
+        ? DEFAULT_PARTITION_MILLIS
+        : Math.min(DEFAULT_PARTITION_MILLIS, limitMillis / 5);
   }
 
   private Colours colours() {
-    return toStdout() ? globals.colours() : globals.errorPaint();
+    return usesStdout() ? globals.colours() : globals.errorColours();
   }
 
   private Screen screen() {
@@ -201,19 +203,19 @@ public final class DemoCommand extends Subcommand {
           Terminal.COLUMNS);
     }
     Terminal terminal = globals.terminal();
-    if (toStdout() && terminal.redraws() && !headless) {
+    if (usesStdout() && terminal.canRedraw() && !headless) {
       return new LiveScreen(new TerminalRedraw(terminal.out(), new TerminalSize()));
     }
     // Wrap to the default terminal width even in a file, because people read this output.
     int columns = colours().columns() == Integer.MAX_VALUE ? Terminal.COLUMNS : colours().columns();
-    return new PlainScreen(toStdout() ? terminal.out() : terminal.err(), columns);
+    return new PlainScreen(usesStdout() ? terminal.out() : terminal.err(), columns);
   }
 
   /**
    * Whether the demo writes to standard output. With a JSON format, that stream has only the
    * document.
    */
-  private boolean toStdout() {
+  private boolean usesStdout() {
     return globals.format() == Format.TABLE;
   }
 }

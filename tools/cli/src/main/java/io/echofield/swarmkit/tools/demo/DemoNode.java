@@ -90,19 +90,19 @@ final class DemoNode {
    *
    * @throws Failure if its process has ended
    */
-  DemoSnapshot photo() {
+  DemoSnapshot snapshot() {
     if (process != null && !process.isAlive()) {
       throw new Failure(
-          Exit.FAILED, name + " exited with code " + process.exitValue() + ": " + lastWords(), "");
+          Exit.FAILED, name + " exited with code " + process.exitValue() + ": " + logTail(), "");
     }
-    AnswerFields status = ask("status", Map.of());
+    AnswerFields status = query("status", Map.of());
     if (status.fields().isEmpty()) {
       // Skip the other calls: if the node hangs, each would time out too.
       return new DemoSnapshot(name, status.as(NodeStatus.class), "", List.of());
     }
     hasAnswered = true;
-    AnswerFields hash = ask("ledger.hash", Map.of());
-    TaskList list = ask("task.list", Map.of()).as(TaskList.class);
+    AnswerFields hash = query("ledger.hash", Map.of());
+    TaskList list = query("task.list", Map.of()).as(TaskList.class);
     return new DemoSnapshot(name, status.as(NodeStatus.class), hash.text("ledger"), list.tasks());
   }
 
@@ -110,14 +110,14 @@ final class DemoNode {
    * Returns the CPU seconds used by the starting node or its broker, as progress markers for {@link
    * StepTimeout}. A starting JVM shows no other progress.
    */
-  List<String> startFacts(DemoSnapshot photo) {
+  List<String> startupMarkers(DemoSnapshot snapshot) {
     if (process == null) {
       return List.of();
     }
     if (!hasAnswered) {
       return List.of(name + " starts: " + cpuSeconds(process.toHandle()));
     }
-    if (BrokerPhase.parse(photo.status().broker().orElse("")) == BrokerPhase.STARTING) {
+    if (BrokerPhase.parse(snapshot.status().broker().orElse("")) == BrokerPhase.STARTING) {
       return process
           .children()
           .map(child -> name + " starts broker: " + cpuSeconds(child))
@@ -132,8 +132,8 @@ final class DemoNode {
   }
 
   /** Returns the link to the node's dashboard; empty until the node runs. */
-  Optional<String> page() {
-    return Optional.of(ask("page.link", Map.of()).text("link")).filter(link -> !link.isEmpty());
+  Optional<String> dashboardLink() {
+    return Optional.of(query("page.link", Map.of()).text("link")).filter(link -> !link.isEmpty());
   }
 
   /**
@@ -142,13 +142,13 @@ final class DemoNode {
    *
    * @throws Failure if the node refuses it
    */
-  Optional<String> addNotify(String on, String text) {
+  Optional<String> addNotify(String targetNode, String text) {
     Map<String, Object> arguments = new HashMap<>();
     arguments.put("action", "notify");
-    arguments.put("on", on);
+    arguments.put("on", targetNode);
     arguments.put("params", Map.of("text", text));
     ApiAnswer answer =
-        door()
+        connection()
             .orElseThrow(() -> new Failure(Exit.FAILED, name + " cannot be found", ""))
             .call("task.add", arguments);
     if (answer.isUnanswered() || answer.exit() == Exit.UNAVAILABLE) {
@@ -162,7 +162,7 @@ final class DemoNode {
   }
 
   /** Signals the process to stop, and does not wait. */
-  void askToStop() {
+  void requestStop() {
     if (process != null) {
       children = process.descendants().toList();
       process.destroy();
@@ -177,15 +177,15 @@ final class DemoNode {
     List<ProcessHandle> all = new ArrayList<>(children);
     all.add(0, process.toHandle());
     for (ProcessHandle one : all) {
-      if (!ended(one, one.pid() == process.pid() ? millisMax : CHILD_MILLIS_MAX)) {
+      if (!awaitExit(one, one.pid() == process.pid() ? millisMax : CHILD_MILLIS_MAX)) {
         one.destroyForcibly();
-        ended(one, CHILD_MILLIS_MAX);
+        awaitExit(one, CHILD_MILLIS_MAX);
       }
     }
     calls.ifPresent(AgentCalls::close);
   }
 
-  private static boolean ended(ProcessHandle process, long millisMax) {
+  private static boolean awaitExit(ProcessHandle process, long millisMax) {
     try {
       process.onExit().get(millisMax, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
@@ -199,25 +199,25 @@ final class DemoNode {
 
   /** Returns the texts of a task's history on this node, oldest first. */
   List<String> history(String id) {
-    return ask("task.history", Map.of("id", id)).as(TaskHistory.class).entries().stream()
+    return query("task.history", Map.of("id", id)).as(TaskHistory.class).entries().stream()
         .map(entry -> entry.remark().plainText())
         .toList();
   }
 
-  private AnswerFields ask(String verb, Map<String, Object> arguments) {
+  private AnswerFields query(String verb, Map<String, Object> arguments) {
     Optional<ApiAnswer> answer =
-        door().map(agent -> agent.call(verb, arguments)).filter(a -> !a.isError());
+        connection().map(agent -> agent.call(verb, arguments)).filter(a -> !a.isError());
     return new AnswerFields(answer.map(ApiAnswer::document).orElse(Map.of()));
   }
 
-  private Optional<AgentCalls> door() {
+  private Optional<AgentCalls> connection() {
     if (calls.isEmpty()) {
       calls = AgentChoice.find(dataDir);
     }
     return calls;
   }
 
-  private String lastWords() {
+  private String logTail() {
     try (Stream<String> lines = Files.lines(log, StandardCharsets.UTF_8)) {
       List<String> all = lines.filter(line -> !line.isBlank()).toList();
       List<String> last = all.subList(Math.max(0, all.size() - LOG_LINES_SHOWN), all.size());
@@ -228,7 +228,7 @@ final class DemoNode {
   }
 
   /** Returns the command that starts this program: the launcher of the distribution. */
-  static List<String> program() {
+  static List<String> launcherCommand() {
     String home = System.getProperty("echofield.home", "");
     File launcher = new File(home, "bin/echofield");
     if (home.isEmpty() || !launcher.canExecute()) {

@@ -8,11 +8,15 @@ package io.echofield.swarmkit.tools.demo;
  * @param cutMillis length of the partition
  * @param stallMillisMax maximum time without progress, as measured by {@link StepTimeout}; 0 for no
  *     limit
- * @param endsByItself whether the demo ends after convergence; otherwise it continues until it is
- *     interrupted
+ * @param exitsWhenConverged whether the demo ends after convergence; otherwise it continues until
+ *     it is interrupted
  */
 public record DemoOptions(
-    int nodes, boolean brokerPerNode, long cutMillis, long stallMillisMax, boolean endsByItself) {
+    int nodes,
+    boolean brokerPerNode,
+    long cutMillis,
+    long stallMillisMax,
+    boolean exitsWhenConverged) {
   /** Maximum number of nodes. Each node is a JVM of about 80 MB. */
   public static final int NODES_MAX = 9;
 

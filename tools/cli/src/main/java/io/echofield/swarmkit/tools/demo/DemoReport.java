@@ -17,7 +17,7 @@ final class DemoReport {
   long convergeMillis;
   boolean ledgersDiffered;
 
-  private List<DemoSnapshot> photos = List.of();
+  private List<DemoSnapshot> snapshots = List.of();
   private boolean converged;
   private long totalMillis;
 
@@ -25,22 +25,22 @@ final class DemoReport {
    * One sentence of the demo's narration.
    *
    * @param millis time since the start
-   * @param below detail lines, as a node returned them
+   * @param details detail lines, as a node returned them
    */
-  record Sentence(long millis, String text, List<String> below) {}
+  record Sentence(long millis, String text, List<String> details) {}
 
-  void end(List<DemoSnapshot> last, boolean inStep, long millis) {
-    photos = List.copyOf(last);
-    converged = inStep;
+  void update(List<DemoSnapshot> last, boolean isConverged, long millis) {
+    snapshots = List.copyOf(last);
+    converged = isConverged;
     totalMillis = millis;
   }
 
   /** Returns the latest state of each node. */
-  List<DemoSnapshot> photos() {
-    return photos;
+  List<DemoSnapshot> snapshots() {
+    return snapshots;
   }
 
-  boolean converged() {
+  boolean hasConverged() {
     return converged;
   }
 
@@ -52,7 +52,7 @@ final class DemoReport {
             .with("ledgers_differed", ledgersDiffered);
     return Documents.of("demo")
         .with("converged", converged)
-        .with("nodes", photos.stream().map(DemoReport::node).toList())
+        .with("nodes", snapshots.stream().map(DemoReport::node).toList())
         .with("tasks", tasks.stream().map(task -> task.document(isDone(task))).toList())
         .with("cut", cut)
         .with("start_ms", startMillis)
@@ -60,20 +60,21 @@ final class DemoReport {
         .with("converge_ms", convergeMillis)
         .with("total_ms", totalMillis)
         .with("broker_port", brokerPort)
-        .with("watch", DemoStory.watchLine(brokerPort))
+        .with("watch", DemoStory.subscribeCommand(brokerPort))
         .with("story", story.stream().map(DemoReport::sentence).toList());
   }
 
   private boolean isDone(DemoTask task) {
-    return !photos.isEmpty() && photos.stream().allMatch(photo -> photo.isDone(task.id()));
+    return !snapshots.isEmpty()
+        && snapshots.stream().allMatch(snapshot -> snapshot.isDone(task.id()));
   }
 
-  private static Map<String, Object> node(DemoSnapshot photo) {
+  private static Map<String, Object> node(DemoSnapshot snapshot) {
     return new Row()
-        .with("node", photo.node())
-        .with("ledger", photo.ledger())
-        .with("tasks", photo.tasks().size())
-        .with("done", photo.done());
+        .with("node", snapshot.node())
+        .with("ledger", snapshot.ledger())
+        .with("tasks", snapshot.tasks().size())
+        .with("done", snapshot.doneCount());
   }
 
   private static Map<String, Object> sentence(Sentence sentence) {

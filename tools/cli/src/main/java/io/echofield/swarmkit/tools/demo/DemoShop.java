@@ -18,58 +18,59 @@ import java.util.concurrent.TimeUnit;
  * monitors and restarts it.
  */
 final class DemoShop implements AutoCloseable {
-  private static final long ORDER_EVERY_MILLIS = 100;
+  private static final long ORDER_INTERVAL_MILLIS = 100;
 
   private final Path folder;
-  private final Path orders;
-  private final Path pid;
-  private final ScheduledExecutorService customers = Daemons.timer("customers");
-  private int ordered;
+  private final Path orderFolder;
+  private final Path pidFile;
+  private final ScheduledExecutorService orderTimer = Daemons.timer("customers");
+  private int orderCount;
 
   private DemoShop(Path folder) {
     this.folder = folder;
-    this.orders = folder.resolve("orders");
-    this.pid = folder.resolve("pid");
+    this.orderFolder = folder.resolve("orders");
+    this.pidFile = folder.resolve("pid");
   }
 
   /** Starts the service in a new folder. From now on, customers place orders. */
   static DemoShop open(Path parent) throws IOException, InterruptedException {
     DemoShop shop = new DemoShop(parent.resolve("shop"));
-    Files.createDirectories(shop.orders);
-    shop.scripts();
+    Files.createDirectories(shop.orderFolder);
+    shop.writeScripts();
     new ProcessBuilder(shop.folder.resolve("start-shop").toString())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .start()
         .waitFor();
     Future<?> unused =
-        shop.customers.scheduleWithFixedDelay(
-            shop::order, 0, ORDER_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        shop.orderTimer.scheduleWithFixedDelay(
+            shop::placeOrder, 0, ORDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return shop;
   }
 
-  private void scripts() throws IOException {
+  private void writeScripts() throws IOException {
     // The service ends when this process does, however that happens.
-    script(
+    writeScript(
         "shop",
         Texts.format(
             """
         echo $$ >'%s'
         while kill -0 %d 2>/dev/null; do rm -f '%s'/*; sleep 0.2; done
         """,
-            pid, ProcessHandle.current().pid(), orders));
-    script("start-shop", "'%s' </dev/null >/dev/null 2>&1 &\n".formatted(folder.resolve("shop")));
-    script(
+            pidFile, ProcessHandle.current().pid(), orderFolder));
+    writeScript(
+        "start-shop", "'%s' </dev/null >/dev/null 2>&1 &\n".formatted(folder.resolve("shop")));
+    writeScript(
         "check-shop",
         """
         wait=$(ls '%s' | wc -l | tr -d ' ')
         if kill -0 "$(cat '%s')" 2>/dev/null; then echo "open, $wait orders wait|orders=$wait"; exit 0; fi
         echo "no process, $wait orders wait|orders=$wait"; exit 2
         """
-            .formatted(orders, pid));
+            .formatted(orderFolder, pidFile));
   }
 
-  private void script(String name, String text) throws IOException {
+  private void writeScript(String name, String text) throws IOException {
     Path file = folder.resolve(name);
     Files.writeString(file, "#!/bin/sh\n" + text);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
@@ -79,7 +80,7 @@ final class DemoShop implements AutoCloseable {
    * Writes the configuration of the node that monitors the service: a health check and a rule that
    * restarts it.
    */
-  Path configuration() throws IOException {
+  Path writeConfiguration() throws IOException {
     String text =
         """
             plugin: {shop: "'%s'"}
@@ -93,18 +94,18 @@ final class DemoShop implements AutoCloseable {
     return Files.writeString(folder.resolve("echo_config.yaml"), DemoSwarm.CONFIGURATION + text);
   }
 
-  private void order() {
+  private void placeOrder() {
     try {
-      Files.createFile(orders.resolve("order-" + ordered++));
+      Files.createFile(orderFolder.resolve("order-" + orderCount++));
     } catch (IOException e) {
       // The demo has ended and deleted the folder.
-      customers.shutdown();
+      orderTimer.shutdown();
     }
   }
 
-  long waiting() {
+  long pendingOrders() {
     try {
-      return FolderListing.of(orders).size();
+      return FolderListing.of(orderFolder).size();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list the orders", e);
     }
@@ -116,14 +117,14 @@ final class DemoShop implements AutoCloseable {
   }
 
   private Optional<ProcessHandle> process() throws IOException {
-    return Files.exists(pid)
-        ? ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+    return Files.exists(pidFile)
+        ? ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip()))
         : Optional.empty();
   }
 
   @Override
   public void close() {
-    customers.shutdown();
+    orderTimer.shutdown();
     try {
       kill();
     } catch (IOException e) {

@@ -20,23 +20,23 @@ import java.util.Set;
 record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow> tasks) {
 
   /** Returns the tasks that any node has, oldest first. */
-  static List<TaskRow> tasksOf(List<DemoSnapshot> photos) {
+  static List<TaskRow> tasksOf(List<DemoSnapshot> snapshots) {
     Set<String> seen = new HashSet<>();
-    return photos.stream()
-        .flatMap(photo -> photo.tasks().stream())
+    return snapshots.stream()
+        .flatMap(snapshot -> snapshot.tasks().stream())
         .sorted(Comparator.comparing(TaskRow::created))
         .filter(task -> seen.add(task.id()))
         .toList();
   }
 
-  boolean answered() {
+  boolean hasAnswered() {
     return !ledger.isEmpty();
   }
 
   /** Describes the node's state as progress markers for {@link StepTimeout}. */
-  List<String> facts() {
+  List<String> progressMarkers() {
     List<String> facts = new ArrayList<>();
-    if (answered()) {
+    if (hasAnswered()) {
       facts.add(node + " has " + ledger);
       facts.add(node + " runs a broker: " + status.broker().orElse("").endsWith(" running"));
     }
@@ -51,12 +51,12 @@ record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow>
     return facts;
   }
 
-  long done() {
+  long doneCount() {
     return tasks.stream().filter(task -> task.status() == ReportedStatus.DONE).count();
   }
 
   /** Returns whether the node has a task. */
-  boolean has(String id) {
+  boolean hasTask(String id) {
     return tasks.stream().anyMatch(task -> task.id().equals(id));
   }
 
@@ -83,14 +83,14 @@ record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow>
    * Returns whether every peer has the same tasks, according to the latest digests that arrived
    * here.
    */
-  boolean knowsEqualPeers() {
+  boolean isInSyncWithPeers() {
     return status.peers().stream()
         .map(peer -> peer.reported().ledger().orElse(""))
         .allMatch(hash -> !hash.isEmpty() && ledger.startsWith(hash));
   }
 
   /** Returns the readings that make the node degraded: {@code mem_pct is 93}. */
-  List<String> weaknesses() {
+  List<String> badReadings() {
     return status.problems().stream()
         .map(ProblemRow.WithCommand::problem)
         .filter(problem -> problem.nodes().contains(status.node()))
@@ -104,7 +104,7 @@ record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow>
    * Returns whether the node has a working link to others. A link to its own broker counts only
    * while a peer is reachable there.
    */
-  boolean linkUp() {
+  boolean isLinkUp() {
     List<LinkRow> links = status.links();
     return links.stream()
         .filter(LinkRow::isUp)

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * <p>All information comes from the agents' own answers. Not thread-safe.
  */
 final class DemoStory {
-  private static final long LOOK_EVERY_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
   private static final String START_SHOP = "start-shop";
   private static final Pattern BROKER = Pattern.compile("\\S*:(\\d{1,5})(?:\\s.*)?");
 
@@ -37,9 +37,9 @@ final class DemoStory {
   private final long startNanos = System.nanoTime();
 
   /** Called after each change of the report. */
-  private Runnable changed = () -> {};
+  private Runnable changeListener = () -> {};
 
-  private boolean explained;
+  private boolean hasExplainedDegraded;
 
   DemoStory(DemoSwarm swarm, DemoOptions options, Screen screen, Colours colours) {
     this.swarm = swarm;
@@ -49,7 +49,7 @@ final class DemoStory {
   }
 
   void onChange(Runnable action) {
-    changed = action;
+    changeListener = action;
   }
 
   DemoReport report() {
@@ -63,208 +63,214 @@ final class DemoStory {
    */
   void run() throws InterruptedException {
     start();
-    addTogether();
+    addInitialTasks();
     repair();
-    cut();
+    partition();
     heal();
   }
 
   /** Updates the table until the thread is interrupted. */
   void watch() throws InterruptedException {
-    say(
+    narrate(
         "The demo continues until Ctrl-C, which removes everything. Try: echofield status -n demo-a");
     while (true) {
-      look(this::converged);
-      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+      poll(this::hasConverged);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
 
   private void start() throws InterruptedException {
     int count = swarm.nodes().size();
     String brokers = options.brokerPerNode() ? "each" : "the first";
-    say("Starting " + count + " nodes on this machine, " + brokers + " with a broker.");
-    swarm.makeKeys();
+    narrate("Starting " + count + " nodes on this machine, " + brokers + " with a broker.");
+    swarm.createKeys();
     swarm.startFirst();
-    List<DemoSnapshot> first = await("the broker starts", photos -> port(photos) > 0);
+    List<DemoSnapshot> first = await("the broker starts", snapshots -> port(snapshots) > 0);
     report.brokerPort = port(first);
     swarm.startOthers(report.brokerPort);
     List<DemoSnapshot> all = await("all nodes are connected", DemoStory::allConnected);
-    report.startMillis = millis();
-    say("All " + count + " nodes are connected.");
-    say("Watch along with standard tools, in another terminal:");
-    sayBelow(watchLine(report.brokerPort));
-    keep(all);
+    report.startMillis = elapsedMillis();
+    narrate("All " + count + " nodes are connected.");
+    narrate("Watch along with standard tools, in another terminal:");
+    addDetail(subscribeCommand(report.brokerPort));
+    showMilestone(all);
   }
 
-  static String watchLine(int port) {
+  static String subscribeCommand(int port) {
     return "mosquitto_sub -h 127.0.0.1 -p " + port + " -t '" + DemoSwarm.SWARM + "/health/#' -v";
   }
 
-  private void addTogether() throws InterruptedException {
+  private void addInitialTasks() throws InterruptedException {
     List<DemoNode> nodes = swarm.nodes();
     for (int i = 0; i < nodes.size(); i++) {
-      DemoNode on = nodes.get((i + 1) % nodes.size());
-      add(nodes.get(i), on, "together", "hello from " + nodes.get(i).name());
+      DemoNode target = nodes.get((i + 1) % nodes.size());
+      add(nodes.get(i), target, "together", "hello from " + nodes.get(i).name());
     }
-    say("Each node added a task for the next one.");
-    List<DemoSnapshot> done = await("the tasks are done", this::converged);
-    say("All are done, and all ledgers have the hash " + brief(done.get(0)) + ".");
-    keep(done);
+    narrate("Each node added a task for the next one.");
+    List<DemoSnapshot> done = await("the tasks are done", this::hasConverged);
+    narrate("All are done, and all ledgers have the hash " + shortHash(done.get(0)) + ".");
+    showMilestone(done);
   }
 
   /** Kills a service of one node. The first node observes how that node restarts it. */
   private void repair() throws InterruptedException {
-    String keeper = swarm.keeper().name();
-    DemoNode witness = swarm.first();
-    long killed = millis();
+    String shopNode = swarm.shopNode().name();
+    DemoNode observer = swarm.first();
+    long killed = elapsedMillis();
     try {
       swarm.shop().kill();
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot kill the shop: " + e.getMessage(), "", e);
     }
-    say("Killed the shop service that " + keeper + " monitors. Its orders pile up.");
+    narrate("Killed the shop service that " + shopNode + " monitors. Its orders pile up.");
     // On a slow machine, the entire outage may fall between two polls.
     Predicate<List<DemoSnapshot>> critical =
-        photos -> photos.get(0).stateOf(keeper).equals("critical");
-    Predicate<List<DemoSnapshot>> repaired = photos -> rescue(photos.get(0)).isPresent();
+        snapshots -> snapshots.get(0).stateOf(shopNode).equals("critical");
+    Predicate<List<DemoSnapshot>> repaired = snapshots -> repairTask(snapshots.get(0)).isPresent();
     if (critical.test(await("the trouble is seen", critical.or(repaired)))) {
-      say(
+      narrate(
           Texts.format(
               "%s sees %s as critical. %d orders are waiting.",
-              witness.name(), keeper, swarm.shop().waiting()));
+              observer.name(), shopNode, swarm.shop().pendingOrders()));
     }
     List<DemoSnapshot> cured = await("the shop is open again", repaired);
-    String id = rescue(cured.get(0)).orElseThrow().id();
-    report.repairMillis = millis() - killed;
-    report.tasks.add(new DemoTask(id, START_SHOP, keeper, keeper, "repair"));
-    say(
+    String id = repairTask(cured.get(0)).orElseThrow().id();
+    report.repairMillis = elapsedMillis() - killed;
+    report.tasks.add(new DemoTask(id, START_SHOP, shopNode, shopNode, "repair"));
+    narrate(
         "Open again after %s. The task's history on %s:"
-            .formatted(TimeText.tenths(report.repairMillis), witness.name()));
-    witness.history(id).stream().filter(RepairNote::isAboutReading).forEach(this::sayBelow);
-    keep(cured);
+            .formatted(TimeText.tenths(report.repairMillis), observer.name()));
+    observer.history(id).stream().filter(RepairNote::isAboutReading).forEach(this::addDetail);
+    showMilestone(cured);
   }
 
   /** Returns the task that restarted the service, once it is done. */
-  private static Optional<TaskRow> rescue(DemoSnapshot photo) {
-    return photo.tasks().stream()
+  private static Optional<TaskRow> repairTask(DemoSnapshot snapshot) {
+    return snapshot.tasks().stream()
         .filter(task -> task.action().equals(START_SHOP))
         .filter(task -> task.status() == ReportedStatus.DONE)
         .findFirst();
   }
 
-  private void cut() throws InterruptedException {
+  private void partition() throws InterruptedException {
     String name = swarm.last().name();
-    long endMillis = millis() + options.cutMillis();
-    swarm.cut();
-    say(
+    long endMillis = elapsedMillis() + options.cutMillis();
+    swarm.partition();
+    narrate(
         "Disconnected %s. It reconnects in %s."
             .formatted(name, TimeText.tenths(options.cutMillis())));
     add(swarm.last(), swarm.last(), "cut-off", "alone, and still at work");
     add(swarm.last(), swarm.first(), "cut-off", "for later, from the far side");
     add(swarm.first(), swarm.last(), "rest", "for later, from the near side");
     add(swarm.nodes().get(1), swarm.first(), "rest", "the rest goes on");
-    say("Added 2 tasks on " + name + " and 2 on the others.");
+    narrate("Added 2 tasks on " + name + " and 2 on the others.");
     await(
         "the sides differ",
-        photos -> allAnswered(photos) && !linkUp(photos, name) && hashes(photos) > 1);
+        snapshots ->
+            allAnswered(snapshots)
+                && !linkUp(snapshots, name)
+                && countDistinctHashes(snapshots) > 1);
     report.ledgersDiffered = true;
-    List<DemoSnapshot> split = await("the cut ends", photos -> millis() >= endMillis);
-    report.ledgersDiffered = hashes(split) > 1;
+    List<DemoSnapshot> split = await("the cut ends", snapshots -> elapsedMillis() >= endMillis);
+    report.ledgersDiffered = countDistinctHashes(split) > 1;
     DemoSnapshot near = split.get(0);
     DemoSnapshot far = split.get(split.size() - 1);
-    say(
+    narrate(
         "The ledgers differ: %s here, %s on %s; %s sees %s as %s."
-            .formatted(brief(near), brief(far), name, near.node(), name, near.stateOf(name)));
-    keep(split);
+            .formatted(
+                shortHash(near), shortHash(far), name, near.node(), name, near.stateOf(name)));
+    showMilestone(split);
   }
 
   private void heal() throws InterruptedException {
     swarm.heal();
     report.cutMillis = options.cutMillis();
-    long healed = millis();
-    say("Restored the connection.");
-    List<DemoSnapshot> same = await("the ledgers are equal", this::converged);
-    report.convergeMillis = millis() - healed;
-    report.end(same, true, millis());
-    say(
+    long healed = elapsedMillis();
+    narrate("Restored the connection.");
+    List<DemoSnapshot> same = await("the ledgers are equal", this::hasConverged);
+    report.convergeMillis = elapsedMillis() - healed;
+    report.update(same, true, elapsedMillis());
+    narrate(
         Texts.format(
             "Converged %s after reconnecting: %d nodes with one ledger, %s, and all %d tasks"
                 + " are done.",
             TimeText.tenths(report.convergeMillis),
             same.size(),
-            brief(same.get(0)),
+            shortHash(same.get(0)),
             report.tasks.size()));
-    keep(same);
+    showMilestone(same);
   }
 
-  private void add(DemoNode from, DemoNode on, String side, String text)
+  private void add(DemoNode from, DemoNode target, String side, String text)
       throws InterruptedException {
-    StepTimeout progress = new StepTimeout(millis());
-    Optional<String> id = from.addNotify(on.name(), text);
+    StepTimeout progress = new StepTimeout(elapsedMillis());
+    Optional<String> id = from.addNotify(target.name(), text);
     while (id.isEmpty()) {
-      pause(progress, look(photos -> false), from.name() + " takes a task");
-      id = from.addNotify(on.name(), text);
+      pause(progress, poll(snapshots -> false), from.name() + " takes a task");
+      id = from.addNotify(target.name(), text);
     }
-    report.tasks.add(new DemoTask(id.get(), "notify", from.name(), on.name(), side));
+    report.tasks.add(new DemoTask(id.get(), "notify", from.name(), target.name(), side));
   }
 
   /**
    * Returns whether all nodes have the same hash, know that of their peers, and show each task as
    * done.
    */
-  private boolean converged(List<DemoSnapshot> photos) {
-    return allAnswered(photos)
-        && hashes(photos) == 1
-        && photos.stream().allMatch(DemoSnapshot::knowsEqualPeers)
-        && photos.stream()
-            .allMatch(photo -> report.tasks.stream().allMatch(task -> photo.isDone(task.id())));
+  private boolean hasConverged(List<DemoSnapshot> snapshots) {
+    return allAnswered(snapshots)
+        && countDistinctHashes(snapshots) == 1
+        && snapshots.stream().allMatch(DemoSnapshot::isInSyncWithPeers)
+        && snapshots.stream()
+            .allMatch(
+                snapshot -> report.tasks.stream().allMatch(task -> snapshot.isDone(task.id())));
   }
 
-  private static boolean allAnswered(List<DemoSnapshot> photos) {
-    return photos.stream().allMatch(DemoSnapshot::answered);
+  private static boolean allAnswered(List<DemoSnapshot> snapshots) {
+    return snapshots.stream().allMatch(DemoSnapshot::hasAnswered);
   }
 
-  private static long hashes(List<DemoSnapshot> photos) {
-    return photos.stream().map(DemoSnapshot::ledger).distinct().count();
+  private static long countDistinctHashes(List<DemoSnapshot> snapshots) {
+    return snapshots.stream().map(DemoSnapshot::ledger).distinct().count();
   }
 
-  private static boolean allConnected(List<DemoSnapshot> photos) {
-    return photos.stream()
+  private static boolean allConnected(List<DemoSnapshot> snapshots) {
+    return snapshots.stream()
         .allMatch(
-            photo ->
-                photos.stream()
+            snapshot ->
+                snapshots.stream()
                     .map(DemoSnapshot::node)
-                    .allMatch(other -> other.equals(photo.node()) || photo.reaches(other)));
+                    .allMatch(other -> other.equals(snapshot.node()) || snapshot.reaches(other)));
   }
 
-  private static boolean linkUp(List<DemoSnapshot> photos, String name) {
-    return photos.stream().anyMatch(photo -> photo.node().equals(name) && photo.linkUp());
+  private static boolean linkUp(List<DemoSnapshot> snapshots, String name) {
+    return snapshots.stream()
+        .anyMatch(snapshot -> snapshot.node().equals(name) && snapshot.isLinkUp());
   }
 
   /** Returns the port of the first node's broker; 0 if it has not started. */
-  private static int port(List<DemoSnapshot> photos) {
-    Matcher matcher = BROKER.matcher(photos.get(0).status().broker().orElse(""));
+  private static int port(List<DemoSnapshot> snapshots) {
+    Matcher matcher = BROKER.matcher(snapshots.get(0).status().broker().orElse(""));
     return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
   }
 
   private List<DemoSnapshot> await(String what, Predicate<List<DemoSnapshot>> condition)
       throws InterruptedException {
-    StepTimeout progress = new StepTimeout(millis());
+    StepTimeout progress = new StepTimeout(elapsedMillis());
     while (true) {
-      List<DemoSnapshot> photos = look(any -> false);
-      if (condition.test(photos)) {
-        return photos;
+      List<DemoSnapshot> snapshots = poll(any -> false);
+      if (condition.test(snapshots)) {
+        return snapshots;
       }
-      pause(progress, photos, what);
+      pause(progress, snapshots, what);
     }
   }
 
-  private List<DemoSnapshot> look(Predicate<List<DemoSnapshot>> isConverged) {
-    List<DemoSnapshot> photos = swarm.photos();
-    report.end(photos, isConverged.test(photos), millis());
-    changed.run();
-    screen.refresh(DemoTable.of(photos, colours));
-    return photos;
+  private List<DemoSnapshot> poll(Predicate<List<DemoSnapshot>> isConverged) {
+    List<DemoSnapshot> snapshots = swarm.snapshots();
+    report.update(snapshots, isConverged.test(snapshots), elapsedMillis());
+    changeListener.run();
+    screen.refresh(DemoTable.of(snapshots, colours));
+    return snapshots;
   }
 
   /**
@@ -272,52 +278,55 @@ final class DemoStory {
    *
    * @throws Failure if nothing progressed within the limit
    */
-  private void pause(StepTimeout progress, List<DemoSnapshot> photos, String waitingFor)
+  private void pause(StepTimeout progress, List<DemoSnapshot> snapshots, String waitingFor)
       throws InterruptedException {
     long limitMillis = options.stallMillisMax();
-    if (limitMillis > 0 && progress.stalledMillis(swarm.facts(photos), millis()) > limitMillis) {
+    if (limitMillis > 0
+        && progress.stalledMillis(swarm.progressMarkers(snapshots), elapsedMillis())
+            > limitMillis) {
       throw new Failure(
           Exit.DEGRADED,
           "not converged: no progress for %s; waited until %s"
               .formatted(TimeText.tenths(limitMillis), waitingFor),
           "");
     }
-    TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
   }
 
-  private void say(String sentence) {
-    long millis = millis();
+  private void narrate(String sentence) {
+    long millis = elapsedMillis();
     report.story.add(new DemoReport.Sentence(millis, sentence, new ArrayList<>()));
-    changed.run();
+    changeListener.run();
     String time = "%7s  ".formatted(TimeText.tenths(millis));
     String indent = " ".repeat(time.length());
-    screen.say(columns -> Paragraph.broken(time, indent, sentence, columns));
+    screen.narrate(columns -> Paragraph.wrap(time, indent, sentence, columns));
   }
 
   /** Adds a detail to the latest sentence. */
-  private void sayBelow(String text) {
-    report.story.get(report.story.size() - 1).below().add(text);
-    screen.say(columns -> Paragraph.fit(List.of("    " + text), new Colours(false, columns)));
+  private void addDetail(String text) {
+    report.story.get(report.story.size() - 1).details().add(text);
+    screen.narrate(columns -> Paragraph.fit(List.of("    " + text), new Colours(false, columns)));
   }
 
   /**
    * Shows the table. The first time that a node is degraded, also explains why: all nodes share one
    * machine.
    */
-  private void keep(List<DemoSnapshot> photos) {
-    screen.keep(DemoTable.of(photos, colours));
-    List<String> why = photos.stream().flatMap(photo -> photo.weaknesses().stream()).toList();
-    if (!why.isEmpty() && !explained) {
-      explained = true;
-      say("Degraded: " + why.get(0) + " on this machine. The demo still works.");
+  private void showMilestone(List<DemoSnapshot> snapshots) {
+    screen.showMilestone(DemoTable.of(snapshots, colours));
+    List<String> why =
+        snapshots.stream().flatMap(snapshot -> snapshot.badReadings().stream()).toList();
+    if (!why.isEmpty() && !hasExplainedDegraded) {
+      hasExplainedDegraded = true;
+      narrate("Degraded: " + why.get(0) + " on this machine. The demo still works.");
     }
   }
 
-  private long millis() {
+  private long elapsedMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
-  private static String brief(DemoSnapshot photo) {
-    return photo.ledger().substring(0, Math.min(8, photo.ledger().length()));
+  private static String shortHash(DemoSnapshot snapshot) {
+    return snapshot.ledger().substring(0, Math.min(8, snapshot.ledger().length()));
   }
 }

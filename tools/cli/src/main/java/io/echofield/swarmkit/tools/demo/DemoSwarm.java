@@ -38,7 +38,7 @@ final class DemoSwarm implements AutoCloseable {
   static final String SWARM = "swarm";
 
   /** First part of each node's name; a letter follows. */
-  static final String NAMES = "demo-";
+  static final String NAME_PREFIX = "demo-";
 
   /**
    * The start of each node's configuration, ending inside {@code health.checks}. The nodes share
@@ -66,14 +66,14 @@ final class DemoSwarm implements AutoCloseable {
   private final List<Integer> ports = new ArrayList<>();
 
   // State of the running swarm.
-  private final List<TcpProxy> cables = new CopyOnWriteArrayList<>();
+  private final List<TcpProxy> proxies = new CopyOnWriteArrayList<>();
   private volatile DemoShop shop;
 
   /**
    * @param brokerPerNode whether each node runs a broker; otherwise only the first one does
    */
   DemoSwarm(int count, boolean brokerPerNode) {
-    program = DemoNode.program();
+    program = DemoNode.launcherCommand();
     try {
       for (int i = 0; brokerPerNode && i < count; i++) {
         ports.add(FreePort.find());
@@ -85,7 +85,7 @@ final class DemoSwarm implements AutoCloseable {
       throw new Failure(Exit.FAILED, "cannot create a temporary folder: " + e.getMessage(), "", e);
     }
     for (int i = 0; i < count; i++) {
-      nodes.add(new DemoNode(NAMES + (char) ('a' + i), folder));
+      nodes.add(new DemoNode(NAME_PREFIX + (char) ('a' + i), folder));
     }
   }
 
@@ -98,7 +98,7 @@ final class DemoSwarm implements AutoCloseable {
   }
 
   /** Returns the node that monitors the shop. */
-  DemoNode keeper() {
+  DemoNode shopNode() {
     return nodes.get(1);
   }
 
@@ -116,7 +116,7 @@ final class DemoSwarm implements AutoCloseable {
    * folders. The roster lets every member run harmless actions on every other one. The authority's
    * key is not stored.
    */
-  void makeKeys() {
+  void createKeys() {
     SecureRandom random = new SecureRandom();
     try {
       List<Member> members = new ArrayList<>();
@@ -129,10 +129,10 @@ final class DemoSwarm implements AutoCloseable {
                 List.of(),
                 0));
       }
-      SwarmGenesis ceremony =
+      SwarmGenesis genesis =
           new SwarmGenesis(random, swarmId -> new EntryWire(new SwarmHash(swarmId)));
       NewSwarm swarm =
-          ceremony.create(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
+          genesis.create(SWARM, members, HybridTime.ofWall(System.currentTimeMillis()));
       for (DemoNode node : nodes) {
         swarm.install(keys(node));
       }
@@ -145,11 +145,11 @@ final class DemoSwarm implements AutoCloseable {
     start(first(), ports.isEmpty() ? List.of("--broker") : brokerAndLinks(first()));
   }
 
-  private TcpProxy layCable(int port) {
+  private TcpProxy startProxy(int port) {
     try {
-      TcpProxy cable = TcpProxy.to(port);
-      cables.add(cable);
-      return cable;
+      TcpProxy proxy = TcpProxy.to(port);
+      proxies.add(proxy);
+      return proxy;
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot start a TCP proxy: " + e.getMessage(), "", e);
     }
@@ -165,8 +165,8 @@ final class DemoSwarm implements AutoCloseable {
     SortedSet<Integer> others = new TreeSet<>(List.of(0, (own + nodes.size() - 1) % nodes.size()));
     others.remove(own);
     for (int other : others) {
-      boolean cabled = node == last() || nodes.get(other) == last();
-      int port = cabled ? layCable(ports.get(other)).port() : ports.get(other);
+      boolean isProxied = node == last() || nodes.get(other) == last();
+      int port = isProxied ? startProxy(ports.get(other)).port() : ports.get(other);
       String name = nodes.get(other).name();
       flags.addAll(List.of("--link", "mqtt://127.0.0.1:" + port + "?swarm=true&name=" + name));
     }
@@ -175,57 +175,59 @@ final class DemoSwarm implements AutoCloseable {
 
   /** Starts the other nodes. Only the last one connects through the proxy. */
   void startOthers(int brokerPort) throws InterruptedException {
-    Path keeping;
+    Path shopConfig;
     try {
       shop = DemoShop.open(folder);
-      keeping = shop.configuration();
+      shopConfig = shop.writeConfiguration();
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot start the shop service: " + e.getMessage(), "", e);
     }
-    int cabled = ports.isEmpty() ? layCable(brokerPort).port() : 0;
+    int proxyPort = ports.isEmpty() ? startProxy(brokerPort).port() : 0;
     for (DemoNode node : nodes.subList(1, nodes.size())) {
       List<String> flags = new ArrayList<>();
       if (ports.isEmpty()) {
-        int port = node == last() ? cabled : brokerPort;
+        int port = node == last() ? proxyPort : brokerPort;
         flags.addAll(List.of("--link", "mqtt://127.0.0.1:" + port + "?swarm=true"));
       } else {
         flags.addAll(brokerAndLinks(node));
       }
-      if (node == keeper()) {
-        flags.addAll(List.of("--config", keeping.toString()));
+      if (node == shopNode()) {
+        flags.addAll(List.of("--config", shopConfig.toString()));
       }
       start(node, flags);
     }
   }
 
-  void cut() {
-    cables.forEach(TcpProxy::cut);
+  void partition() {
+    proxies.forEach(TcpProxy::cut);
   }
 
   void heal() {
     try {
-      for (TcpProxy cable : cables) {
-        cable.heal();
+      for (TcpProxy proxy : proxies) {
+        proxy.heal();
       }
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot restore the connection: " + e.getMessage(), "", e);
     }
   }
 
-  List<DemoSnapshot> photos() {
-    List<DemoSnapshot> photos = new ArrayList<>();
+  List<DemoSnapshot> snapshots() {
+    List<DemoSnapshot> snapshots = new ArrayList<>();
     for (DemoNode node : nodes) {
-      photos.add(node.photo());
+      snapshots.add(node.snapshot());
     }
-    return photos;
+    return snapshots;
   }
 
-  /** Returns the progress markers for {@link StepTimeout}, given the result of {@link #photos}. */
-  List<String> facts(List<DemoSnapshot> photos) {
+  /**
+   * Returns the progress markers for {@link StepTimeout}, given the result of {@link #snapshots}.
+   */
+  List<String> progressMarkers(List<DemoSnapshot> snapshots) {
     List<String> facts = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
-      facts.addAll(photos.get(i).facts());
-      facts.addAll(nodes.get(i).startFacts(photos.get(i)));
+      facts.addAll(snapshots.get(i).progressMarkers());
+      facts.addAll(nodes.get(i).startupMarkers(snapshots.get(i)));
     }
     return facts;
   }
@@ -234,13 +236,13 @@ final class DemoSwarm implements AutoCloseable {
   public synchronized void close() {
     // Stop the node with the broker last, so that the others can send their shutdown notices.
     for (int i = nodes.size() - 1; i >= 0; i--) {
-      nodes.get(i).askToStop();
+      nodes.get(i).requestStop();
       if (i == 1) {
         nodes.subList(1, nodes.size()).forEach(node -> node.awaitStopped(STOP_MILLIS_MAX));
       }
     }
     first().awaitStopped(STOP_MILLIS_MAX);
-    cables.forEach(TcpProxy::close);
+    proxies.forEach(TcpProxy::close);
     if (shop != null) {
       shop.close();
     }

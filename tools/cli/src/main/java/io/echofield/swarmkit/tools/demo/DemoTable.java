@@ -16,36 +16,36 @@ final class DemoTable {
 
   private DemoTable() {}
 
-  static FittedText of(List<DemoSnapshot> photos, Colours colours) {
+  static FittedText of(List<DemoSnapshot> snapshots, Colours colours) {
     FrameTable table =
         new FrameTable("NODE", "STATE", "TASKS", ">DONE", ">PENDING", "LINK", "PEERS", "LEDGER")
             .dropToFit("LEDGER", "PEERS", "DONE", "LINK", "PENDING");
-    List<String> all = DemoSnapshot.tasksOf(photos).stream().map(TaskRow::id).toList();
-    for (DemoSnapshot photo : photos) {
-      NodeStatus status = photo.status();
-      long reached = photos.stream().filter(other -> reaches(photo, other)).count();
+    List<String> all = DemoSnapshot.tasksOf(snapshots).stream().map(TaskRow::id).toList();
+    for (DemoSnapshot snapshot : snapshots) {
+      NodeStatus status = snapshot.status();
+      long reached = snapshots.stream().filter(other -> reaches(snapshot, other)).count();
       table.row(
-          photo.node(),
-          photo.answered() ? status.state() : "starting",
-          drawn(all, photo.tasks().stream().map(TaskRow::id).toList()),
-          photo.done(),
+          snapshot.node(),
+          snapshot.hasAnswered() ? status.state() : "starting",
+          drawTasks(all, snapshot.tasks().stream().map(TaskRow::id).toList()),
+          snapshot.doneCount(),
           status.outbox(),
-          photo.linkUp() ? "up" : "down",
-          reached + " of " + (photos.size() - 1),
-          photo.answered() ? photo.ledger().substring(0, HASH_DIGITS) : "-");
+          snapshot.isLinkUp() ? "up" : "down",
+          reached + " of " + (snapshots.size() - 1),
+          snapshot.hasAnswered() ? snapshot.ledger().substring(0, HASH_DIGITS) : "-");
     }
     return columns -> table.lines(colours, columns);
   }
 
-  private static boolean reaches(DemoSnapshot photo, DemoSnapshot other) {
-    return !photo.node().equals(other.node()) && photo.reaches(other.node());
+  private static boolean reaches(DemoSnapshot snapshot, DemoSnapshot other) {
+    return !snapshot.node().equals(other.node()) && snapshot.reaches(other.node());
   }
 
   /**
    * Returns a digit for each task that a node has and a dot for each one that it lacks: {@code
    * 123..67}.
    */
-  static String drawn(List<String> all, List<String> known) {
+  static String drawTasks(List<String> all, List<String> known) {
     if (all.size() > TASKS_DRAWN_MAX) {
       return Integer.toString(known.size());
     }

@@ -6,30 +6,30 @@ import java.util.List;
 
 /** A terminal on which the sentences scroll above a table that is redrawn in place. */
 public final class LiveScreen implements Screen {
-  private final TerminalRedraw drawing;
+  private final TerminalRedraw terminal;
   private FittedText table = columns -> List.of();
 
-  public LiveScreen(TerminalRedraw drawing) {
-    this.drawing = drawing;
+  public LiveScreen(TerminalRedraw terminal) {
+    this.terminal = terminal;
   }
 
   @Override
-  public void say(FittedText sentence) {
+  public void narrate(FittedText sentence) {
     draw(List.of(sentence));
   }
 
   @Override
-  public void refresh(FittedText now) {
-    table = now;
+  public void refresh(FittedText newTable) {
+    table = newTable;
     draw(List.of());
   }
 
   @Override
-  public void keep(FittedText now) {
-    refresh(now);
+  public void showMilestone(FittedText newTable) {
+    refresh(newTable);
   }
 
   private void draw(List<FittedText> above) {
-    drawing.draw(above, size -> table.lines(size.textColumns()));
+    terminal.draw(above, size -> table.lines(size.textColumns()));
   }
 }

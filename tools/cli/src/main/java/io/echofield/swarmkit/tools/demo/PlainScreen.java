@@ -21,7 +21,7 @@ public final class PlainScreen implements Screen {
   }
 
   @Override
-  public void say(FittedText sentence) {
+  public void narrate(FittedText sentence) {
     sentence.lines(columns).forEach(out::println);
     out.flush();
   }
@@ -32,7 +32,7 @@ public final class PlainScreen implements Screen {
   }
 
   @Override
-  public void keep(FittedText table) {
+  public void showMilestone(FittedText table) {
     table.lines(columns - INDENT.length()).forEach(line -> out.println(INDENT + line));
     out.flush();
   }

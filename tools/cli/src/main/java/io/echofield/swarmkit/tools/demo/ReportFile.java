@@ -28,10 +28,10 @@ public final class ReportFile {
     } else if (Files.isDirectory(file)) {
       throw failure("is a directory", null);
     }
-    boolean there = Files.exists(file);
+    boolean existed = Files.exists(file);
     try {
       Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
-      if (!there) {
+      if (!existed) {
         Files.delete(file);
       }
     } catch (IOException e) {

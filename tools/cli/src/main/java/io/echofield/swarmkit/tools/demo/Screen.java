@@ -5,11 +5,11 @@ import io.echofield.swarmkit.tools.show.FittedText;
 /** Displays the demo's output. Not thread-safe. */
 public interface Screen {
   /** Shows one sentence of narration. */
-  void say(FittedText sentence);
+  void narrate(FittedText sentence);
 
   /** Updates the table. A screen that cannot redraw ignores this. */
   void refresh(FittedText table);
 
   /** Shows the table after a completed step, even on a screen that cannot redraw. */
-  void keep(FittedText table);
+  void showMilestone(FittedText table);
 }

@@ -11,18 +11,18 @@ import java.util.Set;
  * returns does not count, so a flapping link cannot keep a stuck demo alive. Not thread-safe.
  */
 final class StepTimeout {
-  private final Set<String> seen = new HashSet<>();
-  private long lastMillis;
+  private final Set<String> seenMarkers = new HashSet<>();
+  private long lastProgressMillis;
 
   StepTimeout(long startMillis) {
-    lastMillis = startMillis;
+    lastProgressMillis = startMillis;
   }
 
   /** Records the current progress markers, and returns the time since the last new one. */
-  long stalledMillis(Collection<String> facts, long nowMillis) {
-    if (seen.addAll(facts)) {
-      lastMillis = nowMillis;
+  long stalledMillis(Collection<String> markers, long nowMillis) {
+    if (seenMarkers.addAll(markers)) {
+      lastProgressMillis = nowMillis;
     }
-    return nowMillis - lastMillis;
+    return nowMillis - lastProgressMillis;
   }
 }

@@ -31,7 +31,7 @@ final class StoryPage {
       """;
 
   /** Fetches the page twice a second and shows changes. */
-  private static final String LIVE =
+  private static final String REFRESH_SCRIPT =
       """
       <script>
       setInterval(async () => {
@@ -62,79 +62,81 @@ final class StoryPage {
   }
 
   String html(DemoReport report, String cutNode) {
-    List<DemoSnapshot> photos = report.photos();
-    String headline = headline(report, photos, cutNode);
+    List<DemoSnapshot> snapshots = report.snapshots();
+    String headline = headline(report, snapshots, cutNode);
     StringBuilder page = new StringBuilder();
     page.append("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n");
     page.append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n");
-    page.append("<title>").append(text(headline)).append("</title>\n<style>\n");
+    page.append("<title>").append(escapeHtml(headline)).append("</title>\n<style>\n");
     STYLES.forEach(name -> page.append(ResourceText.of(StoryPage.class, name)));
     page.append(OWN_STYLE).append("</style></head>\n<body>\n");
     page.append("<header><p><b>demo</b> <small id=\"live\">");
     page.append(live ? "as it happens" : "as it was");
-    page.append("</small></p></header>\n<main><section><div><h1>").append(text(headline));
+    page.append("</small></p></header>\n<main><section><div><h1>").append(escapeHtml(headline));
     page.append("</h1>\n<p>Real nodes on this machine, each a separate process.</p></div>\n");
     page.append("<div><ul class=\"swarm\">\n");
-    List<TaskRow> tasks = DemoSnapshot.tasksOf(photos);
-    photos.forEach(photo -> node(page, photo, photos, tasks));
+    List<TaskRow> tasks = DemoSnapshot.tasksOf(snapshots);
+    snapshots.forEach(snapshot -> appendNode(page, snapshot, snapshots, tasks));
     page.append("</ul>\n<p class=\"small\">A box is a task. Filled: all nodes have it. ");
     page.append("Outlined: only some have it so far.</p></div>\n<div><h2>What happened</h2>\n");
     page.append("<ol class=\"story\">\n");
-    report.story.forEach(sentence -> sentence(page, sentence));
+    report.story.forEach(sentence -> appendSentence(page, sentence));
     page.append("</ol></div></section></main>\n");
-    page.append(live ? LIVE : "").append("</body></html>\n");
+    page.append(live ? REFRESH_SCRIPT : "").append("</body></html>\n");
     return page.toString();
   }
 
-  private static String headline(DemoReport report, List<DemoSnapshot> photos, String cutNode) {
-    if (report.converged() && report.convergeMillis > 0) {
-      return Texts.format("All %d nodes have the same tasks again.", photos.size());
-    } else if (photos.isEmpty() || report.startMillis == 0) {
+  private static String headline(DemoReport report, List<DemoSnapshot> snapshots, String cutNode) {
+    if (report.hasConverged() && report.convergeMillis > 0) {
+      return Texts.format("All %d nodes have the same tasks again.", snapshots.size());
+    } else if (snapshots.isEmpty() || report.startMillis == 0) {
       return "The nodes are starting.";
-    } else if (photos.stream().anyMatch(photo -> photo.node().equals(cutNode) && !photo.linkUp())) {
+    } else if (snapshots.stream()
+        .anyMatch(snapshot -> snapshot.node().equals(cutNode) && !snapshot.isLinkUp())) {
       return "%s is disconnected; the others continue.".formatted(cutNode);
     }
-    return photos.stream()
-        .filter(photo -> photo.status().state().equals("critical"))
+    return snapshots.stream()
+        .filter(snapshot -> snapshot.status().state().equals("critical"))
         .findFirst()
-        .map(photo -> photo.node() + " has a service that is down, and repairs it.")
-        .orElse(Texts.format("%d nodes share their tasks.", photos.size()));
+        .map(snapshot -> snapshot.node() + " has a service that is down, and repairs it.")
+        .orElse(Texts.format("%d nodes share their tasks.", snapshots.size()));
   }
 
-  private void node(
-      StringBuilder page, DemoSnapshot photo, List<DemoSnapshot> all, List<TaskRow> tasks) {
-    String name = text(photo.node());
-    String state = photo.answered() ? photo.status().state() : "starting";
-    String shown = photo.answered() && !photo.linkUp() ? "offline" : state;
+  private void appendNode(
+      StringBuilder page, DemoSnapshot snapshot, List<DemoSnapshot> all, List<TaskRow> tasks) {
+    String name = escapeHtml(snapshot.node());
+    String state = snapshot.hasAnswered() ? snapshot.status().state() : "starting";
+    String shown = snapshot.hasAnswered() && !snapshot.isLinkUp() ? "offline" : state;
     page.append("<li><div><b>");
-    String link = links.get(photo.node());
-    page.append(link == null ? name : "<a href=\"" + text(link) + "\">" + name + "</a>");
-    page.append("</b><br><span class=\"s ").append(text(shown)).append("\">");
-    page.append(shown.equals("offline") ? "cut off" : text(state)).append("</span></div><p>");
+    String link = links.get(snapshot.node());
+    page.append(link == null ? name : "<a href=\"" + escapeHtml(link) + "\">" + name + "</a>");
+    page.append("</b><br><span class=\"s ").append(escapeHtml(shown)).append("\">");
+    page.append(shown.equals("offline") ? "cut off" : escapeHtml(state)).append("</span></div><p>");
     for (int i = 0; i < tasks.size(); i++) {
       String id = tasks.get(i).id();
       String kind = "none";
-      if (photo.has(id)) {
-        kind = all.stream().allMatch(other -> other.has(id)) ? "all" : "some";
+      if (snapshot.hasTask(id)) {
+        kind = all.stream().allMatch(other -> other.hasTask(id)) ? "all" : "some";
       }
       String title = tasks.get(i).action() + " on " + tasks.get(i).target();
-      page.append(Texts.format("<i class=\"%s\" title=\"%s\">%d</i>", kind, text(title), i + 1));
+      page.append(
+          Texts.format("<i class=\"%s\" title=\"%s\">%d</i>", kind, escapeHtml(title), i + 1));
     }
     page.append("</p></li>\n");
   }
 
-  private static void sentence(StringBuilder page, DemoReport.Sentence sentence) {
-    page.append("<li><time>").append(text(TimeText.tenths(sentence.millis())));
-    page.append("</time><span>").append(text(sentence.text()));
+  private static void appendSentence(StringBuilder page, DemoReport.Sentence sentence) {
+    page.append("<li><time>").append(escapeHtml(TimeText.tenths(sentence.millis())));
+    page.append("</time><span>").append(escapeHtml(sentence.text()));
     sentence
-        .below()
-        .forEach(line -> page.append("<br><code>").append(text(line)).append("</code>"));
+        .details()
+        .forEach(line -> page.append("<br><code>").append(escapeHtml(line)).append("</code>"));
     page.append("</span></li>\n");
   }
 
   /** Escapes text for HTML. */
-  static String text(String any) {
-    return any.replace("&", "&amp;")
+  static String escapeHtml(String text) {
+    return text.replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")
         .replace("\"", "&quot;");

@@ -14,7 +14,7 @@ final class StoryServer implements AutoCloseable {
 
   StoryServer() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::handle);
     server.start();
   }
 
@@ -22,11 +22,11 @@ final class StoryServer implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
   }
 
-  void show(String now) {
-    page = now;
+  void show(String html) {
+    page = html;
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       boolean found = exchange.getRequestURI().getPath().equals("/");
       byte[] content = (found ? page : "").getBytes(StandardCharsets.UTF_8);

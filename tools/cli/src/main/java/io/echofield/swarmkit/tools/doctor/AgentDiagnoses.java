@@ -41,7 +41,7 @@ public final class AgentDiagnoses {
    */
   public static List<Diagnosis> of(Map<String, AnswerFields> answers, long nowMillis) {
     AnswerFields none = new AnswerFields(Map.of());
-    List<Diagnosis> exams = new ArrayList<>();
+    List<Diagnosis> diagnoses = new ArrayList<>();
     NodeStatus status = answers.getOrDefault("status", none).as(NodeStatus.class);
     List<ProblemRow> problems =
         status.problems().stream().map(ProblemRow.WithCommand::problem).toList();
@@ -52,24 +52,25 @@ public final class AgentDiagnoses {
         answers.getOrDefault("node.list", none).as(NodeList.class).nodes().stream()
             .filter(node -> !node.self())
             .toList();
-    status.broker().ifPresent(state -> exams.add(broker(state, problems)));
-    exams.add(clock(health.readingsAndDetails(), nowMillis));
-    exams.addAll(links(links));
-    exams.addAll(NearbyDiagnoses.of(linkList, links));
+    status.broker().ifPresent(state -> diagnoses.add(checkBroker(state, problems)));
+    diagnoses.add(checkClock(health.readingsAndDetails(), nowMillis));
+    diagnoses.addAll(checkLinks(links));
+    diagnoses.addAll(NearbyDiagnoses.of(linkList, links));
     linkList
         .as(AddressFields.class)
         .addressChanged()
         .ifPresentOrElse(
             change ->
-                exams.addAll(
-                    moved(change, peers, links, answers.getOrDefault("link.shared", none))),
-            () -> exams.add(peers(peers, links)));
-    overdue(problems).ifPresent(exams::add);
-    exams.add(health(health));
-    return exams;
+                diagnoses.addAll(
+                    checkAddressChange(
+                        change, peers, links, answers.getOrDefault("link.shared", none))),
+            () -> diagnoses.add(checkPeers(peers, links)));
+    checkOverdue(problems).ifPresent(diagnoses::add);
+    diagnoses.add(checkHealth(health));
+    return diagnoses;
   }
 
-  private static Diagnosis broker(String state, List<ProblemRow> problems) {
+  private static Diagnosis checkBroker(String state, List<ProblemRow> problems) {
     BrokerPhase phase = BrokerPhase.parse(state);
     if (phase == BrokerPhase.RUNNING) {
       return Diagnosis.ok(BROKER, state);
@@ -96,7 +97,7 @@ public final class AgentDiagnoses {
    * @param readings the node's readings; empty without an agent, in which case the clock is not
    *     compared with peers
    */
-  public static Diagnosis clock(List<ReadingRow> readings, long nowMillis) {
+  public static Diagnosis checkClock(List<ReadingRow> readings, long nowMillis) {
     if (!WallTime.isPossible(nowMillis)) {
       return Diagnosis.fix(
           CLOCK,
@@ -121,8 +122,8 @@ public final class AgentDiagnoses {
         .orElseGet(() -> Diagnosis.ok(CLOCK, "is set"));
   }
 
-  private static List<Diagnosis> links(List<LinkRow> links) {
-    List<Diagnosis> exams = new ArrayList<>();
+  private static List<Diagnosis> checkLinks(List<LinkRow> links) {
+    List<Diagnosis> diagnoses = new ArrayList<>();
     for (LinkRow link : links) {
       String what = "link " + link.name();
       String state = link.state();
@@ -133,11 +134,11 @@ public final class AgentDiagnoses {
               .map(trip -> " on a slow link (round trip " + trip.text() + ")")
               .orElse("");
       if (state.equals("up") && link.reason().isEmpty()) {
-        exams.add(
+        diagnoses.add(
             Diagnosis.ok(
                 what, "up" + slow + ", reaches " + Plural.of(link.listeners().size(), "node")));
       } else if (state.equals("connecting") && !slow.isEmpty()) {
-        exams.add(
+        diagnoses.add(
             Diagnosis.note(
                 what,
                 state + slow,
@@ -147,37 +148,40 @@ public final class AgentDiagnoses {
         String next = link.next();
         // A fallback link that is down is not an error: neighbours leave, and a shared address may
         // not be in use yet.
-        boolean spare =
+        boolean isFallback =
             link.activity().found().orElse(false) && OwnLinks.isFallback(new LinkName(link.name()));
-        boolean typed = next.matches("(echofield|meshtastic) [^;]*");
-        exams.add(
+        boolean isCommand = next.matches("(echofield|meshtastic) [^;]*");
+        diagnoses.add(
             new Diagnosis(
                 what,
-                state.equals("down") && !spare ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
+                state.equals("down") && !isFallback
+                    ? Diagnosis.Verdict.FIX
+                    : Diagnosis.Verdict.NOTE,
                 state + ": " + link.reason(),
-                typed ? "" : next,
-                typed ? next : "echofield link show " + link.name()));
+                isCommand ? "" : next,
+                isCommand ? next : "echofield link show " + link.name()));
       }
     }
-    return exams.isEmpty()
+    return diagnoses.isEmpty()
         ? List.of(
             Diagnosis.note(
                 "links",
                 "none: the node works alone",
                 "add one",
                 "echofield agent run --sync-path DIR"))
-        : exams;
+        : diagnoses;
   }
 
   /** Diagnoses a change of this machine's address, which can explain why members are silent. */
-  private static List<Diagnosis> moved(
+  private static List<Diagnosis> checkAddressChange(
       AddressFields.Change change, List<NodeRow> peers, List<LinkRow> links, AnswerFields shared) {
     String found = "changed from " + change.before() + " to " + change.now();
-    List<String> gone = gone(peers);
+    List<String> gone = unreachableNames(peers);
     if (gone.isEmpty()) {
       String next = "if members have stored the old address, share the new one";
       return List.of(
-          Diagnosis.note(ADDRESS, found, next, "echofield link share --help"), peers(peers, links));
+          Diagnosis.note(ADDRESS, found, next, "echofield link share --help"),
+          checkPeers(peers, links));
     }
     List<String> informed =
         shared.texts("urls").isEmpty()
@@ -204,7 +208,7 @@ public final class AgentDiagnoses {
   }
 
   /** Reports the first machine that should be back by now. */
-  private static Optional<Diagnosis> overdue(List<ProblemRow> problems) {
+  private static Optional<Diagnosis> checkOverdue(List<ProblemRow> problems) {
     return problems.stream()
         .filter(problem -> List.of("shut-down", "late").contains(problem.code()))
         .filter(problem -> !problem.byItself())
@@ -218,15 +222,15 @@ public final class AgentDiagnoses {
                     problem.command().orElse("")));
   }
 
-  private static List<String> gone(List<NodeRow> peers) {
+  private static List<String> unreachableNames(List<NodeRow> peers) {
     return peers.stream()
         .filter(one -> one.isGone() || one.state().equals("suspect"))
         .map(NodeRow::node)
         .toList();
   }
 
-  private static Diagnosis peers(List<NodeRow> peers, List<LinkRow> links) {
-    List<String> gone = gone(peers);
+  private static Diagnosis checkPeers(List<NodeRow> peers, List<LinkRow> links) {
+    List<String> gone = unreachableNames(peers);
     if (peers.isEmpty()) {
       return Diagnosis.note(
           "peers", "no other node has been reachable yet", "", "echofield link list");
@@ -249,7 +253,7 @@ public final class AgentDiagnoses {
         "echofield why node " + gone.get(0));
   }
 
-  private static Diagnosis health(NodeHealth answer) {
+  private static Diagnosis checkHealth(NodeHealth answer) {
     String state = answer.state();
     if (state.equals("ok") || state.equals("starting")) {
       return Diagnosis.ok(
@@ -258,7 +262,7 @@ public final class AgentDiagnoses {
     String bad =
         answer.readings().stream()
             .filter(reading -> !reading.isOk())
-            .map(HealthFormatter::clause)
+            .map(HealthFormatter::describe)
             .collect(Collectors.joining(", "));
     boolean onlyDiskOrNetwork =
         !bad.isEmpty()

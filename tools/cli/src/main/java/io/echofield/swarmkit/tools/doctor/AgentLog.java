@@ -19,14 +19,14 @@ public final class AgentLog {
   public static Optional<String> ofProcess(long pid) {
     try {
       Path file = Path.of("/proc", Long.toString(pid), "fd", "2").toRealPath();
-      return Files.isRegularFile(file) ? Optional.of(end(file)) : Optional.empty();
+      return Files.isRegularFile(file) ? Optional.of(readTail(file)) : Optional.empty();
     } catch (IOException e) {
       // Standard error is a terminal or a pipe, or the process belongs to another user.
       return Optional.empty();
     }
   }
 
-  private static String end(Path file) throws IOException {
+  private static String readTail(Path file) throws IOException {
     try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
       int length = (int) Math.min(BYTES_MAX, log.length());
       byte[] end = new byte[length];

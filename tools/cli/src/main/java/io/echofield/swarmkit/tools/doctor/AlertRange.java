@@ -44,7 +44,7 @@ public record AlertRange(
   }
 
   /** Returns whether the value is bad. */
-  boolean alerts(BigDecimal value) {
+  boolean raisesAlert(BigDecimal value) {
     boolean inside =
         start.filter(least -> value.compareTo(least) < 0).isEmpty()
             && end.filter(most -> value.compareTo(most) > 0).isEmpty();

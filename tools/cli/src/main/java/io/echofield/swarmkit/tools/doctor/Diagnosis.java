@@ -56,9 +56,9 @@ public record Diagnosis(
    * Adds the diagnoses to a {@code doctor} document. The exit code signals failure if any needs a
    * fix.
    */
-  public static ApiAnswer answer(Row document, List<Diagnosis> exams) {
-    boolean good = exams.stream().noneMatch(exam -> exam.verdict == Verdict.FIX);
-    document.with("good", good).with("exams", exams.stream().map(Diagnosis::document).toList());
+  public static ApiAnswer answer(Row document, List<Diagnosis> diagnoses) {
+    boolean good = diagnoses.stream().noneMatch(diagnosis -> diagnosis.verdict == Verdict.FIX);
+    document.with("good", good).with("exams", diagnoses.stream().map(Diagnosis::document).toList());
     return new ApiAnswer(good ? Exit.OK : Exit.FAILED, document);
   }
 

@@ -34,7 +34,7 @@ public final class FolderDiagnoses {
   /** Minimum free space, enough for the store to keep running for a while. */
   private static final long FREE_BYTES_MIN = 100_000_000;
 
-  private static final int WRITES = 5;
+  private static final int TEST_WRITES = 5;
   private static final int WRITE_BYTES = 65_536;
 
   /**
@@ -42,12 +42,12 @@ public final class FolderDiagnoses {
    */
   private static final long SLOW_MILLIS = 200;
 
-  private static final Set<PosixFilePermission> OF_OTHERS =
+  private static final Set<PosixFilePermission> WORLD_PERMISSIONS =
       EnumSet.of(
           PosixFilePermission.OTHERS_READ,
           PosixFilePermission.OTHERS_WRITE,
           PosixFilePermission.OTHERS_EXECUTE);
-  private static final Set<PosixFilePermission> OF_OWNER =
+  private static final Set<PosixFilePermission> OWNER_PERMISSIONS =
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
   private FolderDiagnoses() {}
@@ -80,14 +80,14 @@ public final class FolderDiagnoses {
               "run as root for more checks",
               "sudo echofield doctor"));
     }
-    List<Diagnosis> exams = new ArrayList<>();
-    exams.add(folder(folder));
-    exams.add(disk(folder));
-    exams.add(keys(new NodeFolders(folder)));
-    return exams;
+    List<Diagnosis> diagnoses = new ArrayList<>();
+    diagnoses.add(checkFolder(folder));
+    diagnoses.add(checkDisk(folder));
+    diagnoses.add(checkKeys(new NodeFolders(folder)));
+    return diagnoses;
   }
 
-  private static Diagnosis folder(Path folder) {
+  private static Diagnosis checkFolder(Path folder) {
     try {
       FileStore store = Files.getFileStore(folder);
       long free = store.getUsableSpace();
@@ -97,7 +97,7 @@ public final class FolderDiagnoses {
             FOLDER,
             folder + " is on a disk that is mounted read-only",
             "check the disk (dmesg), then mount it for writing",
-            "sudo mount -o remount,rw " + ShellWord.of(mount(folder).toString()));
+            "sudo mount -o remount,rw " + ShellWord.of(mountPointOf(folder).toString()));
       } else if (!Files.isWritable(folder)) {
         return Diagnosis.fix(
             FOLDER, folder + " is not writable", "check who owns it", "ls -ld " + word);
@@ -106,8 +106,8 @@ public final class FolderDiagnoses {
             FOLDER,
             folder + " has " + free / 1_000_000 + " MB left",
             "free some space; find large files",
-            "du -xh " + ShellWord.of(mount(folder).toString()) + " | sort -h | tail");
-      } else if (permissions(folder).stream().anyMatch(OF_OTHERS::contains)) {
+            "du -xh " + ShellWord.of(mountPointOf(folder).toString()) + " | sort -h | tail");
+      } else if (permissions(folder).stream().anyMatch(WORLD_PERMISSIONS::contains)) {
         return Diagnosis.fix(
             FOLDER,
             "other users can access " + folder,
@@ -124,7 +124,7 @@ public final class FolderDiagnoses {
     }
   }
 
-  private static Path mount(Path folder) throws IOException {
+  private static Path mountPointOf(Path folder) throws IOException {
     FileStore store = Files.getFileStore(folder);
     Path mount = folder.toRealPath();
     while (mount.getParent() != null && Files.getFileStore(mount.getParent()).equals(store)) {
@@ -144,13 +144,13 @@ public final class FolderDiagnoses {
   }
 
   /** Times a few small writes, synced as the store does, and deletes the file. */
-  private static Diagnosis disk(Path folder) {
+  private static Diagnosis checkDisk(Path folder) {
     Path file = folder.resolve("doctor-" + ProcessHandle.current().pid() + ".tmp");
     long slowest = 0;
     try {
       try (FileChannel channel =
           FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-        for (int i = 0; i < WRITES; i++) {
+        for (int i = 0; i < TEST_WRITES; i++) {
           long start = System.nanoTime();
           channel.write(ByteBuffer.allocate(WRITE_BYTES));
           channel.force(true);
@@ -176,7 +176,7 @@ public final class FolderDiagnoses {
             "");
   }
 
-  private static Diagnosis keys(NodeFolders folders) {
+  private static Diagnosis checkKeys(NodeFolders folders) {
     try {
       LostKeys.requireKeys(folders, Optional.empty());
     } catch (AgentException e) {
@@ -188,7 +188,7 @@ public final class FolderDiagnoses {
     try {
       List<Path> files = FolderListing.of(folders.keys());
       for (Path file : files) {
-        if (!OF_OWNER.containsAll(permissions(file))) {
+        if (!OWNER_PERMISSIONS.containsAll(permissions(file))) {
           return Diagnosis.fix(
               KEYS,
               file + " may be read by others",

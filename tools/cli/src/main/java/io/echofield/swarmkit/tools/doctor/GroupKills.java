@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * restart usually replaces.
  */
 final class GroupKills {
-  private static final Pattern UNIFIED = Pattern.compile("(?m)^0::/(.*)$");
-  private static final Pattern MEMORY =
+  private static final Pattern CGROUP_V2 = Pattern.compile("(?m)^0::/(.*)$");
+  private static final Pattern CGROUP_V1_MEMORY =
       Pattern.compile("(?m)^[0-9]+:(?:[^:]*,)?memory(?:,[^:]*)?:/(.*)$");
   private static final Pattern KILLS = Pattern.compile("(?m)^oom_kill ([0-9]{1,18})$");
   private static final Pattern LINE =
@@ -36,22 +36,22 @@ final class GroupKills {
   private record Count(long kills, String inode, Path file) {}
 
   /** Returns a line with the count of this process's group; an empty string if it has none. */
-  String line() {
+  String countLine() {
     String own = KernelFiles.whole(root.resolve("proc/self/cgroup"));
-    return ownCount(MEMORY.matcher(own), "sys/fs/cgroup/memory", "memory.oom_control")
-        .or(() -> ownCount(UNIFIED.matcher(own), "sys/fs/cgroup", "memory.events"))
+    return ownCount(CGROUP_V1_MEMORY.matcher(own), "sys/fs/cgroup/memory", "memory.oom_control")
+        .or(() -> ownCount(CGROUP_V2.matcher(own), "sys/fs/cgroup", "memory.events"))
         .map(now -> "group_kills " + now.kills() + " " + now.inode() + " " + now.file() + "\n")
         .orElse("");
   }
 
   /**
-   * Returns whether the count has risen since a {@link #line} in this text was written; empty if
-   * there is no such line, or its group is gone.
+   * Returns whether the count has risen since a {@link #countLine} in this text was written; empty
+   * if there is no such line, or its group is gone.
    */
-  Optional<Boolean> roseSince(String text) {
+  Optional<Boolean> hasIncreasedSince(String text) {
     Matcher line = LINE.matcher(text);
     return line.find()
-        ? count(line.group(3))
+        ? readCount(line.group(3))
             .filter(now -> now.inode().equals(line.group(2)))
             .map(now -> now.kills() > Long.parseLong(line.group(1)))
         : Optional.empty();
@@ -64,11 +64,11 @@ final class GroupKills {
   private Optional<Count> ownCount(Matcher group, String top, String name) {
     String folder = root.resolve(top) + "/";
     return group.find()
-        ? count(folder + group.group(1) + "/" + name).or(() -> count(folder + name))
+        ? readCount(folder + group.group(1) + "/" + name).or(() -> readCount(folder + name))
         : Optional.empty();
   }
 
-  private static Optional<Count> count(String name) {
+  private static Optional<Count> readCount(String name) {
     try {
       Path file = Path.of(name);
       String inode = String.valueOf(Files.getAttribute(file, "unix:ino"));

@@ -36,7 +36,7 @@ public final class LastRun implements AutoCloseable {
   static final String OUT_OF_RAM = "out of RAM";
 
   /** How long an exit is reported after the agent was started again. */
-  static final long SHOWN_MILLIS = TimeUnit.DAYS.toMillis(7);
+  static final long REPORT_PERIOD_MILLIS = TimeUnit.DAYS.toMillis(7);
 
   /** Smallest heap that is recommended. */
   private static final long HEAP_MEGABYTES_MIN = 128;
@@ -51,8 +51,8 @@ public final class LastRun implements AutoCloseable {
   private final MemoryLimit limit;
 
   // State between begin() and close().
-  private Optional<OutputStream> open = Optional.empty();
-  private Optional<MemoryExit> earlier = Optional.empty();
+  private Optional<OutputStream> openStream = Optional.empty();
+  private Optional<MemoryExit> previousExit = Optional.empty();
 
   /**
    * An exit caused by running out of memory.
@@ -100,10 +100,10 @@ public final class LastRun implements AutoCloseable {
    */
   public void begin(long nowMillis) {
     String text = KernelFiles.text(file).orElse("");
-    if (open.isPresent() || process(text).filter(ProcessMark::isAlive).isPresent()) {
+    if (openStream.isPresent() || process(text).filter(ProcessMark::isAlive).isPresent()) {
       return;
     }
-    Optional<MemoryExit> last = ended(text, nowMillis);
+    Optional<MemoryExit> last = detectMemoryExit(text, nowMillis);
     last.ifPresent(
         exit -> LOG.warn("last-run=failed reason=\"{}\" next=\"echofield doctor\"", exit.text()));
     limit
@@ -112,7 +112,7 @@ public final class LastRun implements AutoCloseable {
             small ->
                 LOG.warn(
                     "memory=too-small reason=\"{}\" next=\"{}\"", small.found(), small.next()));
-    earlier = last.or(() -> carried(text, nowMillis));
+    previousExit = last.or(() -> recordedExit(text, nowMillis));
     ProcessMark self = ProcessMark.ofThisProcess();
     try {
       PrivateText.write(
@@ -124,9 +124,9 @@ public final class LastRun implements AutoCloseable {
                   limit.heapMegabytes(),
                   limit.megabytes(),
                   kernelKills.getAsLong())
-              + groupKills.line()
-              + earlier.map(MemoryExit::line).orElse(""));
-      open = Optional.of(Files.newOutputStream(file, StandardOpenOption.APPEND));
+              + groupKills.countLine()
+              + previousExit.map(MemoryExit::line).orElse(""));
+      openStream = Optional.of(Files.newOutputStream(file, StandardOpenOption.APPEND));
     } catch (IOException e) {
       LOG.debug("last-run=not-written reason=\"{}\"", e.toString());
     }
@@ -135,15 +135,15 @@ public final class LastRun implements AutoCloseable {
   /** Records that this process is shutting down cleanly. */
   @Override
   public void close() {
-    if (open.isEmpty()) {
+    if (openStream.isEmpty()) {
       return;
     }
     try {
-      open.get().close();
-      open = Optional.empty();
+      openStream.get().close();
+      openStream = Optional.empty();
       Files.deleteIfExists(file);
-      if (earlier.isPresent()) {
-        PrivateText.write(file, earlier.get().line());
+      if (previousExit.isPresent()) {
+        PrivateText.write(file, previousExit.get().line());
       }
     } catch (IOException e) {
       LOG.debug("last-run=not-closed reason=\"{}\"", e.toString());
@@ -153,12 +153,14 @@ public final class LastRun implements AutoCloseable {
   /** Returns the latest exit for lack of memory, unless the agent was started again long ago. */
   public Optional<Diagnosis> diagnosis(long nowMillis) {
     String text = KernelFiles.text(file).orElse("");
-    return ended(text, nowMillis)
+    return detectMemoryExit(text, nowMillis)
         .map(exit -> diagnosis(exit, Diagnosis.Verdict.FIX, ""))
         .or(
             () ->
-                carried(text, nowMillis)
-                    .map(exit -> diagnosis(exit, Diagnosis.Verdict.NOTE, ago(exit, nowMillis))));
+                recordedExit(text, nowMillis)
+                    .map(
+                        exit ->
+                            diagnosis(exit, Diagnosis.Verdict.NOTE, formatAge(exit, nowMillis))));
   }
 
   /**
@@ -172,7 +174,7 @@ public final class LastRun implements AutoCloseable {
         .diagnosis();
   }
 
-  private static String ago(MemoryExit exit, long nowMillis) {
+  private static String formatAge(MemoryExit exit, long nowMillis) {
     return ", " + Spans.about(Math.max(0, nowMillis - exit.wallMillis())) + " ago";
   }
 
@@ -196,50 +198,50 @@ public final class LastRun implements AutoCloseable {
   }
 
   /** Returns how the process in the file ended, if that was for lack of memory. */
-  private Optional<MemoryExit> ended(String text, long nowMillis) {
+  private Optional<MemoryExit> detectMemoryExit(String text, long nowMillis) {
     Optional<ProcessMark> gone = process(text).filter(process -> !process.isAlive());
     long heap = number(text, "heap_mb", 0);
     if (gone.isPresent() && text.contains(OUT_OF_HEAP)) {
       return Optional.of(new MemoryExit(false, heap, file.toFile().lastModified()));
     }
-    return gone.filter(process -> text.contains(OUT_OF_RAM) || killsRose(process, text))
+    return gone.filter(process -> text.contains(OUT_OF_RAM) || hasKillCountIncreased(process, text))
         .map(process -> new MemoryExit(true, heap, nowMillis));
   }
 
-  private boolean killsRose(ProcessMark process, String text) {
-    return boot(process).equals(boot(ProcessMark.ofThisProcess()))
+  private boolean hasKillCountIncreased(ProcessMark process, String text) {
+    return bootId(process).equals(bootId(ProcessMark.ofThisProcess()))
         && !process.isOfEarlierContainer()
         && groupKills
-            .roseSince(text)
+            .hasIncreasedSince(text)
             .orElseGet(() -> kernelKills.getAsLong() > number(text, "kernel_kills", 0));
   }
 
-  private static String boot(ProcessMark process) {
+  private static String bootId(ProcessMark process) {
     return process.start().substring(0, process.start().indexOf(':') + 1);
   }
 
   /** Returns an earlier out-of-memory exit that a later agent preserved in the file. */
-  private static Optional<MemoryExit> carried(String text, long nowMillis) {
-    return word(text, "exit", 0)
+  private static Optional<MemoryExit> recordedExit(String text, long nowMillis) {
+    return field(text, "exit", 0)
         .map(
             cause ->
                 new MemoryExit(
                     cause.equals("kernel"), number(text, "exit", 1), number(text, "exit", 2)))
-        .filter(exit -> nowMillis - exit.wallMillis() < SHOWN_MILLIS);
+        .filter(exit -> nowMillis - exit.wallMillis() < REPORT_PERIOD_MILLIS);
   }
 
   private static Optional<ProcessMark> process(String text) {
     long pid = number(text, "process", 0);
     return pid == 0
         ? Optional.empty()
-        : Optional.of(new ProcessMark(pid, word(text, "process", 1).orElse("")));
+        : Optional.of(new ProcessMark(pid, field(text, "process", 1).orElse("")));
   }
 
   /**
    * Returns a field of the line that starts with {@code title}; empty if it is missing, as in a
    * damaged file.
    */
-  private static Optional<String> word(String text, String title, int index) {
+  private static Optional<String> field(String text, String title, int index) {
     return text.lines()
         .filter(line -> line.startsWith(title + " "))
         .flatMap(line -> Stream.of(line.split(" ", -1)).skip(index + 1L))
@@ -247,7 +249,7 @@ public final class LastRun implements AutoCloseable {
   }
 
   private static long number(String text, String title, int index) {
-    return word(text, title, index)
+    return field(text, title, index)
         .filter(word -> word.matches("[0-9]{1,18}"))
         .map(Long::parseLong)
         .orElse(0L);

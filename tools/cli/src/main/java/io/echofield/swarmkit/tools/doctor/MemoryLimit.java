@@ -12,7 +12,7 @@ record MemoryLimit(long megabytes, long heapMegabytes) {
   private static final long MEGABYTES_MIN = 96;
 
   /** RAM that the JVM needs in addition to the heap. */
-  private static final long JAVA_MEGABYTES = 55;
+  private static final long NON_HEAP_MEGABYTES = 55;
 
   /** Returns the limit that the start script has found for this process. */
   static MemoryLimit ofThisProcess() {
@@ -22,7 +22,8 @@ record MemoryLimit(long megabytes, long heapMegabytes) {
 
   /** Returns why the kernel may kill an agent with this limit; empty if the limit is enough. */
   Optional<Diagnosis> diagnosis() {
-    if (megabytes == 0 || megabytes >= Math.max(MEGABYTES_MIN, heapMegabytes + JAVA_MEGABYTES)) {
+    if (megabytes == 0
+        || megabytes >= Math.max(MEGABYTES_MIN, heapMegabytes + NON_HEAP_MEGABYTES)) {
       return Optional.empty();
     }
     String found = "the agent may use " + megabytes + " MB of RAM, but ";
@@ -35,7 +36,7 @@ record MemoryLimit(long megabytes, long heapMegabytes) {
                 "")
             : Diagnosis.note(
                 LastRun.MEMORY,
-                found + "with a full heap it needs " + (heapMegabytes + JAVA_MEGABYTES) + " MB",
+                found + "with a full heap it needs " + (heapMegabytes + NON_HEAP_MEGABYTES) + " MB",
                 "remove -Xmx from ECHOFIELD_JAVA_OPTS, add RAM, or raise its memory limit",
                 ""));
   }

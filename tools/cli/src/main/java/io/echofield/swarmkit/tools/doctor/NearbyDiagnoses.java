@@ -17,36 +17,41 @@ final class NearbyDiagnoses {
   private NearbyDiagnoses() {}
 
   static List<Diagnosis> of(AnswerFields linkList, List<LinkRow> links) {
-    List<Diagnosis> exams = new ArrayList<>();
+    List<Diagnosis> diagnoses = new ArrayList<>();
     linkList
         .as(NearbyFields.class)
         .nearby()
         .ifPresent(
             search -> {
-              exams.add(nearby(search, links));
-              search.unreachable().forEach(neighbour -> exams.add(unreachable(neighbour)));
+              diagnoses.add(checkNearby(search, links));
+              search
+                  .unreachable()
+                  .forEach(neighbour -> diagnoses.add(describeUnreachable(neighbour)));
             });
-    linkList.as(DiscoveryFields.class).unusedBrokers().forEach(broker -> exams.add(unused(broker)));
-    return exams;
+    linkList
+        .as(DiscoveryFields.class)
+        .unusedBrokers()
+        .forEach(broker -> diagnoses.add(describeUnusedBroker(broker)));
+    return diagnoses;
   }
 
   /**
    * Reports the state of neighbour discovery and the nodes found, because discovery fails silently.
    */
-  private static Diagnosis nearby(NearbyFields.Search nearby, List<LinkRow> links) {
-    List<String> heard = nearby.heard();
+  private static Diagnosis checkNearby(NearbyFields.Search nearby, List<LinkRow> links) {
+    List<String> discovered = nearby.heard();
     String networks = String.join(", ", nearby.networks());
     String found =
         (nearby.cutOff() ? "cut off, announces itself on " : "listens on ")
             + networks
-            + (heard.isEmpty() ? "" : "; hears " + MessageCatalog.joinNames(heard));
-    boolean met = links.stream().anyMatch(link -> !link.listeners().isEmpty());
+            + (discovered.isEmpty() ? "" : "; hears " + MessageCatalog.joinNames(discovered));
+    boolean hasPeer = links.stream().anyMatch(link -> !link.listeners().isEmpty());
     if (!nearby.fault().isEmpty()) {
       return Diagnosis.fix(NEARBY, nearby.fault(), "neighbours cannot sync with it", "");
     } else if (networks.isEmpty()) {
       return Diagnosis.note(NEARBY, "this machine is not on a local network", "", "");
     }
-    return nearby.cutOff() && !met && nearby.unreachable().isEmpty()
+    return nearby.cutOff() && !hasPeer && nearby.unreachable().isEmpty()
         ? Diagnosis.note(
             NEARBY,
             found + "; no neighbour is connected",
@@ -55,7 +60,7 @@ final class NearbyDiagnoses {
         : Diagnosis.ok(NEARBY, found);
   }
 
-  private static Diagnosis unreachable(NearbyFields.Unreachable neighbour) {
+  private static Diagnosis describeUnreachable(NearbyFields.Unreachable neighbour) {
     return Diagnosis.note(
         "neighbour",
         neighbour.node() + " was discovered, but cannot be reached",
@@ -65,7 +70,7 @@ final class NearbyDiagnoses {
         "");
   }
 
-  private static Diagnosis unused(DiscoveryFields.UnusedBroker broker) {
+  private static Diagnosis describeUnusedBroker(DiscoveryFields.UnusedBroker broker) {
     String found = "unused broker " + broker.address() + " (" + broker.host() + ")";
     String line = "links: [{mqtt: \"" + broker.link() + "\"}]";
     String add =

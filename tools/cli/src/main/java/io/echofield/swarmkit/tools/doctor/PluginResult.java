@@ -30,7 +30,7 @@ public final class PluginResult {
 
   private final Optional<AlertRange> warning;
   private final Optional<AlertRange> critical;
-  private final StringBuilder data = new StringBuilder();
+  private final StringBuilder performanceData = new StringBuilder();
 
   /** Starts a result that is judged by the user's thresholds. */
   public PluginResult(Optional<AlertRange> warning, Optional<AlertRange> critical) {
@@ -39,26 +39,30 @@ public final class PluginResult {
   }
 
   /** Adds performance data. {@code value}: in the form {@code value[unit];warn;crit;min;max}. */
-  public void data(String label, String value) {
-    data.append(' ').append(label.replaceAll("[^A-Za-z0-9_.-]", "_")).append('=').append(value);
+  public void addData(String label, String value) {
+    performanceData
+        .append(' ')
+        .append(label.replaceAll("[^A-Za-z0-9_.-]", "_"))
+        .append('=')
+        .append(value);
   }
 
   /** Adds a non-negative count as performance data, without thresholds. */
-  public void count(String label, long value) {
-    data(label, value + ";;;0");
+  public void addCount(String label, long value) {
+    addData(label, value + ";;;0");
   }
 
   /**
-   * Adds the checked value as performance data, with an optional maximum {@code most}. Returns its
-   * state according to the thresholds, or {@code usual} if there are none.
+   * Adds the checked value as performance data, with an optional maximum {@code max}. Returns its
+   * state according to the thresholds, or {@code defaultState} if there are none.
    */
-  public State judge(String label, long value, String most, State usual) {
+  public State evaluate(String label, long value, String max, State defaultState) {
     String ranges =
         warning.map(AlertRange::text).orElse("") + ";" + critical.map(AlertRange::text).orElse("");
-    data(label, value + ";" + ranges + ";0" + (most.isEmpty() ? "" : ";" + most));
-    Predicate<AlertRange> alerts = range -> range.alerts(BigDecimal.valueOf(value));
+    addData(label, value + ";" + ranges + ";0" + (max.isEmpty() ? "" : ";" + max));
+    Predicate<AlertRange> alerts = range -> range.raisesAlert(BigDecimal.valueOf(value));
     if (warning.isEmpty() && critical.isEmpty()) {
-      return usual;
+      return defaultState;
     } else if (critical.filter(alerts).isPresent()) {
       return State.CRITICAL;
     }
@@ -71,6 +75,11 @@ public final class PluginResult {
    */
   public String line(String service, State state, String text) {
     String plain = text.replace('|', '/').replaceAll("\\s+", " ").strip();
-    return service + " " + state + ": " + plain + (data.isEmpty() ? "" : " |" + data);
+    return service
+        + " "
+        + state
+        + ": "
+        + plain
+        + (performanceData.isEmpty() ? "" : " |" + performanceData);
   }
 }

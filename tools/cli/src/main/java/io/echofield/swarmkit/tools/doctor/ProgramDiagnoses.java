@@ -22,49 +22,52 @@ public final class ProgramDiagnoses {
    * Reports the Java version in use. Always OK, because an unsupported version could not have
    * loaded this class.
    */
-  public static Diagnosis java() {
+  public static Diagnosis checkJava() {
     String version = System.getProperty("java.version") + ", " + System.getProperty("java.home");
     return Diagnosis.ok("java", version);
   }
 
   /** Checks that the configured ports are free, for an agent that is not running. */
-  public static List<Diagnosis> ports(Settings settings) {
-    Map<String, HostPort> wanted = new LinkedHashMap<>();
-    wanted.put("http", settings.http());
+  public static List<Diagnosis> checkPorts(Settings settings) {
+    Map<String, HostPort> addressByName = new LinkedHashMap<>();
+    addressByName.put("http", settings.http());
     if (settings.broker().enabled()) {
-      wanted.put("broker", new HostPort(settings.broker().bind(), settings.broker().port()));
-      settings.broker().network().ifPresent(at -> wanted.put("broker for others", at));
+      addressByName.put("broker", new HostPort(settings.broker().bind(), settings.broker().port()));
+      settings
+          .broker()
+          .network()
+          .ifPresent(address -> addressByName.put("broker for others", address));
     }
-    settings.tools().page().ifPresent(at -> wanted.put("page", at));
-    List<Diagnosis> exams = new ArrayList<>();
-    wanted.forEach(
-        (name, at) -> {
-          if (at.port() != 0) {
-            exams.add(port("port of " + name, at));
+    settings.tools().page().ifPresent(address -> addressByName.put("page", address));
+    List<Diagnosis> diagnoses = new ArrayList<>();
+    addressByName.forEach(
+        (name, address) -> {
+          if (address.port() != 0) {
+            diagnoses.add(checkPort("port of " + name, address));
           }
         });
-    return exams;
+    return diagnoses;
   }
 
   /** Opens the port for a moment, as the agent would. */
-  private static Diagnosis port(String what, HostPort at) {
+  private static Diagnosis checkPort(String what, HostPort address) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getByName(at.host()), at.port()));
-      return Diagnosis.ok(what, at.port() + " is free");
+      socket.bind(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
+      return Diagnosis.ok(what, address.port() + " is free");
     } catch (IOException e) {
       String user =
-          PortUser.of(at.port())
+          PortUser.of(address.port())
               .filter(found -> found.pid() > 0)
               .map(found -> Texts.format(" by %s (pid %d)", found.program(), found.pid()))
               .orElse("");
       return Diagnosis.fix(
           what,
-          at.port()
+          address.port()
               + " cannot be opened"
               + (user.isEmpty() ? ": " + e.getMessage() : ": used" + user),
           "find the process that uses it, or choose another port",
-          Texts.format("sudo ss -ltnp 'sport = :%d'", at.port()));
+          Texts.format("sudo ss -ltnp 'sport = :%d'", address.port()));
     }
   }
 }

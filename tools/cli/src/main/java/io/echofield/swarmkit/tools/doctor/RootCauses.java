@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Separates causes from their consequences, so that each thing to fix counts once. */
 public final class RootCauses {
-  private static final Set<String> PLACES = Set.of("data folder", "disk");
+  private static final Set<String> STORAGE_CHECKS = Set.of("data folder", "disk");
   private static final String BROKER = "broker";
 
   /** The link to the node's own broker. */
@@ -19,37 +19,41 @@ public final class RootCauses {
    * Returns the same diagnoses, with each consequence of an earlier failure reduced to a note
    * without advice.
    */
-  public static List<Diagnosis> first(List<Diagnosis> exams) {
-    List<Diagnosis> judged = new ArrayList<>();
+  public static List<Diagnosis> demoteConsequences(List<Diagnosis> diagnoses) {
+    List<Diagnosis> result = new ArrayList<>();
     Set<String> fixes = new HashSet<>();
     Set<String> links = new HashSet<>();
-    for (Diagnosis exam : exams) {
-      boolean follows =
-          switch (exam.what()) {
+    for (Diagnosis diagnosis : diagnoses) {
+      boolean isConsequence =
+          switch (diagnosis.what()) {
             case "disk" -> fixes.contains("data folder");
 
-            case BROKER -> fixes.stream().anyMatch(PLACES::contains) && !exam.independent();
-            case OWN_LINK -> isBad(exams, BROKER);
-            case "health" -> !fixes.isEmpty() && !exam.independent();
+            case BROKER ->
+                fixes.stream().anyMatch(STORAGE_CHECKS::contains) && !diagnosis.independent();
+            case OWN_LINK -> needsFix(diagnoses, BROKER);
+            case "health" -> !fixes.isEmpty() && !diagnosis.independent();
             // Several links may be down because of the same broker or network.
-            default -> exam.what().startsWith("link ") && links.contains(exam.found());
+            default -> diagnosis.what().startsWith("link ") && links.contains(diagnosis.found());
           };
-      boolean fix = exam.verdict() == Diagnosis.Verdict.FIX;
-      if (fix && follows) {
-        judged.add(new Diagnosis(exam.what(), Diagnosis.Verdict.NOTE, exam.found(), "", ""));
+      boolean fix = diagnosis.verdict() == Diagnosis.Verdict.FIX;
+      if (fix && isConsequence) {
+        result.add(
+            new Diagnosis(diagnosis.what(), Diagnosis.Verdict.NOTE, diagnosis.found(), "", ""));
         continue;
       }
       if (fix) {
-        fixes.add(exam.what());
-        links.add(exam.found());
+        fixes.add(diagnosis.what());
+        links.add(diagnosis.found());
       }
-      judged.add(exam);
+      result.add(diagnosis);
     }
-    return judged;
+    return result;
   }
 
-  private static boolean isBad(List<Diagnosis> exams, String what) {
-    return exams.stream()
-        .anyMatch(exam -> exam.what().equals(what) && exam.verdict() == Diagnosis.Verdict.FIX);
+  private static boolean needsFix(List<Diagnosis> diagnoses, String what) {
+    return diagnoses.stream()
+        .anyMatch(
+            diagnosis ->
+                diagnosis.what().equals(what) && diagnosis.verdict() == Diagnosis.Verdict.FIX);
   }
 }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * because a report is useless without them.
  */
 public final class SecretRemover {
-  static final String GONE = "(secret)";
+  static final String REDACTED = "(secret)";
 
   private static final int BYTES_MAX = 1_000_000;
 
@@ -39,16 +39,17 @@ public final class SecretRemover {
    * Matches labelled secrets: {@code password: x}, {@code token=x}, {@code Authorization: Bearer
    * x}.
    */
-  private static final Pattern NAMED =
+  private static final Pattern LABELLED_SECRET =
       Pattern.compile(
           "(?i)((?:password|passwd|passphrase|secret|token|credential|authorization|api[_-]?key)"
               + "[a-z0-9_-]*\"?\\s*[:=]\\s*(?:(?:bearer|basic)\\s+)?\"?)([^\\s\",;&}]+)");
 
   /** Matches a password in a URL: {@code //user:password@}. */
-  private static final Pattern IN_ADDRESS = Pattern.compile("(//[^/@:\\s\"]*:)[^/@\\s\"]+@");
+  private static final Pattern URL_PASSWORD = Pattern.compile("(//[^/@:\\s\"]*:)[^/@\\s\"]+@");
 
   /** An invitation code, which is secret until it is used. */
-  private static final Pattern CODE = Pattern.compile("(echofield join )(?!CODE)[^\\s\"]+");
+  private static final Pattern INVITATION_CODE =
+      Pattern.compile("(echofield join )(?!CODE)[^\\s\"]+");
 
   /** The path of a web address: some services put a secret there. */
   private static final Pattern WEB_PATH = Pattern.compile("(https?://[^/\\s\"']+/)[^\\s\"',}]+");
@@ -86,14 +87,14 @@ public final class SecretRemover {
   }
 
   /** Returns the text without secrets. */
-  public String clean(String text) {
+  public String redact(String text) {
     String clean = text;
     for (String secret : secrets) {
-      clean = clean.replace(secret, GONE);
+      clean = clean.replace(secret, REDACTED);
     }
-    clean = IN_ADDRESS.matcher(clean).replaceAll("$1" + GONE + "@");
-    clean = WEB_PATH.matcher(clean).replaceAll("$1" + GONE);
-    clean = CODE.matcher(clean).replaceAll("$1" + GONE);
-    return NAMED.matcher(clean).replaceAll("$1" + GONE);
+    clean = URL_PASSWORD.matcher(clean).replaceAll("$1" + REDACTED + "@");
+    clean = WEB_PATH.matcher(clean).replaceAll("$1" + REDACTED);
+    clean = INVITATION_CODE.matcher(clean).replaceAll("$1" + REDACTED);
+    return LABELLED_SECRET.matcher(clean).replaceAll("$1" + REDACTED);
   }
 }

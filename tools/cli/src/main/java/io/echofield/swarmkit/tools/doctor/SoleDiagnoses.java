@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Reports the functions for which this machine is a single point of failure. */
 public final class SoleDiagnoses {
-  private static final Map<String, Diagnosis> NOTES =
+  private static final Map<String, Diagnosis> NOTE_BY_DUTY =
       Map.of(
           "orders",
           Diagnosis.note(
@@ -34,8 +34,10 @@ public final class SoleDiagnoses {
   /** Returns a note for each duty that the answer of {@code status} lists. */
   public static List<Diagnosis> of(AnswerFields status, AgentCalls agent) {
     return status.as(NodeStatus.Standing.class).onlyHere().orElse(List.of()).stream()
-        .filter(duty -> NOTES.containsKey(duty) && !(duty.equals("meeting") && hasStandby(agent)))
-        .map(NOTES::get)
+        .filter(
+            duty ->
+                NOTE_BY_DUTY.containsKey(duty) && !(duty.equals("meeting") && hasStandby(agent)))
+        .map(NOTE_BY_DUTY::get)
         .toList();
   }
 

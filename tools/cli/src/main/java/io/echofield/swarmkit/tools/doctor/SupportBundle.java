@@ -24,14 +24,14 @@ public final class SupportBundle {
   private static final int GROUP = 116;
   private static final int SIZE = 124;
   private static final int TIME = 136;
-  private static final int SUM = 148;
+  private static final int CHECKSUM = 148;
   private static final int TYPE = 156;
   private static final int MAGIC = 257;
 
   private SupportBundle() {}
 
   /** Returns whether the file name has a supported extension. */
-  public static boolean isKnown(Path file) {
+  public static boolean hasSupportedExtension(Path file) {
     return isZip(file) || file.toString().matches(".*\\.(tar\\.gz|tgz)");
   }
 
@@ -76,13 +76,13 @@ public final class SupportBundle {
       for (Map.Entry<String, String> text : texts.entrySet()) {
         byte[] content = text.getValue().getBytes(StandardCharsets.UTF_8);
         zipped.write(header(text.getKey(), content.length, nowMillis / 1_000));
-        zipped.write(Arrays.copyOf(content, roundedUp(content.length)));
+        zipped.write(Arrays.copyOf(content, roundUpToBlock(content.length)));
       }
       zipped.write(new byte[2 * BLOCK_BYTES]);
     }
   }
 
-  private static int roundedUp(int length) {
+  private static int roundUpToBlock(int length) {
     return (length + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
   }
 
@@ -94,19 +94,19 @@ public final class SupportBundle {
     put(header, GROUP, "0000000");
     put(header, SIZE, Texts.format("%011o", size));
     put(header, TIME, Texts.format("%011o", seconds));
-    put(header, SUM, " ".repeat(8));
+    put(header, CHECKSUM, " ".repeat(8));
     put(header, TYPE, "0");
     put(header, MAGIC, "ustar\u000000");
     int sum = 0;
     for (byte one : header) {
       sum += Byte.toUnsignedInt(one);
     }
-    put(header, SUM, Texts.format("%06o\0 ", sum));
+    put(header, CHECKSUM, Texts.format("%06o\0 ", sum));
     return header;
   }
 
-  private static void put(byte[] header, int place, String text) {
+  private static void put(byte[] header, int offset, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-    System.arraycopy(bytes, 0, header, place, bytes.length);
+    System.arraycopy(bytes, 0, header, offset, bytes.length);
   }
 }

@@ -16,7 +16,7 @@ record ArgumentText(List<String> names, ValueText value, String description) {
   }
 
   /** Returns whether the next word is the option's value. */
-  boolean takesWord() {
+  boolean takesValue() {
     return value.kind() != ValueText.Kind.NONE;
   }
 }

@@ -4,7 +4,7 @@ import java.util.stream.Collectors;
 
 /** Writes the completion script for bash 4 or newer. The script needs no other package. */
 final class BashCompletion {
-  private static final String ABOUT =
+  private static final String COMMAND_FUNCTION_START =
       """
       # Sets what may follow a command: subcommands, options and parameters.
       _echofield_verb() {
@@ -12,7 +12,7 @@ final class BashCompletion {
         case $1 in
       """;
 
-  private static final String COMPLETE =
+  private static final String SCRIPT_END =
       """
           *) return 1 ;;
         esac
@@ -56,27 +56,27 @@ final class BashCompletion {
   private BashCompletion() {}
 
   static String script(CommandText program) {
-    StringBuilder script = new StringBuilder(Completion.HEAD).append("bash\n\n");
+    StringBuilder script = new StringBuilder(Completion.HEADER).append("bash\n\n");
     script.append("_echofield_options='");
-    script.append(Completion.names(program)).append("'\n\n");
-    script.append(ABOUT);
-    program.all().forEach(command -> command(script, command));
+    script.append(Completion.optionNames(program)).append("'\n\n");
+    script.append(COMMAND_FUNCTION_START);
+    program.all().forEach(command -> appendCommand(script, command));
     script.append(Completion.values(program));
-    return script.append(COMPLETE).toString();
+    return script.append(SCRIPT_END).toString();
   }
 
-  private static void command(StringBuilder script, CommandText command) {
+  private static void appendCommand(StringBuilder script, CommandText command) {
     String commands =
-        command.below().stream().map(CommandText::name).collect(Collectors.joining(" "));
-    String options = command.path().isEmpty() ? "" : Completion.names(command);
+        command.subcommands().stream().map(CommandText::name).collect(Collectors.joining(" "));
+    String options = command.path().isEmpty() ? "" : Completion.optionNames(command);
     script.append("    '").append(command.path()).append("')");
-    set(script, "verbs", commands);
-    set(script, "options", options);
-    set(script, "operand", Completion.operand(command));
+    appendAssignment(script, "verbs", commands);
+    appendAssignment(script, "options", options);
+    appendAssignment(script, "operand", Completion.operand(command));
     script.append(" ;;\n");
   }
 
-  private static void set(StringBuilder script, String name, String value) {
+  private static void appendAssignment(StringBuilder script, String name, String value) {
     if (!value.isEmpty()) {
       script.append(' ').append(name).append("='").append(value).append('\'');
     }

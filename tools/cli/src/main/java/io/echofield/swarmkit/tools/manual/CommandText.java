@@ -28,7 +28,7 @@ public record CommandText(
     List<ArgumentText> operands,
     String note,
     List<String> examples,
-    List<CommandText> below) {
+    List<CommandText> subcommands) {
   private static final String EXAMPLES = "Examples";
 
   /** Returns the help of a program with all registered commands. */
@@ -39,9 +39,9 @@ public record CommandText(
   private static CommandText of(CommandLine line, String path) {
     CommandSpec spec = line.getCommandSpec();
     UsageMessageSpec usage = spec.usageMessage();
-    List<CommandText> below = new ArrayList<>();
+    List<CommandText> subcommands = new ArrayList<>();
     line.getSubcommands()
-        .forEach((name, command) -> below.add(of(command, (path + " " + name).strip())));
+        .forEach((name, command) -> subcommands.add(of(command, (path + " " + name).strip())));
     return new CommandText(
         path,
         String.join(" ", usage.customSynopsis()).replaceAll("\\s+", " "),
@@ -55,7 +55,7 @@ public record CommandText(
             .toList(),
         String.format(usage.footerHeading()).replace(EXAMPLES, "").strip(),
         Arrays.stream(usage.footer()).map(String::strip).toList(),
-        List.copyOf(below));
+        List.copyOf(subcommands));
   }
 
   private static ArgumentText option(OptionSpec option) {
@@ -64,7 +64,7 @@ public record CommandText(
 
   /** Returns this command and all its subcommands, parents first. */
   Stream<CommandText> all() {
-    return Stream.concat(Stream.of(this), below.stream().flatMap(CommandText::all));
+    return Stream.concat(Stream.of(this), subcommands.stream().flatMap(CommandText::all));
   }
 
   /** Returns the last word of the path. */

@@ -8,7 +8,7 @@ public enum Completion {
   ZSH,
   FISH;
 
-  private static final String VALUES =
+  private static final String VALUE_FUNCTION_START =
       """
         esac
       }
@@ -18,7 +18,7 @@ public enum Completion {
         case $1 in
       """;
 
-  static final String HEAD =
+  static final String HEADER =
       "# Completes the words of echofield. Written by: echofield completion ";
 
   /** Returns the script. It depends only on the commands. */
@@ -30,7 +30,7 @@ public enum Completion {
     };
   }
 
-  static String names(CommandText command) {
+  static String optionNames(CommandText command) {
     return command.options().stream()
         .flatMap(option -> option.names().stream())
         .collect(Collectors.joining(" "));
@@ -42,17 +42,17 @@ public enum Completion {
    * option, because an option may have different meanings in two commands.
    */
   static String values(CommandText program) {
-    StringBuilder branches = new StringBuilder(VALUES);
+    StringBuilder branches = new StringBuilder(VALUE_FUNCTION_START);
     for (CommandText command : program.all().toList()) {
       String before = command.path().isEmpty() ? "*' " : "'" + command.path() + " ";
       for (ArgumentText option : command.options()) {
-        if (option.takesWord()) {
+        if (option.takesValue()) {
           branches.append("    ");
           branches.append(
               option.names().stream()
                   .map(name -> before + name + "'")
                   .collect(Collectors.joining(" | ")));
-          branches.append(") value='").append(offer(option.value())).append("' ;;\n");
+          branches.append(") value='").append(completionSpec(option.value())).append("' ;;\n");
         }
       }
     }
@@ -61,10 +61,13 @@ public enum Completion {
 
   /** Returns what bash and zsh complete for the first parameter of a command. */
   static String operand(CommandText command) {
-    return command.operands().stream().findFirst().map(one -> offer(one.value())).orElse("");
+    return command.operands().stream()
+        .findFirst()
+        .map(one -> completionSpec(one.value()))
+        .orElse("");
   }
 
-  private static String offer(ValueText value) {
+  private static String completionSpec(ValueText value) {
     return switch (value.kind()) {
       case WORDS -> "words " + String.join(" ", value.words());
       case FILE -> "file";

@@ -25,7 +25,7 @@ public final class ManPage {
   /** Returns the page. It depends only on the version and the commands. */
   public static String text(CommandText program, String version) {
     return ResourceText.of(ManPage.class, TEMPLATE)
-        .replace("@VERSION@", escaped(version))
+        .replace("@VERSION@", escape(version))
         .replace("@OPTIONS@\n", arguments(program.options()))
         .replace("@COMMANDS@\n", commands(program));
   }
@@ -33,24 +33,24 @@ public final class ManPage {
   private static String commands(CommandText program) {
     return program
         .all()
-        .filter(verb -> verb.below().isEmpty())
+        .filter(command -> command.subcommands().isEmpty())
         .map(ManPage::command)
         .collect(Collectors.joining());
   }
 
-  private static String command(CommandText verb) {
+  private static String command(CommandText command) {
     StringBuilder text = new StringBuilder();
-    text.append(".SS ").append(escaped(verb.path())).append('\n');
-    text.append(unbroken(bold(verb.synopsis()))).append("\n.PP\n");
-    text.append(line(String.join(" ", verb.description())));
-    text.append(arguments(verb.operands())).append(arguments(verb.options()));
-    if (!verb.note().isEmpty()) {
-      text.append(".PP\n").append(line(verb.note()));
+    text.append(".SS ").append(escape(command.path())).append('\n');
+    text.append(keepBracketsTogether(bold(command.synopsis()))).append("\n.PP\n");
+    text.append(line(String.join(" ", command.description())));
+    text.append(arguments(command.operands())).append(arguments(command.options()));
+    if (!command.note().isEmpty()) {
+      text.append(".PP\n").append(line(command.note()));
     }
-    if (!verb.examples().isEmpty()) {
+    if (!command.examples().isEmpty()) {
       text.append(".PP\nExamples:\n.IP\n");
       text.append(
-          verb.examples().stream().map(ManPage::example).collect(Collectors.joining(".br\n")));
+          command.examples().stream().map(ManPage::example).collect(Collectors.joining(".br\n")));
     }
     return text.toString();
   }
@@ -73,32 +73,32 @@ public final class ManPage {
     if (names.isEmpty() || label.isEmpty()) {
       return names + italic(label);
     }
-    return argument.takesWord() ? names + " " + italic(label) : names + "[=" + italic(label) + "]";
+    return argument.takesValue() ? names + " " + italic(label) : names + "[=" + italic(label) + "]";
   }
 
   /** Writes the comment after a {@code #}, so that the whole line can be pasted into a shell. */
   private static String example(String example) {
     String[] parts = example.split(GAP, 2);
-    return bold(parts[0]) + (parts.length == 1 ? "" : " # " + escaped(parts[1])) + "\n";
+    return bold(parts[0]) + (parts.length == 1 ? "" : " # " + escape(parts[1])) + "\n";
   }
 
   private static String bold(String text) {
-    return "\\fB" + escaped(text) + "\\fR";
+    return "\\fB" + escape(text) + "\\fR";
   }
 
   /** Keeps the words inside each pair of brackets on one line. */
-  private static String unbroken(String synopsis) {
+  private static String keepBracketsTogether(String synopsis) {
     return BRACKETS
         .matcher(synopsis)
         .replaceAll(m -> quoteReplacement(m.group().replace(" ", "\\ ")));
   }
 
   private static String italic(String text) {
-    return text.isEmpty() ? "" : "\\fI" + escaped(text) + "\\fR";
+    return text.isEmpty() ? "" : "\\fI" + escape(text) + "\\fR";
   }
 
   private static String line(String text) {
-    return escaped(text) + "\n";
+    return escape(text) + "\n";
   }
 
   /**
@@ -106,16 +106,16 @@ public final class ManPage {
    * command, and roff would replace some characters by typographic ones that a shell does not
    * understand.
    */
-  static String escaped(String text) {
+  static String escape(String text) {
     StringBuilder escaped = new StringBuilder();
     if (text.startsWith(".") || text.startsWith("'")) {
       escaped.append("\\&");
     }
-    text.codePoints().forEach(character -> escaped.append(escaped(character)));
+    text.codePoints().forEach(character -> escaped.append(escape(character)));
     return escaped.toString();
   }
 
-  private static String escaped(int character) {
+  private static String escape(int character) {
     return switch (character) {
       case '\\' -> "\\(rs";
       case '-' -> "\\-";

@@ -38,7 +38,7 @@ public final class SettingsManual {
           lines.add(("    " + line).stripTrailing());
         } else {
           String indent = line.startsWith("- ") ? "    " : "  ";
-          lines.addAll(Paragraph.broken("  ", indent, line.replace("**", ""), COLUMNS));
+          lines.addAll(Paragraph.wrap("  ", indent, line.replace("**", ""), COLUMNS));
         }
       }
       return lines;
@@ -58,15 +58,16 @@ public final class SettingsManual {
    * Returns the topic of a key. Falls back to the topics of its child keys, then to its nearest
    * parent.
    */
-  public static List<Topic> about(String key) {
+  public static List<Topic> findTopics(String key) {
     List<Topic> topics = topics();
-    List<Topic> exact = having(topics, key::equals);
-    List<Topic> found = exact.isEmpty() ? having(topics, one -> one.startsWith(key + ".")) : exact;
+    List<Topic> exact = filterByKey(topics, key::equals);
+    List<Topic> found =
+        exact.isEmpty() ? filterByKey(topics, one -> one.startsWith(key + ".")) : exact;
     int dot = key.lastIndexOf('.');
-    return found.isEmpty() && dot > 0 ? about(key.substring(0, dot)) : found;
+    return found.isEmpty() && dot > 0 ? findTopics(key.substring(0, dot)) : found;
   }
 
-  private static List<Topic> having(List<Topic> topics, Predicate<String> key) {
+  private static List<Topic> filterByKey(List<Topic> topics, Predicate<String> key) {
     return topics.stream().filter(topic -> topic.keys().stream().anyMatch(key)).toList();
   }
 }

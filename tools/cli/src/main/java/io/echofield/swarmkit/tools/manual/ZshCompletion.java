@@ -8,7 +8,7 @@ import java.util.function.Function;
  * folder of {@code $fpath}.
  */
 final class ZshCompletion {
-  private static final String ABOUT =
+  private static final String COMMAND_FUNCTION_START =
       """
       # Sets what may follow a command: subcommands, options and parameters.
       _echofield_verb() {
@@ -16,7 +16,7 @@ final class ZshCompletion {
         case $1 in
       """;
 
-  private static final String COMPLETE =
+  private static final String SCRIPT_END =
       """
           *) return 1 ;;
         esac
@@ -68,24 +68,27 @@ final class ZshCompletion {
 
   static String script(CommandText program) {
     StringBuilder script = new StringBuilder("#compdef echofield\n");
-    script.append(Completion.HEAD).append("zsh\n\n");
+    script.append(Completion.HEADER).append("zsh\n\n");
     script.append("typeset -ga _echofield_options=(").append(options(program)).append(")\n\n");
-    script.append(ABOUT);
-    program.all().forEach(command -> command(script, command));
+    script.append(COMMAND_FUNCTION_START);
+    program.all().forEach(command -> appendCommand(script, command));
     script.append(Completion.values(program));
-    return script.append(COMPLETE).toString();
+    return script.append(SCRIPT_END).toString();
   }
 
-  private static void command(StringBuilder script, CommandText command) {
+  private static void appendCommand(StringBuilder script, CommandText command) {
     script.append("    '").append(command.path()).append("')\n");
-    list(script, "verbs", described(command.below(), CommandText::name, CommandText::summary));
+    appendList(
+        script,
+        "verbs",
+        formatEntries(command.subcommands(), CommandText::name, CommandText::summary));
     if (!command.path().isEmpty()) {
-      list(script, "options", options(command));
+      appendList(script, "options", options(command));
     }
     script.append("      operand='").append(Completion.operand(command)).append("' ;;\n");
   }
 
-  private static void list(StringBuilder script, String name, String entries) {
+  private static void appendList(StringBuilder script, String name, String entries) {
     if (!entries.isEmpty()) {
       script.append("      ").append(name).append("=(").append(entries).append(")\n");
     }
@@ -94,13 +97,13 @@ final class ZshCompletion {
   private static String options(CommandText command) {
     StringBuilder all = new StringBuilder();
     for (ArgumentText option : command.options()) {
-      all.append(described(option.names(), name -> name, name -> option.description()));
+      all.append(formatEntries(option.names(), name -> name, name -> option.description()));
     }
     return all.toString();
   }
 
   /** Returns one line for each element: {@code 'add:Adds a task'}. */
-  private static <T> String described(
+  private static <T> String formatEntries(
       List<T> all, Function<T, String> name, Function<T, String> description) {
     StringBuilder text = new StringBuilder();
     for (T one : all) {

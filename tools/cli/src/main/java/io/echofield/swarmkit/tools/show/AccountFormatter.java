@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Formats answers about the accounts of other tools, and how these tools reach the broker. */
 public final class AccountFormatter {
-  private static final String EXPORTED = "broker.pem";
+  private static final String CERTIFICATE_FILE = "broker.pem";
 
   private AccountFormatter() {}
 
@@ -14,7 +14,7 @@ public final class AccountFormatter {
    *
    * @param broker the answer of {@code broker.certificate}; empty if unknown
    */
-  public static List<String> added(AnswerFields answer, AnswerFields broker) {
+  public static List<String> formatAdded(AnswerFields answer, AnswerFields broker) {
     String name = answer.text("name");
     List<String> read = answer.texts("read");
     Lines lines =
@@ -23,17 +23,18 @@ public final class AccountFormatter {
             .add("reads     " + filters(read), "writes    " + filters(answer.texts("write")))
             .add("", "The password will not be shown again.");
     if (broker.texts("addresses").isEmpty() || broker.number("port") == 0) {
-      return lines.list();
+      return lines.toList();
     }
     String tool = read.isEmpty() ? "mosquitto_pub" : "mosquitto_sub";
     String topic = read.isEmpty() ? topic(answer.texts("write").get(0)) : read.get(0);
-    String place = " -h " + host(broker.texts("addresses")) + " -p " + broker.number("port");
+    String addressOptions =
+        " -h " + host(broker.texts("addresses")) + " -p " + broker.number("port");
     return lines
-        .add("Try it:", "", "echofield broker certificate " + EXPORTED)
-        .add(tool + place + " --cafile " + EXPORTED + " \\")
+        .add("Try it:", "", "echofield broker certificate " + CERTIFICATE_FILE)
+        .add(tool + addressOptions + " --cafile " + CERTIFICATE_FILE + " \\")
         .add("  -u " + ShellWord.of(name) + " -P " + answer.text("password") + " \\")
         .add("  -t " + ShellWord.of(topic) + (read.isEmpty() ? " -m hello" : " -v"))
-        .list();
+        .toList();
   }
 
   /** Lists the accounts without their passwords. */
@@ -54,7 +55,7 @@ public final class AccountFormatter {
     List<String> names = answer.texts(answer.has("names") ? "names" : "addresses");
     lines.addIf(!names.isEmpty(), reach);
     names.forEach(name -> lines.add("  " + name));
-    return lines.list();
+    return lines.toList();
   }
 
   private static String filters(List<String> filters) {

@@ -10,7 +10,7 @@ public final class ActionFormatter {
   /** Returns a paragraph for each action, with a command to copy. */
   public static List<String> lines(ActionList answer, Colours colours) {
     String title = answer.node() + " can run these actions" + mode(answer) + ":";
-    Lines lines = new Lines().all(new Lines().add(title).fit(colours));
+    Lines lines = new Lines().addAll(new Lines().add(title).fit(colours));
     for (ActionList.ActionRow action : answer.actions()) {
       String help = action.help();
       String heading =
@@ -18,13 +18,13 @@ public final class ActionFormatter {
               + Table.printable(help.isEmpty() ? "" : ": " + help)
               + (action.order() ? "; an order" : "")
               + (action.operators() ? "; for operators only" : "");
-      Lines about = new Lines().painted(heading);
-      action.parameters().forEach(parameter -> about.add("  " + parameter(parameter)));
+      Lines description = new Lines().addFormatted(heading);
+      action.parameters().forEach(parameter -> description.add("  " + parameter(parameter)));
       // The example is never wrapped, because users copy it.
-      lines.section(about.fit(colours)).add("  " + action.example());
+      lines.addSection(description.fit(colours)).add("  " + action.example());
     }
     String more = "For the full list, run echofield task actions on " + answer.node() + ".";
-    return lines.addIf(!answer.complete(), "", more).list();
+    return lines.addIf(!answer.complete(), "", more).toList();
   }
 
   /** Returns a note if the node's mode keeps it from running actions immediately. */
@@ -40,7 +40,7 @@ public final class ActionFormatter {
   }
 
   private static String parameter(ActionList.ParameterRow parameter) {
-    String usual =
+    String qualifier =
         parameter.needed()
             ? ", required"
             : parameter
@@ -49,6 +49,6 @@ public final class ActionFormatter {
                 .map(", default "::concat)
                 .orElse("");
     String help = parameter.help().isEmpty() ? "" : ": " + parameter.help();
-    return parameter.name() + "  " + parameter.allowed() + usual + help;
+    return parameter.name() + "  " + parameter.allowed() + qualifier + help;
   }
 }

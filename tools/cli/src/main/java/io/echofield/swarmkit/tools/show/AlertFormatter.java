@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Formats alert destinations, planned absences and acknowledgements. */
 public final class AlertFormatter {
-  private static final String SETTING = "  notices: {to: \"ntfy://HOST/TOPIC\"}";
+  private static final String EXAMPLE_SETTING = "  notices: {to: \"ntfy://HOST/TOPIC\"}";
 
   private AlertFormatter() {}
 
@@ -21,21 +21,24 @@ public final class AlertFormatter {
   public static List<String> list(AnswerFields answer, Colours colours) {
     List<AnswerFields> rows = answer.docs("destinations");
     if (rows.isEmpty()) {
-      return new Lines().all(nobody(answer)).all(alive(answer)).fit(colours);
+      return new Lines()
+          .addAll(noDestinationLines(answer))
+          .addAll(deadMansSwitchLines(answer))
+          .fit(colours);
     }
     Table table = new Table(colours, "ALERTS GO TO", ">WAITING", "STATE");
     for (AnswerFields row : rows) {
       table.row(row.text("to"), row.number("waiting"), state(row, answer));
     }
-    Lines lines = new Lines().all(table.lines());
+    Lines lines = new Lines().addAll(table.lines());
     rows.forEach(
         row -> lines.addIf(row.has("fault"), "", row.text("fault"), row.fill("  next: {next}")));
-    lines.all(alive(answer));
+    lines.addAll(deadMansSwitchLines(answer));
     String stopped = "{node} is not running, so nothing is sent; start it: {command}";
     return lines.addIf(!answer.flag("running"), "", answer.fill(stopped)).fit(colours);
   }
 
-  private static List<String> alive(AnswerFields answer) {
+  private static List<String> deadMansSwitchLines(AnswerFields answer) {
     if (!answer.has("alive")) {
       return List.of();
     }
@@ -61,36 +64,37 @@ public final class AlertFormatter {
     return row.flag("refuses") ? "refused" : "retrying";
   }
 
-  private static List<String> nobody(AnswerFields answer) {
+  private static List<String> noDestinationLines(AnswerFields answer) {
     Senders senders = answer.as(Senders.class);
-    List<String> speakers = senders.preferReachable();
+    List<String> senderNames = senders.preferReachable();
     String who;
-    if (speakers.isEmpty()) {
+    if (senderNames.isEmpty()) {
       who = "No alert is sent when a machine falls silent. To change that,";
     } else {
       who =
-          Table.printable(String.join(" and ", speakers))
-              + (speakers.size() == 1 ? " sends" : " send")
+          Table.printable(String.join(" and ", senderNames))
+              + (senderNames.size() == 1 ? " sends" : " send")
               + " alerts when a machine falls silent"
               + (senders.speakers().isEmpty() ? ", but cannot be reached from here now" : "")
               + ". To let this one do it too,";
     }
     return List.of(
-        who + answer.fill(" add a line to the configuration of {node} and restart it:"), SETTING);
+        who + answer.fill(" add a line to the configuration of {node} and restart it:"),
+        EXAMPLE_SETTING);
   }
 
   /** Shows the answer of each destination. */
-  public static List<String> tested(AnswerFields answer, Colours colours) {
+  public static List<String> formatTestResults(AnswerFields answer, Colours colours) {
     Lines lines = new Lines();
     for (AnswerFields row : answer.docs("destinations")) {
-      lines.painted(
+      lines.addFormatted(
           row.flag("accepted")
               ? row.fill("sent    {to} {answer}")
               : colours.red("failed") + row.fill("  {answer}"));
     }
     if (answer.has("alive")) {
       AnswerFields alive = answer.doc("alive");
-      lines.painted(
+      lines.addFormatted(
           alive.flag("accepted")
               ? alive.fill("called  dead man's switch: {to} {answer}")
               : colours.red("failed") + alive.fill("  dead man's switch: {answer}"));
@@ -99,7 +103,7 @@ public final class AlertFormatter {
   }
 
   /** Formats the confirmation that machines are declared away, with the end time. */
-  public static List<String> away(AnswerFields answer, Colours colours, Instant now) {
+  public static List<String> formatAway(AnswerFields answer, Colours colours, Instant now) {
     Optional<Instant> until = time(answer, "until");
     String time =
         until
@@ -116,18 +120,23 @@ public final class AlertFormatter {
             ? "if one is back earlier: echofield node back NODE"
             : "if it is back earlier: echofield node back " + ShellWord.of(answer.text("node"));
     String away =
-        are(answer) + " away until " + time + "; until then " + silence + " raises no alert";
+        subjectAndVerb(answer)
+            + " away until "
+            + time
+            + "; until then "
+            + silence
+            + " raises no alert";
     return Paragraph.fit(List.of(away, back), colours);
   }
 
   /** Returns {@code van-1 is} or {@code van-1 and van-2 are}. */
-  private static String are(AnswerFields answer) {
+  private static String subjectAndVerb(AnswerFields answer) {
     List<String> nodes = answer.has("nodes") ? answer.texts("nodes") : List.of(answer.text("node"));
     return Table.printable(MessageCatalog.joinNames(nodes)) + (nodes.size() == 1 ? " is" : " are");
   }
 
   /** Lists the problems whose acknowledgement was set or removed. */
-  public static List<String> known(AnswerFields answer, Colours colours) {
+  public static List<String> formatAcknowledged(AnswerFields answer, Colours colours) {
     Optional<String> until =
         time(answer, "until").map(end -> ReturnTimeFormat.formatFull(end, ZoneId.systemDefault()));
     String title =
@@ -135,20 +144,20 @@ public final class AlertFormatter {
             .map(end -> "Known until " + end + ", or until it gets worse:")
             .orElse("No longer acknowledged:");
     Lines lines = new Lines().add(title);
-    answer
-        .docs("problems")
-        .forEach(problem -> lines.add("  " + problem.joined(" ", "what", "why")));
+    answer.docs("problems").forEach(problem -> lines.add("  " + problem.join(" ", "what", "why")));
     return lines
-        .labelled("This leaves out: ", String.join(", ", answer.texts("left_out")))
+        .addLabelled("This leaves out: ", String.join(", ", answer.texts("left_out")))
         .addIf(until.isPresent(), answer.fill("To undo this: {undo}"))
         .fit(colours);
   }
 
   /** Formats the confirmation that an absence has ended. */
-  public static List<String> back(AnswerFields answer) {
+  public static List<String> formatBack(AnswerFields answer) {
     if (answer.has("nodes")) {
       return List.of(
-          answer.flag("changed") ? are(answer) + " no longer away" : "none of them was away");
+          answer.flag("changed")
+              ? subjectAndVerb(answer) + " no longer away"
+              : "none of them was away");
     }
     String node = Table.printable(answer.text("node"));
     return List.of(

@@ -40,31 +40,31 @@ public record AnswerFields(Map<String, Object> fields) {
     return value == null ? "" : value.toString();
   }
 
-  /** Returns a field as printable text, or {@code otherwise} if it is missing or empty. */
-  String shown(String name, String otherwise) {
-    return Table.printable(text(name).isEmpty() ? otherwise : text(name));
+  /** Returns a field as printable text, or {@code fallback} if it is missing or empty. */
+  String printableOr(String name, String fallback) {
+    return Table.printable(text(name).isEmpty() ? fallback : text(name));
   }
 
   /** Replaces each <code>{name}</code> in a constant text by that field, made printable. */
-  String fill(String form) {
+  String fill(String template) {
     return FIELD
-        .matcher(form)
-        .replaceAll(name -> Matcher.quoteReplacement(shown(name.group(1), "")));
+        .matcher(template)
+        .replaceAll(name -> Matcher.quoteReplacement(printableOr(name.group(1), "")));
   }
 
   /** As {@link #fill}, for several lines. */
-  List<String> lines(String... forms) {
-    return Stream.of(forms).map(this::fill).toList();
+  List<String> lines(String... templates) {
+    return Stream.of(templates).map(this::fill).toList();
   }
 
   /** Formats a numeric field with a noun in singular or plural, such as {@code 3 tasks}. */
-  String counted(String name, String noun) {
+  String formatCount(String name, String noun) {
     return Plural.of(number(name), noun);
   }
 
   /** Joins the named fields, skipping empty ones. */
-  String joined(String between, String... names) {
-    return Lines.joined(between, Stream.of(names).map(this::text).toArray(String[]::new));
+  String join(String separator, String... names) {
+    return Lines.joinNonEmpty(separator, Stream.of(names).map(this::text).toArray(String[]::new));
   }
 
   public boolean has(String name) {
@@ -76,7 +76,7 @@ public record AnswerFields(Map<String, Object> fields) {
   }
 
   /** Returns a numeric field as a double. */
-  public double real(String name) {
+  public double doubleValue(String name) {
     return fields.get(name) instanceof Number number ? number.doubleValue() : 0;
   }
 

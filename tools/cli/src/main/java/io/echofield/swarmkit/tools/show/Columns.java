@@ -8,10 +8,10 @@ package io.echofield.swarmkit.tools.show;
  */
 final class Columns {
   /** Marks the omitted part of a shortened text. */
-  private static final String CUT = "~";
+  private static final String TRUNCATION_MARK = "~";
 
   /** First and last code point of each range of wide characters, in ascending order. */
-  private static final int[][] WIDE = {
+  private static final int[][] WIDE_RANGES = {
     {0x1100, 0x115F},
     {0x231A, 0x231B},
     {0x23E9, 0x23EC},
@@ -52,7 +52,7 @@ final class Columns {
         || type == Character.FORMAT) {
       return 0;
     }
-    for (int[] range : WIDE) {
+    for (int[] range : WIDE_RANGES) {
       if (codePoint >= range[0] && codePoint <= range[1]) {
         return 2;
       }
@@ -62,7 +62,9 @@ final class Columns {
 
   /** Returns the text, shortened at its end if necessary: {@code the disk is f~}. */
   static String cutAtEnd(String text, int columns) {
-    return of(text) <= columns ? text : start(text, columns - 1) + (columns < 1 ? "" : CUT);
+    return of(text) <= columns
+        ? text
+        : prefix(text, columns - 1) + (columns < 1 ? "" : TRUNCATION_MARK);
   }
 
   /**
@@ -72,13 +74,13 @@ final class Columns {
     if (of(text) <= columns) {
       return text;
     }
-    int behind = Math.max(0, columns - 1) / 2;
-    String end = end(text, behind);
+    int suffixColumns = Math.max(0, columns - 1) / 2;
+    String end = suffix(text, suffixColumns);
     return cutAtEnd(text, columns - of(end)) + end;
   }
 
   /** Returns the longest beginning that fits into this number of columns. */
-  static String start(String text, int columns) {
+  static String prefix(String text, int columns) {
     int width = 0;
     int i = 0;
     while (i < text.length()) {
@@ -92,9 +94,9 @@ final class Columns {
     return text.substring(0, i);
   }
 
-  private static String end(String text, int columns) {
+  private static String suffix(String text, int columns) {
     // StringBuilder.reverse() keeps surrogate pairs intact.
     String backwards = new StringBuilder(text).reverse().toString();
-    return text.substring(text.length() - start(backwards, columns).length());
+    return text.substring(text.length() - prefix(backwards, columns).length());
   }
 }

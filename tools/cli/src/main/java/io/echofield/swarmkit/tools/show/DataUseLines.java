@@ -7,22 +7,23 @@ import java.util.Optional;
 /** Formats the data usage of links and their remaining budgets. */
 final class DataUseLines {
   /** A tenth of a megabyte. */
-  private static final long TENTH = 100_000;
+  private static final long TENTH_MEGABYTE = 100_000;
 
   private DataUseLines() {}
 
   /** Returns the data usage lines of {@code link show}. */
-  static List<String> of(LinkRow.Traffic use) {
+  static List<String> of(LinkRow.Traffic traffic) {
     String pace =
-        use.monthAtThisPace()
+        traffic
+            .monthAtThisPace()
             .map(bytes -> "at this pace " + amount(bytes) + " a month")
             .orElse("a monthly estimate needs a few hours of data");
-    String moved = amount(use.today()) + " today, " + amount(use.month());
-    String budget = orDash(use.budget()) + " a month, " + orDash(use.left()) + " left";
+    String moved = amount(traffic.today()) + " today, " + amount(traffic.month());
+    String budget = orDash(traffic.budget()) + " a month, " + orDash(traffic.left()) + " left";
     return new Lines()
         .add("  on wire   about " + moved + " this month; " + pace)
-        .addIf(use.budget().isPresent(), "  budget    " + budget + slower(use))
-        .list();
+        .addIf(traffic.budget().isPresent(), "  budget    " + budget + slowdownNote(traffic))
+        .toList();
   }
 
   /** Returns a table of the links that measure their traffic; empty if there are none. */
@@ -39,15 +40,15 @@ final class DataUseLines {
             ">LEFT",
             "PAUSES");
     for (LinkRow link : counted) {
-      LinkRow.Traffic use = link.traffic().get();
+      LinkRow.Traffic traffic = link.traffic().get();
       table.row(
           link.name(),
-          amount(use.today()),
-          amount(use.month()),
-          orDash(use.monthAtThisPace()),
-          orDash(use.budget()),
-          orDash(use.left()),
-          use.slower().orElse(1) > 1 ? times(use) : "as usual");
+          amount(traffic.today()),
+          amount(traffic.month()),
+          orDash(traffic.monthAtThisPace()),
+          orDash(traffic.budget()),
+          orDash(traffic.left()),
+          traffic.slower().orElse(1) > 1 ? slowdownFactor(traffic) : "as usual");
     }
     boolean budgets = counted.stream().anyMatch(link -> link.traffic().get().budget().isPresent());
     return table.keepIf(budgets, "BUDGET", "LEFT", "PAUSES").linesOr();
@@ -59,7 +60,7 @@ final class DataUseLines {
 
   /** Formats a data volume as on a phone bill, with one decimal between 1 and 100 MB. */
   private static String amount(long bytes) {
-    long tenths = (bytes + TENTH / 2) / TENTH;
+    long tenths = (bytes + TENTH_MEGABYTE / 2) / TENTH_MEGABYTE;
     if (tenths < 10) {
       return Lists.bytes(bytes);
     }
@@ -69,16 +70,16 @@ final class DataUseLines {
   }
 
   /** Describes how the node slows its reports to save data; empty if it does not. */
-  private static String slower(LinkRow.Traffic use) {
-    return use.slower().orElse(1) > 1
+  private static String slowdownNote(LinkRow.Traffic traffic) {
+    return traffic.slower().orElse(1) > 1
         ? ": to save bytes the node waits "
-            + times(use)
+            + slowdownFactor(traffic)
             + " between reports; tasks go out as always"
         : "";
   }
 
-  private static String times(LinkRow.Traffic use) {
-    long slower = use.slower().orElse(1);
+  private static String slowdownFactor(LinkRow.Traffic traffic) {
+    long slower = traffic.slower().orElse(1);
     return slower == 2 ? "twice as long" : slower + " times as long";
   }
 }

@@ -11,21 +11,28 @@ public final class DoctorFormatter {
   private DoctorFormatter() {}
 
   public static List<String> lines(AnswerFields answer, Colours colours, Instant now) {
-    List<AnswerFields> exams = answer.docs("exams");
+    List<AnswerFields> diagnoses = answer.docs("exams");
     Table table = new Table(colours, "WHAT", "", "FOUND");
-    exams.forEach(exam -> table.row(exam.text("what"), exam.text("verdict"), exam.text("found")));
-    Lines lines = new Lines().all(table.lines().subList(1, table.lines().size()));
-    for (AnswerFields exam : exams) {
-      if (!exam.joined("", "next", "command").isEmpty()) {
-        String advice = exam.fill("{what}: ") + exam.shown("next", "see details");
-        lines.section(Paragraph.fit(List.of(advice), colours)).labelled("  ", exam.text("command"));
+    diagnoses.forEach(
+        diagnosis ->
+            table.row(diagnosis.text("what"), diagnosis.text("verdict"), diagnosis.text("found")));
+    Lines lines = new Lines().addAll(table.lines().subList(1, table.lines().size()));
+    for (AnswerFields diagnosis : diagnoses) {
+      if (!diagnosis.join("", "next", "command").isEmpty()) {
+        String advice = diagnosis.fill("{what}: ") + diagnosis.printableOr("next", "see details");
+        lines
+            .addSection(Paragraph.fit(List.of(advice), colours))
+            .addLabelled("  ", diagnosis.text("command"));
       }
     }
-    long fixes = exams.stream().filter(exam -> exam.text("verdict").equals("fix")).count();
-    boolean notes = exams.stream().anyMatch(exam -> exam.text("verdict").equals("note"));
-    String calm =
+    long fixes =
+        diagnoses.stream().filter(diagnosis -> diagnosis.text("verdict").equals("fix")).count();
+    boolean notes =
+        diagnoses.stream().anyMatch(diagnosis -> diagnosis.text("verdict").equals("note"));
+    String successLine =
         notes ? "No errors, but see the notes." : colours.green("Nothing needs to be done.");
-    String end = fixes == 0 ? calm : colours.red(Plural.of(fixes, "problem") + " must be fixed.");
-    return lines.section(List.of(end)).list();
+    String end =
+        fixes == 0 ? successLine : colours.red(Plural.of(fixes, "problem") + " must be fixed.");
+    return lines.addSection(List.of(end)).toList();
   }
 }

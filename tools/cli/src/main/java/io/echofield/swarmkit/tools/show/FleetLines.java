@@ -10,21 +10,21 @@ import java.util.List;
 
 /** Formats parts of an {@code overview} answer: the conclusion, and everything with a problem. */
 final class FleetLines {
-  private static final int LINKS_SHOWN = 20;
+  private static final int LINKS_SHOWN_MAX = 20;
 
   private FleetLines() {}
 
   /** Returns the headline: {@code 3 things need you; 23 of 30 machines are well.} */
-  static String verdict(Overview overview, Colours colours) {
+  static String headline(Overview overview, Colours colours) {
     Overview.Headline headline = overview.headline();
     String needs = Table.printable(headline.needs());
-    return urgent(overview, needs, colours)
+    return colourBySeverity(overview, needs, colours)
         + (needs.isEmpty() ? "" : " ")
         + Table.printable(headline.text());
   }
 
   /** Colours a text by the worst problem that needs a person. */
-  static String urgent(Overview overview, String text, Colours colours) {
+  static String colourBySeverity(Overview overview, String text, Colours colours) {
     boolean red =
         overview.problems().stream()
             .filter(problem -> !problem.byItself())
@@ -34,33 +34,36 @@ final class FleetLines {
 
   /** Lists the machines with a problem, and counts the others. */
   static List<String> nodes(List<NodeRow> nodes, Colours colours, Instant now) {
-    List<NodeRow> unwell = nodes.stream().filter(node -> !isWell(node)).toList();
+    List<NodeRow> unhealthy = nodes.stream().filter(node -> !isHealthy(node)).toList();
     Table table = new Table(colours, "NODE", "STATE", "SINCE", ">HEARD", "LINK", "REASON");
-    for (NodeRow node : unwell) {
+    for (NodeRow node : unhealthy) {
       table.row(
           node.node(),
           node.state(),
           TimeText.clock(node.since().orElse(""), now),
-          Lists.heard(node),
+          Lists.lastContactAge(node),
           node.via().map("by "::concat).or(node::link).orElse("-"),
           Lists.reason(node, now));
     }
-    int well = nodes.size() - unwell.size();
-    String others = Plural.of(well, "machine") + (well == 1 ? " is" : " are");
+    int healthyCount = nodes.size() - unhealthy.size();
+    String others = Plural.of(healthyCount, "machine") + (healthyCount == 1 ? " is" : " are");
     return new Lines()
-        .all(table.linesOr())
-        .addIf(well > 0, others + " ok: echofield node list")
+        .addAll(table.linesOr())
+        .addIf(healthyCount > 0, others + " ok: echofield node list")
         .fit(colours);
   }
 
-  static boolean isWell(NodeRow node) {
+  static boolean isHealthy(NodeRow node) {
     return StateSymbols.of(node.state()).equals("|");
   }
 
   /** Lists the links that are down or have pending entries, and counts the others. */
   static List<String> links(List<LinkRow> links, Colours colours, Instant now) {
     List<LinkRow> waiting =
-        links.stream().filter(link -> !link.isUp() || link.owed() > 0).limit(LINKS_SHOWN).toList();
+        links.stream()
+            .filter(link -> !link.isUp() || link.owed() > 0)
+            .limit(LINKS_SHOWN_MAX)
+            .toList();
     Table table = new Table(colours, "LINK", "STATE", "SINCE", ">PENDING", ">PEERS", "REASON");
     waiting.forEach(link -> table.row(cells(link, now)));
     int others = links.size() - waiting.size();
@@ -68,7 +71,7 @@ final class FleetLines {
         (others == 1 ? "1%s link is up" : others + "%s links are up")
             .formatted(waiting.isEmpty() ? "" : " more");
     return new Lines()
-        .all(table.linesOr())
+        .addAll(table.linesOr())
         .addIf(others > 0, up + " with nothing pending: echofield link list")
         .fit(colours);
   }
@@ -88,7 +91,7 @@ final class FleetLines {
   /** Lists all problems in their order, under titles, each with what to do or type. */
   static List<String> problems(List<ProblemRow> problems, Colours colours, Instant now) {
     List<String> lines = new ArrayList<>();
-    String below = " ".repeat("X 01:47  ".length());
+    String indent = " ".repeat("X 01:47  ".length());
     String title = "";
     for (ProblemRow problem : problems) {
       if (!title.equals(title(problem))) {
@@ -96,14 +99,15 @@ final class FleetLines {
         lines.addAll(List.of("", colours.bold(title)));
       }
       String what = Table.printable(text(problem));
-      lines.addAll(Paragraph.broken(start(problem, colours, now), below, what, colours.columns()));
+      lines.addAll(
+          Paragraph.wrap(problemPrefix(problem, colours, now), indent, what, colours.columns()));
       String next = Table.printable(problem.next().orElse(""));
       if (!next.isEmpty() && problem.known().isEmpty()) {
-        lines.addAll(Paragraph.broken(below, below, next, colours.columns()));
+        lines.addAll(Paragraph.wrap(indent, indent, next, colours.columns()));
       }
       if (problem.command().isPresent() && problem.known().isEmpty()) {
         // Never wrap the command, because users copy it.
-        lines.add(below + Table.printable(problem.command().orElse("")));
+        lines.add(indent + Table.printable(problem.command().orElse("")));
       }
     }
     return lines;
@@ -111,7 +115,8 @@ final class FleetLines {
 
   /** Returns the sentences that describe a problem. */
   static String text(ProblemRow problem) {
-    return Lines.joined(" ", problem.what(), problem.why().orElse(""), problem.known().orElse(""));
+    return Lines.joinNonEmpty(
+        " ", problem.what(), problem.why().orElse(""), problem.known().orElse(""));
   }
 
   private static String title(ProblemRow problem) {
@@ -122,9 +127,9 @@ final class FleetLines {
   }
 
   /** Returns the symbol of a problem and the time when it began: {@code X 01:47 }. */
-  static String start(ProblemRow problem, Colours colours, Instant now) {
+  static String problemPrefix(ProblemRow problem, Colours colours, Instant now) {
     String since = TimeText.clock(problem.since().orElse(""), now);
-    return StateSymbols.painted(problem.state(), colours)
+    return StateSymbols.coloured(problem.state(), colours)
         + " "
         + (since.equals("-") ? "     " : since)
         + "  ";

@@ -14,21 +14,21 @@ public final class FrameTable {
   private static final int GAP = 2;
 
   /** Minimum width to which a column is shortened. */
-  private static final int SHORT_MIN = 6;
+  private static final int COLUMN_WIDTH_MIN = 6;
 
-  private static final int SENTENCE_MIN = 16;
+  private static final int SENTENCE_WIDTH_MIN = 16;
 
   private final List<Column> columns = new ArrayList<>();
   private final List<List<String>> rows = new ArrayList<>();
-  private List<String> dropped = List.of();
+  private List<String> optionalHeadings = List.of();
 
   /**
    * A column.
    *
-   * @param isRight whether the texts are right-aligned, like numbers
+   * @param isRightAligned whether the texts are right-aligned, like numbers
    * @param isSentence whether to shorten texts at the end; otherwise in the middle
    */
-  private record Column(String heading, boolean isRight, boolean isSentence) {
+  private record Column(String heading, boolean isRightAligned, boolean isSentence) {
     String cut(String text, int width) {
       return isSentence ? Columns.cutAtEnd(text, width) : Columns.cutInMiddle(text, width);
     }
@@ -47,7 +47,7 @@ public final class FrameTable {
 
   /** Names the columns that may be omitted, the least important one first. */
   public FrameTable dropToFit(String... headings) {
-    dropped = List.of(headings);
+    optionalHeadings = List.of(headings);
     return this;
   }
 
@@ -68,8 +68,8 @@ public final class FrameTable {
       shown.add(i);
     }
     int[] widths = widths();
-    for (String heading : dropped) {
-      if (width(shown, least(widths)) > width) {
+    for (String heading : optionalHeadings) {
+      if (width(shown, minimumWidths(widths)) > width) {
         shown.removeIf(i -> columns.get(i).heading().equals(heading));
       }
     }
@@ -97,11 +97,11 @@ public final class FrameTable {
   /**
    * Returns the widths that decide whether to omit a column: a long sentence is shortened instead.
    */
-  private int[] least(int[] widths) {
+  private int[] minimumWidths(int[] widths) {
     int[] least = widths.clone();
     for (int i = 0; i < least.length; i++) {
       if (columns.get(i).isSentence()) {
-        least[i] = Math.min(least[i], SENTENCE_MIN);
+        least[i] = Math.min(least[i], SENTENCE_WIDTH_MIN);
       }
     }
     return least;
@@ -115,7 +115,7 @@ public final class FrameTable {
   private static void shorten(List<Integer> shown, int[] widths, int width) {
     while (width(shown, widths) > width) {
       int widest = shown.stream().max(Comparator.comparing(i -> widths[i])).orElseThrow();
-      if (widths[widest] <= SHORT_MIN) {
+      if (widths[widest] <= COLUMN_WIDTH_MIN) {
         return;
       }
       widths[widest]--;
@@ -130,7 +130,7 @@ public final class FrameTable {
     for (int i : shown) {
       String text = columns.get(i).cut(cells.get(i), widths[i]);
       int gap = widths[i] - Columns.of(text);
-      int before = blanks + (columns.get(i).isRight() ? gap : 0);
+      int before = blanks + (columns.get(i).isRightAligned() ? gap : 0);
       // The screen may be narrower than the smallest possible table.
       String fitting = Columns.cutAtEnd(text, Math.max(0, width - used - before));
       if (!fitting.isEmpty()) {
@@ -140,7 +140,7 @@ public final class FrameTable {
       } else {
         blanks = before;
       }
-      blanks += GAP + (columns.get(i).isRight() ? 0 : gap);
+      blanks += GAP + (columns.get(i).isRightAligned() ? 0 : gap);
     }
     return line.toString();
   }

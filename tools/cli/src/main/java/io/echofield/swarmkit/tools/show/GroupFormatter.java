@@ -46,55 +46,55 @@ public final class GroupFormatter {
    * @param withIds whether to show the ID of each task
    */
   public static List<String> machines(
-      TaskShow group, List<Machine> some, boolean withIds, Colours colours) {
+      TaskShow group, List<Machine> machines, boolean withIds, Colours colours) {
     int width =
         group.allMachines().stream()
             .mapToInt(one -> Columns.of(Table.printable(one.node())))
             .max()
             .orElse(0);
     List<String> lines = new ArrayList<>();
-    for (Machine one : some) {
+    for (Machine one : machines) {
       String status = (one.isCancelling() ? ReportedStatus.CANCELLING : one.status()).word();
       String time = one.seconds().map(TimeText::seconds).orElse("");
       String name = Table.printable(one.node());
-      String id = one.id().map(Lists::shortId).orElse(blanks(Lists.ID_DIGITS));
+      String id = one.id().map(Lists::shortId).orElse(spaces(Lists.ID_DIGITS));
       String start =
           name
-              + blanks(width - Columns.of(name) + 3)
+              + spaces(width - Columns.of(name) + 3)
               + (withIds ? id + "   " : "")
               + colours.state(status)
-              + blanks(STATUS_COLUMNS - status.length() + TIME_COLUMNS - time.length())
+              + spaces(STATUS_COLUMNS - status.length() + TIME_COLUMNS - time.length())
               + time
               + "   ";
       String text = Table.printable(one.text());
       String indent =
-          blanks(Math.max(2, Math.min(Colours.width(start), colours.columns() - TEXT_COLUMNS_MIN)));
+          spaces(Math.max(2, Math.min(Colours.width(start), colours.columns() - TEXT_COLUMNS_MIN)));
       boolean fits = Colours.width(start) + Columns.of(text) <= colours.columns();
       lines.addAll(
           fits
               ? List.of((start + text).stripTrailing())
-              : Paragraph.broken(start, indent, text, colours.columns()));
+              : Paragraph.wrap(start, indent, text, colours.columns()));
     }
     return lines;
   }
 
-  private static String blanks(int count) {
+  private static String spaces(int count) {
     return " ".repeat(Math.max(0, count));
   }
 
   /**
    * Returns the counts and the next step.
    *
-   * @param later whether to add the command that shows the group again, unless it is done
+   * @param withShowHint whether to add the command that shows the group again, unless it is done
    */
-  public static List<String> summary(TaskShow group, boolean later, Colours colours) {
+  public static List<String> summary(TaskShow group, boolean withShowHint, Colours colours) {
     TaskRow task = group.row();
-    boolean again = later && task.status() != ReportedStatus.DONE;
+    boolean again = withShowHint && task.status() != ReportedStatus.DONE;
     return new Lines()
         .add(task.why() + (again ? " Later: echofield task show " + Lists.shortId(task.id()) : ""))
         .addIf(
             group.archived().orElse(false), "This is from the archive: the swarm has forgotten it.")
-        .labelled("Next: ", group.task().next().orElse(""))
+        .addLabelled("Next: ", group.task().next().orElse(""))
         .fit(colours);
   }
 }

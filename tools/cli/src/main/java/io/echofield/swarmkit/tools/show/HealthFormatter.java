@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Formats one node's health and its readings. */
 public final class HealthFormatter {
   /** Maps the name suffix of a detail that explains a missing reading to the state shown for it. */
-  private static final Map<String, String> IDLE =
+  private static final Map<String, String> IDLE_STATE_BY_SUFFIX =
       Map.of("_stopped", "stopped", "_starting", "starting", "_waits", "waiting");
 
   private HealthFormatter() {}
@@ -25,12 +25,12 @@ public final class HealthFormatter {
     boolean gone = NodeRow.isGone(health.state());
     List<ReadingRow> readings = health.readingsAndDetails();
     // Outdated states have no colour: a green "ok" of an unreachable machine would mislead.
-    Colours fresh = gone ? new Colours(false, colours.columns()) : colours;
-    Table table = new Table(fresh, "READING", gone ? ">WAS" : ">VALUE", "STATE", "REASON");
+    Colours tableColours = gone ? new Colours(false, colours.columns()) : colours;
+    Table table = new Table(tableColours, "READING", gone ? ">WAS" : ">VALUE", "STATE", "REASON");
     readings.forEach(reading -> table.row(cells(reading).toArray()));
     table.keepIf(readings.stream().anyMatch(reading -> reading.reason().isPresent()), "REASON");
-    Lines lines = gone ? past(health, colours, now) : headline(health, colours, now);
-    lines.section(table.linesOr());
+    Lines lines = gone ? unreachableHeadline(health, colours, now) : headline(health, colours, now);
+    lines.addSection(table.linesOr());
     faults(health.faults().orElse(List.of()), readings)
         .forEach(fault -> lines.add("a check failed: " + fault));
     return lines.fit(colours);
@@ -48,10 +48,10 @@ public final class HealthFormatter {
    */
   private static List<String> cells(ReadingRow reading) {
     String name = reading.name();
-    for (Map.Entry<String, String> idle : IDLE.entrySet()) {
+    for (Map.Entry<String, String> idle : IDLE_STATE_BY_SUFFIX.entrySet()) {
       if (name.endsWith(idle.getKey()) && reading.reason().isPresent()) {
-        String of = name.substring(0, name.length() - idle.getKey().length());
-        return List.of(of, "-", idle.getValue(), reading.reason().orElse(""));
+        String checkName = name.substring(0, name.length() - idle.getKey().length());
+        return List.of(checkName, "-", idle.getValue(), reading.reason().orElse(""));
       }
     }
     return List.of(
@@ -67,7 +67,7 @@ public final class HealthFormatter {
   }
 
   /** Describes a reading in words, such as {@code nginx is down}. */
-  public static String clause(ReadingRow reading) {
+  public static String describe(ReadingRow reading) {
     String name = reading.name();
     long milli = reading.milli();
     boolean degraded = reading.state().equals(HealthState.DEGRADED.word());
@@ -78,11 +78,11 @@ public final class HealthFormatter {
   }
 
   /** Describes a machine that is not reachable: its state now and its last score. */
-  private static Lines past(NodeHealth health, Colours colours, Instant now) {
+  private static Lines unreachableHeadline(NodeHealth health, Colours colours, Instant now) {
     String time = health.time().orElse("");
     String score = "Its score was " + health.score().orElse(0) + " of 100, ";
     return new Lines()
-        .painted(
+        .addFormatted(
             state(health.node(), health.state(), Optional.empty(), colours) + reason(health) + ".")
         .addIf(
             health.score().isPresent() && !time.isEmpty(),
@@ -101,7 +101,7 @@ public final class HealthFormatter {
     String state = state(health.node(), health.state(), health.score(), colours);
     String checked =
         health.time().map(time -> ", checked " + TimeText.age(time, now) + " ago").orElse("");
-    return new Lines().painted(state + checked + reason(health));
+    return new Lines().addFormatted(state + checked + reason(health));
   }
 
   private static String reason(NodeHealth health) {

@@ -7,17 +7,17 @@ import java.util.List;
 
 /** Formats the history of a node's health. */
 public final class HistoryFormatter {
-  private static final int BAR = 14;
+  private static final int BAR_WIDTH = 14;
 
   private HistoryFormatter() {}
 
   public static List<String> lines(AnswerFields answer, Colours colours) {
     List<String> known = answer.has("reading") ? points(answer, colours) : periods(answer, colours);
-    return new Lines().all(known).all(missing(answer)).list();
+    return new Lines().addAll(known).addAll(gapLines(answer)).toList();
   }
 
   /** Lists the gaps in another node's history, giving the reason once for consecutive gaps. */
-  private static List<String> missing(AnswerFields answer) {
+  private static List<String> gapLines(AnswerFields answer) {
     Lines lines = new Lines();
     List<AnswerFields> missing = answer.docs("missing");
     for (int i = 0; i < missing.size(); i++) {
@@ -36,7 +36,7 @@ public final class HistoryFormatter {
         lines.addIf(row.has("command"), row.fill("    {command}"));
       }
     }
-    return lines.list();
+    return lines.toList();
   }
 
   private static List<String> periods(AnswerFields answer, Colours colours) {
@@ -74,7 +74,7 @@ public final class HistoryFormatter {
     }
     String more =
         "and " + answer.number("left_out") + " earlier; choose a shorter period with --since";
-    return new Lines().all(table.lines()).addIf(answer.has("left_out"), more).list();
+    return new Lines().addAll(table.lines()).addIf(answer.has("left_out"), more).toList();
   }
 
   private static List<String> points(AnswerFields answer, Colours colours) {
@@ -87,8 +87,8 @@ public final class HistoryFormatter {
               + TimeText.seconds(answer.number("since_s"))
               + (answer.docs("missing").isEmpty() ? "; look further back with --since" : ""));
     }
-    double least = points.stream().mapToDouble(point -> point.real("low")).min().orElse(0);
-    double most = points.stream().mapToDouble(point -> point.real("high")).max().orElse(0);
+    double min = points.stream().mapToDouble(point -> point.doubleValue("low")).min().orElse(0);
+    double max = points.stream().mapToDouble(point -> point.doubleValue("high")).max().orElse(0);
     Table table = new Table(colours, "SINCE", ">LOW", ">MEAN", ">HIGH", "STATE", "");
     for (AnswerFields point : points) {
       table.row(
@@ -97,7 +97,7 @@ public final class HistoryFormatter {
           point.text("mean"),
           point.text("high"),
           point.text("state"),
-          bar(point, least, most));
+          bar(point, min, max));
     }
     return table.lines();
   }
@@ -111,11 +111,11 @@ public final class HistoryFormatter {
    * Draws a value as a bar. Its width covers all rows; dashes mark the range of this row, and
    * {@code #} its mean.
    */
-  private static String bar(AnswerFields point, double least, double most) {
-    double step = most > least ? (most - least) / (BAR - 1) : 1;
-    int low = (int) Math.round((point.real("low") - least) / step);
-    int mean = (int) Math.round((point.real("mean") - least) / step);
-    int high = (int) Math.round((point.real("high") - least) / step);
+  private static String bar(AnswerFields point, double min, double max) {
+    double step = max > min ? (max - min) / (BAR_WIDTH - 1) : 1;
+    int low = (int) Math.round((point.doubleValue("low") - min) / step);
+    int mean = (int) Math.round((point.doubleValue("mean") - min) / step);
+    int high = (int) Math.round((point.doubleValue("high") - min) / step);
     StringBuilder bar = new StringBuilder();
     for (int i = 0; i <= high; i++) {
       char fill = i < low ? ' ' : '-';

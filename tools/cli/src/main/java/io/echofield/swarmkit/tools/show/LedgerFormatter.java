@@ -8,11 +8,12 @@ public final class LedgerFormatter {
   private LedgerFormatter() {}
 
   /** Shows the result of a check. */
-  public static List<String> verified(AnswerFields answer, Colours colours) {
+  public static List<String> formatVerification(AnswerFields answer, Colours colours) {
     Lines lines = new Lines();
     answer
         .docs("faults")
-        .forEach(fault -> lines.painted(colours.red("fault") + fault.fill("  {place}: {what}")));
+        .forEach(
+            fault -> lines.addFormatted(colours.red("fault") + fault.fill("  {place}: {what}")));
     long more = answer.number("fault_count") - answer.docs("faults").size();
     boolean compared = answer.flag("compared");
     return lines
@@ -26,46 +27,46 @@ public final class LedgerFormatter {
             answer.number("missing")
                 + " entries are known to be missing: peers send those they have, or"
                 + " echofield ledger repair --snapshot FILE restores them.")
-        .painted(
+        .addFormatted(
             answer.flag("good")
                 ? colours.green("The ledger is intact.")
                 : colours.red(answer.fill("{fault_count} faults."))
                     + " next: echofield ledger repair")
-        .all(
+        .addAll(
             answer.texts("archive_faults").stream()
                 .map(fault -> colours.red("fault") + "  " + fault)
                 .toList())
         .addIf(
             answer.has("archive_faults"),
             "The archive is damaged. next: restore these files from a backup")
-        .list();
+        .toList();
   }
 
   private static String content(AnswerFields answer) {
     return "%s in %s, %s, %s, %s."
         .formatted(
-            answer.counted("entries", "entry"),
-            answer.counted("logs", "log"),
-            answer.counted("tasks", "task"),
-            answer.counted("batches", "batch"),
-            answer.counted("runs", "run"));
+            answer.formatCount("entries", "entry"),
+            answer.formatCount("logs", "log"),
+            answer.formatCount("tasks", "task"),
+            answer.formatCount("batches", "batch"),
+            answer.formatCount("runs", "run"));
   }
 
   /** Shows a snapshot that was written. */
   public static List<String> snapshot(AnswerFields answer) {
-    String entries = answer.counted("entries", "entry");
+    String entries = answer.formatCount("entries", "entry");
     return List.of(answer.fill("{file}: ") + entries + ", " + bytes(answer.number("bytes")));
   }
 
   /** Shows what a repair did, and the check after it. */
-  public static List<String> repaired(AnswerFields answer, Colours colours) {
+  public static List<String> formatRepair(AnswerFields answer, Colours colours) {
     Lines lines = new Lines().addIf(answer.texts("done").isEmpty(), "There was nothing to repair.");
     answer.texts("done").forEach(done -> lines.add("- " + done));
-    return lines.all(verified(answer.doc("after"), colours)).list();
+    return lines.addAll(formatVerification(answer.doc("after"), colours)).toList();
   }
 
   /** Shows the size before and after compaction. */
-  public static List<String> compacted(AnswerFields answer) {
+  public static List<String> formatCompaction(AnswerFields answer) {
     return List.of(
         "%s before, %s now"
             .formatted(bytes(answer.number("bytes_before")), bytes(answer.number("bytes_after"))));

@@ -24,42 +24,42 @@ final class Lines {
   }
 
   /** Adds a label followed by a text, unless the text is empty. */
-  Lines labelled(String label, String text) {
+  Lines addLabelled(String label, String text) {
     return addIf(!text.isEmpty(), label + text);
   }
 
   /** Adds a line that is printable already, and may have colours. */
-  Lines painted(String line) {
-    return all(List.of(line));
+  Lines addFormatted(String line) {
+    return addAll(List.of(line));
   }
 
-  /** As {@link #painted}, for several lines. */
-  Lines all(List<String> painted) {
-    lines.addAll(painted);
+  /** As {@link #addFormatted}, for several lines. */
+  Lines addAll(List<String> formattedLines) {
+    lines.addAll(formattedLines);
     return this;
   }
 
   /** Adds a text as {@link Paragraph#lines} wraps it. */
-  Lines paragraph(String text) {
-    return all(Paragraph.lines(text));
+  Lines addParagraph(String text) {
+    return addAll(Paragraph.lines(text));
   }
 
-  /** Adds a text as {@link Paragraph#below} wraps it. */
-  Lines below(String text) {
-    return all(Paragraph.below(text));
+  /** Adds a text as {@link Paragraph#indentedLines} wraps it. */
+  Lines addIndented(String text) {
+    return addAll(Paragraph.indentedLines(text));
   }
 
   /** Adds an empty line followed by these formatted lines. Does nothing if there are none. */
-  Lines section(List<String> painted) {
-    return addIf(!painted.isEmpty(), "").all(painted);
+  Lines addSection(List<String> formattedLines) {
+    return addIf(!formattedLines.isEmpty(), "").addAll(formattedLines);
   }
 
   /** Joins the texts that are not empty. */
-  static String joined(String between, String... texts) {
-    return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining(between));
+  static String joinNonEmpty(String separator, String... texts) {
+    return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining(separator));
   }
 
-  List<String> list() {
+  List<String> toList() {
     return lines;
   }
 

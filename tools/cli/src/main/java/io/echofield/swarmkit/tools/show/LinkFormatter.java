@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** Formats a link, its pending entries, and the test of a broker. */
 public final class LinkFormatter {
-  private static final Map<String, String> VERDICTS =
+  private static final Map<String, String> LABEL_BY_VERDICT =
       Map.of("good", "ok", "limited", "limited", "bad", "failed");
 
   private LinkFormatter() {}
@@ -38,26 +38,27 @@ public final class LinkFormatter {
     long refused = activity.refusedFrames();
     return new Lines()
         .add(link.name() + " is " + link.state() + " for " + TimeText.age(activity.since(), now))
-        .labelled("  reason    ", link.reason())
-        .labelled("  next      ", link.next())
+        .addLabelled("  reason    ", link.reason())
+        .addLabelled("  next      ", link.next())
         .add("  address   " + link.address().orElse(""))
-        .labelled("  line      ", activity.roundTrip().map(LinkFormatter::line).orElse(""))
-        .all(details.radio().map(radio -> radio(radio, link.owed())).orElse(List.of()))
+        .addLabelled(
+            "  line      ", activity.roundTrip().map(LinkFormatter::formatRoundTrip).orElse(""))
+        .addAll(details.radio().map(radio -> radio(radio, link.owed())).orElse(List.of()))
         .add("  carries   " + (details.limitsKnown().orElse(true) ? carries + retains : unknown))
         .add("  sent      " + traffic(activity.sentBytes(), activity.sentFrames()))
         .add("  received  " + traffic(activity.receivedBytes(), activity.receivedFrames()))
-        .all(link.traffic().map(DataUseLines::of).orElse(List.of()))
-        .labelled("  airtime   ", details.airtime().map(LinkFormatter::airtime).orElse(""))
-        .labelled("  silence   a machine counts as silent after ", silent)
+        .addAll(link.traffic().map(DataUseLines::of).orElse(List.of()))
+        .addLabelled("  airtime   ", details.airtime().map(LinkFormatter::airtime).orElse(""))
+        .addLabelled("  silence   a machine counts as silent after ", silent)
         .addIf(refused > 0, "  refused   " + Plural.of(refused, "frame"))
         .add("  peers     " + (peers.isEmpty() ? "none reachable" : peers))
         .add("  pending   " + Plural.of(link.owed(), "entry") + outbox)
-        .all(visible(answer.as(EncryptionFields.class).visible().orElse(List.of())))
-        .all(setAside(details.setAside(), colours))
+        .addAll(visibleDataLines(answer.as(EncryptionFields.class).visible().orElse(List.of())))
+        .addAll(refusedFrameLines(details.setAside(), colours))
         .fit(colours);
   }
 
-  private static String line(RoundTrip trip) {
+  private static String formatRoundTrip(RoundTrip trip) {
     return "round trip " + trip.text() + (trip.slow() ? ": slow, so the node saves traffic" : "");
   }
 
@@ -69,12 +70,12 @@ public final class LinkFormatter {
   }
 
   /** Lists what the owner of the transport can read. */
-  private static List<String> visible(List<String> kinds) {
+  private static List<String> visibleDataLines(List<String> kinds) {
     Lines lines = new Lines();
     for (int i = 0; i < kinds.size(); i++) {
-      lines.labelled(i == 0 ? "  visible   " : " ".repeat(12), kinds.get(i));
+      lines.addLabelled(i == 0 ? "  visible   " : " ".repeat(12), kinds.get(i));
     }
-    return lines.list();
+    return lines.toList();
   }
 
   private static List<String> radio(LinkDetails.Radio radio, long pending) {
@@ -91,7 +92,7 @@ public final class LinkFormatter {
             "  channel   number "
                 + radio.channelIndex()
                 + (radio.removeChannel().isPresent() ? own : ""))
-        .labelled("            ", radio.removeChannel().orElse(""))
+        .addLabelled("            ", radio.removeChannel().orElse(""))
         .add("  busy      " + busy + allowed)
         .add("  pace      " + radio.sharePct() + " % of the channel: " + frames)
         .addIf(
@@ -100,7 +101,7 @@ public final class LinkFormatter {
         .addIf(
             radio.skippedBytes() > 0,
             "  skipped   " + skipped + Plural.of(radio.brokenReports(), "broken message"))
-        .list();
+        .toList();
   }
 
   /** Shows the entries that are pending on a link, and the reason. */
@@ -119,10 +120,10 @@ public final class LinkFormatter {
         lines.add("  " + peer.node() + " has not confirmed " + Plural.of(peer.notShown(), "entry"));
       }
       long more = pending - outbox.entries().size();
-      lines.section(entries(outbox.entries(), colours, now));
+      lines.addSection(entries(outbox.entries(), colours, now));
       lines.addIf(more > 0, "and " + more + " more");
     }
-    return lines.all(setAside(outbox.setAside(), colours)).fit(colours);
+    return lines.addAll(refusedFrameLines(outbox.setAside(), colours)).fit(colours);
   }
 
   /** Shows the features of a broker. */
@@ -131,15 +132,15 @@ public final class LinkFormatter {
     Lines advice = new Lines();
     for (AnswerFields finding : answer.docs("findings")) {
       String what = finding.text("what");
-      String start = "%-18s %-8s ".formatted(what, VERDICTS.get(finding.text("verdict")));
+      String start = "%-18s %-8s ".formatted(what, LABEL_BY_VERDICT.get(finding.text("verdict")));
       String found = finding.fill("{found}");
-      lines.all(Paragraph.broken(start, " ".repeat(start.length()), found, colours.columns()));
-      advice.labelled(what + ": ", finding.text("next"));
+      lines.addAll(Paragraph.wrap(start, " ".repeat(start.length()), found, colours.columns()));
+      advice.addLabelled(what + ": ", finding.text("next"));
     }
     String link = answer.text("link");
     String usable = "Nodes can use it" + (link.isEmpty() ? "." : ": --link " + ShellWord.of(link));
     String end = answer.flag("usable") ? usable : answer.fill("Nodes cannot use {broker}");
-    return lines.section(advice.fit(colours)).add("", end).list();
+    return lines.addSection(advice.fit(colours)).add("", end).toList();
   }
 
   private static List<String> entries(
@@ -158,14 +159,14 @@ public final class LinkFormatter {
     return table.lines();
   }
 
-  private static List<String> setAside(List<SetAside> refused, Colours colours) {
+  private static List<String> refusedFrameLines(List<SetAside> refused, Colours colours) {
     Lines lines = new Lines();
     for (SetAside aside : refused) {
       String size = Plural.of(aside.frames(), "frame") + ", " + Lists.bytes(aside.bytes());
-      String why = Table.printable(Lines.joined("; ", aside.reason(), aside.next()));
-      lines.section(List.of(colours.red("set aside") + ": " + size + ": " + why));
+      String why = Table.printable(Lines.joinNonEmpty("; ", aside.reason(), aside.next()));
+      lines.addSection(List.of(colours.red("set aside") + ": " + size + ": " + why));
     }
-    return lines.list();
+    return lines.toList();
   }
 
   private static String traffic(long bytes, long frames) {

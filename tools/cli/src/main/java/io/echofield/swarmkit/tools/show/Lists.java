@@ -23,9 +23,9 @@ public final class Lists {
     List<String> versions = versions(list.nodes());
     boolean isCommon = versions.size() == 1 && !versions.contains("-");
     return new Lines()
-        .all(nodes(list.nodes(), colours, now))
-        .section(isCommon ? List.of("Version of all nodes: " + versions.get(0)) : List.of())
-        .section(StatusFormatter.problems(list.problems().orElse(List.of()), colours, now))
+        .addAll(nodes(list.nodes(), colours, now))
+        .addSection(isCommon ? List.of("Version of all nodes: " + versions.get(0)) : List.of())
+        .addSection(StatusFormatter.problems(list.problems().orElse(List.of()), colours, now))
         .fit(colours);
   }
 
@@ -36,17 +36,17 @@ public final class Lists {
             "REASON");
     for (NodeRow node : nodes) {
       // Another node's report on its tasks may be a minute old.
-      boolean far = node.isGone() || node.via().isPresent();
+      boolean isStale = node.isGone() || node.via().isPresent();
       table.row(
           node.node(),
           node.state(),
           node.isGone() ? "-" : orDash(node.reported().score()),
-          far ? "-" : orDash(node.reported().ledger()),
-          far ? "-" : orDash(node.reported().tasksOpen()),
-          heard(node),
+          isStale ? "-" : orDash(node.reported().ledger()),
+          isStale ? "-" : orDash(node.reported().tasksOpen()),
+          lastContactAge(node),
           TimeText.age(node.since().orElse(""), now),
           orDash(node.version()),
-          seen(node, now));
+          reasonWithReporter(node, now));
     }
     return versions(nodes).size() > 1
         ? table.dropToFit("SCORE", "SINCE", "OPEN", "LEDGER").lines()
@@ -64,7 +64,8 @@ public final class Lists {
       table.row(Stream.concat(Stream.of(node.node(), node.state(), age), values).toArray());
     }
     for (ReadingColumn column : ReadingColumn.values()) {
-      table.keepIf(nodes.stream().anyMatch(node -> column.of(node).isPresent()), column.name());
+      table.keepIf(
+          nodes.stream().anyMatch(node -> column.valueFor(node).isPresent()), column.name());
     }
     return table.lines();
   }
@@ -74,11 +75,11 @@ public final class Lists {
   }
 
   /** Returns the age of a peer's last message. */
-  static String heard(NodeRow node) {
+  static String lastContactAge(NodeRow node) {
     return node.self() ? "-" : node.ageS().map(TimeText::seconds).orElse("-");
   }
 
-  private static String seen(NodeRow node, Instant now) {
+  private static String reasonWithReporter(NodeRow node, Instant now) {
     String reason = reason(node, now);
     String reporter = node.via().map("reported by "::concat).orElse("");
     return reason + (reason.isEmpty() || reporter.isEmpty() ? reporter : " (" + reporter + ")");
@@ -87,7 +88,7 @@ public final class Lists {
   /** Returns the reason for a state, and whether the machine is expected to be away. */
   static String reason(NodeRow node, Instant now) {
     String reason = node.state().equals("ok") && !node.self() ? "" : node.reason();
-    return Lines.joined("; ", reason, AlertFormatter.presence(node.absence(), now));
+    return Lines.joinNonEmpty("; ", reason, AlertFormatter.presence(node.absence(), now));
   }
 
   /**
@@ -97,9 +98,9 @@ public final class Lists {
   public static List<String> links(AnswerFields answer, Colours colours, Instant now) {
     List<LinkRow> links = answer.as(LinkList.class).links();
     return new Lines()
-        .all(links(links, colours, now))
-        .section(NeighbourLines.of(answer))
-        .section(DataUseLines.table(links, colours))
+        .addAll(links(links, colours, now))
+        .addSection(NeighbourLines.of(answer))
+        .addSection(DataUseLines.table(links, colours))
         .fit(colours);
   }
 
@@ -135,17 +136,17 @@ public final class Lists {
           activity.refusedFrames(),
           link.listeners().isEmpty() ? "-" : String.join(" ", link.listeners()),
           link.address().orElse(""));
-      boolean odd = !link.isUp() || !link.reason().isEmpty();
+      boolean hasProblem = !link.isUp() || !link.reason().isEmpty();
       reasons.addIf(
-          odd,
+          hasProblem,
           link.name()
               + " is "
               + link.state()
               + ": "
-              + Lines.joined("; ", link.reason(), link.next()));
+              + Lines.joinNonEmpty("; ", link.reason(), link.next()));
     }
     table.keepIf(links.stream().anyMatch(link -> link.activity().refusedFrames() > 0), "REFUSED");
-    return new Lines().all(table.lines()).section(reasons.list()).list();
+    return new Lines().addAll(table.lines()).addSection(reasons.toList()).toList();
   }
 
   public static List<String> outbox(AnswerFields answer, Colours colours) {

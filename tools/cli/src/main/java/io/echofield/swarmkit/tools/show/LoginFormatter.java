@@ -12,16 +12,16 @@ public final class LoginFormatter {
   private LoginFormatter() {}
 
   /**
-   * Returns the login links. If {@code withCode} is set and a phone can reach the dashboard, adds a
-   * QR code.
+   * Returns the login links. If {@code withQrCode} is set and a phone can reach the dashboard, adds
+   * a QR code.
    */
-  public static List<String> link(AnswerFields answer, Colours colours, boolean withCode) {
-    List<String> elsewhere = answer.texts("elsewhere");
+  public static List<String> link(AnswerFields answer, Colours colours, boolean withQrCode) {
+    List<String> remoteLinks = answer.texts("elsewhere");
     List<String> lines = new ArrayList<>();
-    if (withCode && !elsewhere.isEmpty()) {
-      lines.addAll(QrText.lines(elsewhere.get(0), colours));
+    if (withQrCode && !remoteLinks.isEmpty()) {
+      lines.addAll(QrText.lines(remoteLinks.get(0), colours));
     }
-    lines.addAll(elsewhere);
+    lines.addAll(remoteLinks);
     lines.add(answer.text("link"));
     return lines;
   }
@@ -33,8 +33,8 @@ public final class LoginFormatter {
       logins.row(
           login.text("id"),
           login.text("name"),
-          TimeText.near(login.text("since"), now),
-          TimeText.near(login.text("used"), now));
+          TimeText.relative(login.text("since"), now),
+          TimeText.relative(login.text("used"), now));
     }
     Table requests = new Table(colours, "TIME", "BY", "RESULT", "REQUEST");
     for (AnswerFields one : answer.docs("requests").stream().limit(REQUESTS_MAX).toList()) {
@@ -42,12 +42,12 @@ public final class LoginFormatter {
           one.text("subject").replaceAll("\\bid=(\\w{8})\\w*", "$1").replace("action=", "");
       String request = Table.printable(one.text("call").replace('.', ' ') + " " + subject);
       requests.row(
-          TimeText.near(one.text("time"), now),
+          TimeText.relative(one.text("time"), now),
           one.text("name"),
           one.text("result"),
           Columns.cutAtEnd(request, SUBJECT_COLUMNS));
     }
     String none = "no browser is logged in; to log one in: echofield open --operator";
-    return new Lines().all(logins.linesOr(none)).section(requests.linesOr()).list();
+    return new Lines().addAll(logins.linesOr(none)).addSection(requests.linesOr()).toList();
   }
 }

@@ -12,12 +12,12 @@ public final class Paragraph {
 
   /** Wraps a text at 80 columns, regardless of the terminal. Indents all lines but the first. */
   public static List<String> lines(String text) {
-    return broken("", INDENT, Table.printable(text), COLUMNS);
+    return wrap("", INDENT, Table.printable(text), COLUMNS);
   }
 
   /** Like {@link #lines}, indented one step further. */
-  public static List<String> below(String text) {
-    return broken(INDENT, INDENT + INDENT, Table.printable(text), COLUMNS);
+  public static List<String> indentedLines(String text) {
+    return wrap(INDENT, INDENT + INDENT, Table.printable(text), COLUMNS);
   }
 
   /**
@@ -33,7 +33,7 @@ public final class Paragraph {
       } else {
         String text = line.stripLeading();
         String indent = line.substring(0, line.length() - text.length());
-        fitting.addAll(broken(indent, indent + INDENT, text, colours.columns()));
+        fitting.addAll(wrap(indent, indent + INDENT, text, colours.columns()));
       }
     }
     return fitting;
@@ -45,7 +45,7 @@ public final class Paragraph {
    * @param start precedes the text on the first line
    * @param indent precedes the other lines
    */
-  public static List<String> broken(String start, String indent, String text, int columns) {
+  public static List<String> wrap(String start, String indent, String text, int columns) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder(start);
     int width = Colours.width(start);

@@ -10,15 +10,15 @@ public final class PauseFormatter {
   private PauseFormatter() {}
 
   /**
-   * Returns one line per distinct response, with its machines. {@code applied} is the text for
+   * Returns one line per distinct response, with its machines. {@code appliedText} is the text for
    * machines that applied the change.
    */
-  public static List<String> machines(AnswerFields answer, String applied, Colours colours) {
+  public static List<String> machines(AnswerFields answer, String appliedText, Colours colours) {
     Map<String, List<String>> byAnswer = new LinkedHashMap<>();
     for (AnswerFields machine : answer.docs("machines")) {
       String words =
           switch (machine.text("state")) {
-            case "applied" -> applied;
+            case "applied" -> appliedText;
             case "away" -> "away; applies when it returns";
             case "sent" -> "no answer yet, and older versions ignore this; see: echofield status";
             default -> "refused: " + machine.text("detail");

@@ -10,28 +10,28 @@ import java.util.function.Supplier;
  * line. Not thread-safe.
  */
 public final class ProgressLine implements AutoCloseable {
-  private static final int WIDTH = 30;
-  private static final int LINE = 78;
+  private static final int BAR_WIDTH = 30;
+  private static final int LINE_WIDTH = 78;
 
   /** Minimum time between updates. Ten updates per second look smooth and cost almost nothing. */
-  private static final long PAUSE_NANOS = 100_000_000L;
+  private static final long UPDATE_INTERVAL_NANOS = 100_000_000L;
 
   private final PrintStream terminal;
-  private final boolean shown;
-  private final LongSupplier nanos;
-  private long nextNanos;
+  private final boolean enabled;
+  private final LongSupplier nanoClock;
+  private long nextUpdateNanos;
   private boolean dirty;
 
   /**
    * Creates a line that is not visible yet.
    *
-   * @param shown whether {@code terminal} is a terminal and the user wants to see progress
+   * @param enabled whether {@code terminal} is a terminal and the user wants to see progress
    */
-  public ProgressLine(PrintStream terminal, boolean shown, LongSupplier nanos) {
+  public ProgressLine(PrintStream terminal, boolean enabled, LongSupplier nanoClock) {
     this.terminal = terminal;
-    this.shown = shown;
-    this.nanos = nanos;
-    this.nextNanos = nanos.getAsLong() + PAUSE_NANOS;
+    this.enabled = enabled;
+    this.nanoClock = nanoClock;
+    this.nextUpdateNanos = nanoClock.getAsLong() + UPDATE_INTERVAL_NANOS;
   }
 
   /**
@@ -39,40 +39,40 @@ public final class ProgressLine implements AutoCloseable {
    *
    * @param total 0 if unknown
    */
-  public void at(String doing, long done, long total) {
-    show(() -> line(doing, done, total));
+  public void update(String label, long done, long total) {
+    show(() -> line(label, done, total));
   }
 
   /** Shows the time that work of unknown length has taken. */
-  public void waiting(String doing, long seconds) {
-    show(() -> doing + ", " + TimeText.seconds(seconds));
+  public void showElapsed(String label, long seconds) {
+    show(() -> label + ", " + TimeText.seconds(seconds));
   }
 
   private void show(Supplier<String> line) {
-    if (!shown || nanos.getAsLong() - nextNanos < 0) {
+    if (!enabled || nanoClock.getAsLong() - nextUpdateNanos < 0) {
       return;
     }
-    nextNanos = nanos.getAsLong() + PAUSE_NANOS;
-    terminal.print(Texts.format("\r%-" + LINE + "." + LINE + "s", line.get()));
+    nextUpdateNanos = nanoClock.getAsLong() + UPDATE_INTERVAL_NANOS;
+    terminal.print(Texts.format("\r%-" + LINE_WIDTH + "." + LINE_WIDTH + "s", line.get()));
     terminal.flush();
     dirty = true;
   }
 
-  static String line(String doing, long done, long total) {
+  static String line(String label, long done, long total) {
     if (total <= 0) {
-      return Texts.format("%s: %,d", doing, done);
+      return Texts.format("%s: %,d", label, done);
     }
     long shownDone = Math.max(0, Math.min(done, total));
-    int full = (int) (shownDone * WIDTH / total);
+    int full = (int) (shownDone * BAR_WIDTH / total);
     return Texts.format(
         "%-18s [%s%s] %3d %%",
-        doing, "#".repeat(full), ".".repeat(WIDTH - full), shownDone * 100 / total);
+        label, "#".repeat(full), ".".repeat(BAR_WIDTH - full), shownDone * 100 / total);
   }
 
   @Override
   public void close() {
     if (dirty) {
-      terminal.print("\r" + " ".repeat(LINE) + "\r");
+      terminal.print("\r" + " ".repeat(LINE_WIDTH) + "\r");
       terminal.flush();
     }
   }

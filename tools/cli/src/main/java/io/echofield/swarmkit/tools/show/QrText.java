@@ -27,7 +27,7 @@ public final class QrText {
         line.append(
             BLOCKS.charAt((code.getModule(x, y) ? 0 : 1) + (code.getModule(x, y + 1) ? 0 : 2)));
       }
-      lines.add(colours.on() ? WHITE_ON_BLACK + line + RESET : line.toString());
+      lines.add(colours.enabled() ? WHITE_ON_BLACK + line + RESET : line.toString());
     }
     return lines;
   }

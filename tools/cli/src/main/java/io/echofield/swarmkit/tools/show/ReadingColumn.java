@@ -24,14 +24,16 @@ public enum ReadingColumn {
     this.reading = reading;
   }
 
-  Optional<Double> of(NodeRow node) {
+  Optional<Double> valueFor(NodeRow node) {
     return node.reported().measured().map(key -> key.readings().get(reading));
   }
 
   /** Returns a number that is lowest for the worst value, or NaN, which sorts last. */
   public double rank(Map<String, Object> row) {
     int sign = this == BATTERY ? 1 : -1;
-    return of(JsonRecords.read(NodeRow.class, row)).map(value -> sign * value).orElse(Double.NaN);
+    return valueFor(JsonRecords.read(NodeRow.class, row))
+        .map(value -> sign * value)
+        .orElse(Double.NaN);
   }
 
   /** Formats a node's value, in parentheses if its report is old or the node is unreachable. */
@@ -40,6 +42,6 @@ public enum ReadingColumn {
     String form = this == LOAD ? "%.2f" : integerForm;
     boolean isOld = node.isGone() || node.reported().reportAgeS().orElse(0L) > FRESH_SECONDS;
     String shown = isOld ? "(" + form + ")" : form;
-    return of(node).map(value -> String.format(Locale.ROOT, shown, value)).orElse("-");
+    return valueFor(node).map(value -> String.format(Locale.ROOT, shown, value)).orElse("-");
   }
 }

@@ -17,14 +17,14 @@ public final class ScheduleFormatter {
           row.text("node"),
           row.text("schedule"),
           row.flag("cancelling") ? "cancelling" : row.text("state"),
-          TimeText.near(row.text("last_run"), now),
-          row.flag("at_boot") ? "at boot" : TimeText.near(row.text("next_run"), now),
+          TimeText.relative(row.text("last_run"), now),
+          row.flag("at_boot") ? "at boot" : TimeText.relative(row.text("next_run"), now),
           note(row, now));
     }
     List<String> incomplete = answer.texts("incomplete");
     table.keepIf(rows.stream().anyMatch(row -> !note(row, now).isEmpty()), "NOTE");
     Lines lines = new Lines();
-    lines.all(table.linesOr("no schedules; to write one, see: echofield schedule list --help"));
+    lines.addAll(table.linesOr("no schedules; to write one, see: echofield schedule list --help"));
     lines.addIf(
         rows.stream().anyMatch(row -> row.number("failures") > 0),
         "",
@@ -51,22 +51,22 @@ public final class ScheduleFormatter {
         return "no agent runs";
       }
       return "away"
-          + (reported == null ? "" : "; as of " + TimeText.near(row.text("reported"), now));
+          + (reported == null ? "" : "; as of " + TimeText.relative(row.text("reported"), now));
     } else if (row.has("task")) {
       return "task " + Lists.shortId(row.text("task"));
     } else if (row.has("reason")) {
       return row.text("reason");
     } else if (row.number("failures") > 0) {
       String cause = row.text("result").lines().findFirst().map(": "::concat).orElse("");
-      return row.counted("failures", "failure") + cause;
+      return row.formatCount("failures", "failure") + cause;
     } else if (row.number("dropped") > 0) {
-      return row.counted("dropped", "run") + " dropped";
+      return row.formatCount("dropped", "run") + " dropped";
     } else if (next == null) {
       return row.flag("at_boot") ? "" : "its clock is not set";
     } else if (reported != null && next.isBefore(now)) {
       return next.isBefore(reported)
           ? "overdue, still waiting"
-          : "as of " + TimeText.near(row.text("reported"), now);
+          : "as of " + TimeText.relative(row.text("reported"), now);
     }
     return "";
   }

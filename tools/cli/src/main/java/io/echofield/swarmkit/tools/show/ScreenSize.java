@@ -8,7 +8,7 @@ package io.echofield.swarmkit.tools.show;
  */
 public record ScreenSize(int columns, int lines) {
   /** The size assumed for a terminal that does not report one. */
-  public static final ScreenSize USUAL = new ScreenSize(80, 24);
+  public static final ScreenSize DEFAULT = new ScreenSize(80, 24);
 
   /** Returns the usable width. Some terminals start a new line after text in the last column. */
   public int textColumns() {

@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 
 /** Shows the settings that operators share. */
 public final class SharedFormatter {
-  private static final String NODE = "node=";
-  private static final String STOP = Paragraph.INDENT + "echofield config share --stop ";
-  private static final String UNDO = "To undo it, repeat with --previous in place of the file.";
-  private static final String NOBODY = "No member is known to have this label.";
+  private static final String NODE_LABEL_PREFIX = "node=";
+  private static final String STOP_COMMAND = Paragraph.INDENT + "echofield config share --stop ";
+  private static final String UNDO_HINT =
+      "To undo it, repeat with --previous in place of the file.";
+  private static final String NO_MATCHING_MEMBER = "No member is known to have this label.";
 
   private SharedFormatter() {}
 
@@ -36,10 +37,10 @@ public final class SharedFormatter {
     }
     boolean done = answer.has("id");
     List<String> nodes = answer.texts("nodes");
-    String whom =
-        whom(answer) + (nodes.isEmpty() ? "" : ": " + MessageCatalog.joinNames(nodes)) + ".";
+    String targets =
+        targetLabel(answer) + (nodes.isEmpty() ? "" : ": " + MessageCatalog.joinNames(nodes)) + ".";
     if (answer.flag("stop")) {
-      lines.paragraph((done ? "Stopped" : "Would stop") + " sharing settings for " + whom);
+      lines.addParagraph((done ? "Stopped" : "Would stop") + " sharing settings for " + targets);
     } else {
       String what =
           answer.has("again")
@@ -52,50 +53,53 @@ public final class SharedFormatter {
       String counts =
           Stream.of("check", "rule", "script", "schedule")
               .filter(noun -> answer.number(noun + "s") > 0)
-              .map(noun -> answer.counted(noun + "s", noun))
+              .map(noun -> answer.formatCount(noun + "s", noun))
               .collect(Collectors.joining(", "));
-      lines.paragraph(what + (counts.isEmpty() ? "" : ": " + counts) + ".");
+      lines.addParagraph(what + (counts.isEmpty() ? "" : ": " + counts) + ".");
       String how = done ? "Shared as settings " : "Would be shared as settings ";
-      lines.paragraph(how + answer.number("number") + ", for " + whom);
+      lines.addParagraph(how + answer.number("number") + ", for " + targets);
       if (answer.has("replaces_operator") && !answer.has("again")) {
         String replaces = answer.fill("This replaces what {replaces_operator} shared.");
-        lines.paragraph(done ? replaces + " " + UNDO : replaces);
+        lines.addParagraph(done ? replaces + " " + UNDO_HINT : replaces);
       }
     }
-    lines.addIf(nodes.isEmpty(), NOBODY).all(stronger(answer.texts("stronger")));
+    lines
+        .addIf(nodes.isEmpty(), NO_MATCHING_MEMBER)
+        .addAll(precedenceLines(answer.texts("stronger")));
     lines.add(done ? "See who has applied this: echofield config shared" : "Nothing was changed.");
-    return lines.list();
+    return lines.toList();
   }
 
   /**
    * Lists the earlier settings that take precedence over the new ones, and how to stop sharing
    * them.
    */
-  private static List<String> stronger(List<String> labels) {
+  private static List<String> precedenceLines(List<String> labels) {
     if (labels.isEmpty()) {
       return List.of();
     }
-    List<String> groups = labels.stream().filter(label -> !label.startsWith(NODE)).toList();
+    List<String> groups =
+        labels.stream().filter(label -> !label.startsWith(NODE_LABEL_PREFIX)).toList();
     List<String> machines =
         labels.stream()
-            .filter(label -> label.startsWith(NODE))
-            .map(label -> label.substring(NODE.length()))
+            .filter(label -> label.startsWith(NODE_LABEL_PREFIX))
+            .map(label -> label.substring(NODE_LABEL_PREFIX.length()))
             .toList();
     Lines lines = new Lines();
-    lines.paragraph(
+    lines.addParagraph(
         "Earlier settings for "
             + MessageCatalog.joinNames(Stream.concat(groups.stream(), machines.stream()).toList())
             + " stay in force, and win where both have the same check, rule, script or schedule. To end them:");
-    groups.forEach(label -> lines.add(STOP + "--label " + ShellWord.of(label)));
-    return lines.labelled(STOP + "--on ", String.join(",", machines)).list();
+    groups.forEach(label -> lines.add(STOP_COMMAND + "--label " + ShellWord.of(label)));
+    return lines.addLabelled(STOP_COMMAND + "--on ", String.join(",", machines)).toList();
   }
 
-  private static String whom(AnswerFields settings) {
+  private static String targetLabel(AnswerFields settings) {
     return settings.text("label").isEmpty() ? "all" : settings.text("label");
   }
 
   /** Returns the lines for {@code config shared}. */
-  public static List<String> shared(AnswerFields answer, Colours colours, Instant now) {
+  public static List<String> formatShared(AnswerFields answer, Colours colours, Instant now) {
     Lines lines = new Lines();
     // A machine reports repairs only under the highest-precedence settings that contain the rule.
     Set<String> repairing =
@@ -106,11 +110,13 @@ public final class SharedFormatter {
             .collect(Collectors.toSet());
     for (AnswerFields settings : answer.docs("settings")) {
       // Hide withdrawn settings once every machine has applied the withdrawal.
-      if (!settings.flag("stop") || applied(settings) < settings.docs("nodes").size()) {
-        lines.addIf(!lines.list().isEmpty(), "").all(settings(settings, repairing, colours, now));
+      if (!settings.flag("stop") || appliedCount(settings) < settings.docs("nodes").size()) {
+        lines
+            .addIf(!lines.toList().isEmpty(), "")
+            .addAll(settings(settings, repairing, colours, now));
       }
     }
-    if (lines.list().isEmpty()) {
+    if (lines.toList().isEmpty()) {
       lines.add("No settings are shared. An operator shares them: echofield config share FILE");
     }
     Map<List<String>, SortedSet<String>> lacking = new LinkedHashMap<>();
@@ -122,30 +128,31 @@ public final class SharedFormatter {
                     .computeIfAbsent(node.texts("needs"), any -> new TreeSet<>())
                     .add(node.text("node")));
     lacking.forEach(
-        (words, nodes) -> lines.all(needs(MessageCatalog.joinNames(List.copyOf(nodes)), words)));
+        (words, nodes) ->
+            lines.addAll(consentAdvice(MessageCatalog.joinNames(List.copyOf(nodes)), words)));
     for (AnswerFields ignored : answer.docs("ignored")) {
       String why =
           ignored.text("why").equals("no-operator")
               ? ignored.text("by") + " is not an operator."
               : "another operator has shared others meanwhile. Share them again if they"
                   + " should apply.";
-      lines.add("").paragraph("Ignored: " + title(ignored, now) + ": " + why);
+      lines.add("").addParagraph("Ignored: " + title(ignored, now) + ": " + why);
     }
-    return lines.list();
+    return lines.toList();
   }
 
   /** Returns advice on granting the consent that shared settings need on these machines. */
-  static List<String> needs(String machines, List<String> words) {
+  static List<String> consentAdvice(String machines, List<String> words) {
     String typed = words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     return words.isEmpty()
         ? List.of()
         : new Lines()
-            .paragraph("Shared settings need more consent. To give it, run on " + machines + ":")
+            .addParagraph("Shared settings need more consent. To give it, run on " + machines + ":")
             .add(Paragraph.INDENT + "sudo echofield config accept " + typed)
-            .list();
+            .toList();
   }
 
-  private static long applied(AnswerFields settings) {
+  private static long appliedCount(AnswerFields settings) {
     return settings.docs("nodes").stream()
         .filter(one -> one.text("state").equals("applied"))
         .count();
@@ -156,7 +163,7 @@ public final class SharedFormatter {
     return Texts.format(
         "settings %d for %s (%sfrom %s%s)",
         settings.number("number"),
-        whom(settings),
+        targetLabel(settings),
         settings.text("file").isEmpty() ? "" : settings.text("file") + ", ",
         settings.text("by") + (settings.flag("by_removed") ? " before its removal" : ""),
         age.equals("-") ? "" : ", " + age + " ago");
@@ -166,16 +173,22 @@ public final class SharedFormatter {
       AnswerFields settings, Set<String> repairing, Colours colours, Instant now) {
     List<AnswerFields> nodes = settings.docs("nodes");
     String title = "S" + title(settings, now).substring(1);
-    Lines lines = new Lines().paragraph(title + (settings.flag("stop") ? " end the sharing." : ""));
+    Lines lines =
+        new Lines().addParagraph(title + (settings.flag("stop") ? " end the sharing." : ""));
     String machines = Plural.of(nodes.size(), "machine") + ".";
-    lines.add(nodes.isEmpty() ? NOBODY : "Applied on " + applied(settings) + " of " + machines);
+    lines.add(
+        nodes.isEmpty()
+            ? NO_MATCHING_MEMBER
+            : "Applied on " + appliedCount(settings) + " of " + machines);
     lines.addIf(!settings.flag("complete"), "Parts of the text have not arrived here yet.");
     // Group machines with the same status on one line.
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (AnswerFields node : nodes) {
-      groups.computeIfAbsent(said(node, settings), any -> new ArrayList<>()).add(node.text("node"));
+      groups
+          .computeIfAbsent(nodeStatus(node, settings), any -> new ArrayList<>())
+          .add(node.text("node"));
     }
-    groups.forEach((said, names) -> lines.below(String.join(", ", names) + ": " + said));
+    groups.forEach((status, names) -> lines.addIndented(String.join(", ", names) + ": " + status));
     List<String> passive =
         nodes.stream()
             .filter(node -> List.of("off", "dry-run").contains(node.text("mode")))
@@ -186,7 +199,7 @@ public final class SharedFormatter {
             .filter(name -> !repairing.contains(name))
             .toList();
     if (!passive.isEmpty() && settings.number("rules") > 0) {
-      lines.paragraph(
+      lines.addParagraph(
           "Rules repair nothing on "
               + MessageCatalog.joinNames(passive)
               + " until remediation.mode in the machine's own file is auto or approve."
@@ -196,7 +209,7 @@ public final class SharedFormatter {
   }
 
   /** Describes the parts of the settings that an earlier release does not support. */
-  private static String lack(AnswerFields settings) {
+  private static String unsupportedParts(AnswerFields settings) {
     List<String> all = new ArrayList<>();
     settings.doc("scripts").fields().keySet().forEach(name -> all.add("the script " + name));
     if (settings.number("schedules") > 0) {
@@ -205,9 +218,10 @@ public final class SharedFormatter {
     return all.isEmpty() ? "" : "lacks " + String.join(", ", all) + ": update echofield there";
   }
 
-  private static String said(AnswerFields node, AnswerFields settings) {
+  private static String nodeStatus(AnswerFields node, AnswerFields settings) {
     String detail =
-        Lines.joined("; ", node.flag("outdated") ? lack(settings) : "", node.text("detail"));
+        Lines.joinNonEmpty(
+            "; ", node.flag("outdated") ? unsupportedParts(settings) : "", node.text("detail"));
     return switch (node.text("state")) {
       case "applied" -> detail.isEmpty() ? "applied" : "applied; " + detail;
       case "refused" -> "refused, the earlier settings stay; " + detail;
@@ -225,10 +239,11 @@ public final class SharedFormatter {
         answer.docs("settings").stream().filter(one -> !one.flag("stop")).toList();
     Lines lines = new Lines();
     for (AnswerFields settings : all) {
-      String title = "--- # settings " + settings.number("number") + " for " + whom(settings);
+      String title =
+          "--- # settings " + settings.number("number") + " for " + targetLabel(settings);
       lines.addIf(all.size() > 1, title);
       settings.text("text").lines().forEach(line -> lines.add(line.replace('\t', ' ')));
     }
-    return lines.list();
+    return lines.toList();
   }
 }

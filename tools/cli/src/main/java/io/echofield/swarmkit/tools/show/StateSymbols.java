@@ -22,7 +22,7 @@ final class StateSymbols {
     };
   }
 
-  static String painted(String state, Colours colours) {
+  static String coloured(String state, Colours colours) {
     return switch (state) {
       case "critical", "offline", "down", "failed" -> colours.red(of(state));
       case "degraded", "suspect", "silent" -> colours.yellow(of(state));
@@ -34,21 +34,23 @@ final class StateSymbols {
    * Returns one character for each machine, always in the same order, so that a machine keeps its
    * place. If they do not fit, machines without a problem become a number.
    */
-  static List<String> roll(List<NodeRow> nodes, Colours colours, int columns, int linesMax) {
+  static List<String> fleetSymbols(
+      List<NodeRow> nodes, Colours colours, int columns, int linesMax) {
     List<NodeRow> shown = nodes;
-    String well = "";
+    String healthyPrefix = "";
     if (nodes.size() > columns * linesMax) {
       shown = nodes.stream().filter(node -> !of(node.state()).equals("|")).toList();
-      well = (nodes.size() - shown.size()) + " ok ";
-      shown = shown.subList(0, Math.min(shown.size(), Math.max(0, columns - well.length())));
+      healthyPrefix = (nodes.size() - shown.size()) + " ok ";
+      shown =
+          shown.subList(0, Math.min(shown.size(), Math.max(0, columns - healthyPrefix.length())));
     }
     List<String> lines = new ArrayList<>();
     int room = Math.max(1, columns);
     for (int from = 0; from < shown.size() || from == 0; from += room) {
       lines.add(
-          well
+          healthyPrefix
               + shown.subList(from, Math.min(shown.size(), from + room)).stream()
-                  .map(node -> painted(node.state(), colours))
+                  .map(node -> coloured(node.state(), colours))
                   .collect(Collectors.joining()));
     }
     return lines;

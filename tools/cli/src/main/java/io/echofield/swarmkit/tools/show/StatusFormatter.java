@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Formats the status of a node. Problems come last, where people look first. */
 public final class StatusFormatter {
-  private static final int ROLL_LINES_MAX = 3;
+  private static final int SYMBOL_LINES_MAX = 3;
 
   private StatusFormatter() {}
 
@@ -26,24 +26,27 @@ public final class StatusFormatter {
       AnswerFields answer, Overview overview, Colours colours, Instant now) {
     List<LinkRow> links = overview.links();
     return new Lines()
-        .all(self(answer, answer.as(NodeStatus.class), overview.tasks(), colours).fit(colours))
-        .section(FleetLines.nodes(overview.nodes(), colours, now))
-        .section(
+        .addAll(
+            localNodeLines(answer, answer.as(NodeStatus.class), overview.tasks(), colours)
+                .fit(colours))
+        .addSection(FleetLines.nodes(overview.nodes(), colours, now))
+        .addSection(
             links.isEmpty()
                 ? Paragraph.fit(Lists.links(links, colours, now), colours)
                 : FleetLines.links(links, colours, now))
-        .all(FleetLines.problems(overview.problems(), colours, now))
-        .section(nextSteps(answer, colours))
-        .section(verdict(overview, colours))
-        .list();
+        .addAll(FleetLines.problems(overview.problems(), colours, now))
+        .addSection(nextSteps(answer, colours))
+        .addSection(summaryLines(overview, colours))
+        .toList();
   }
 
   /** Returns the characters for all machines and the headline, on one line if they fit. */
-  private static List<String> verdict(Overview overview, Colours colours) {
-    int columns = Math.min(colours.columns(), ScreenSize.USUAL.columns());
-    String sentence = FleetLines.verdict(overview, colours);
+  private static List<String> summaryLines(Overview overview, Colours colours) {
+    int columns = Math.min(colours.columns(), ScreenSize.DEFAULT.columns());
+    String sentence = FleetLines.headline(overview, colours);
     List<String> lines =
-        new ArrayList<>(StateSymbols.roll(overview.nodes(), colours, columns, ROLL_LINES_MAX));
+        new ArrayList<>(
+            StateSymbols.fleetSymbols(overview.nodes(), colours, columns, SYMBOL_LINES_MAX));
     String last = lines.get(lines.size() - 1) + "  " + sentence;
     if (Colours.width(last) <= columns) {
       lines.set(lines.size() - 1, last);
@@ -57,15 +60,15 @@ public final class StatusFormatter {
   public static List<String> lines(AnswerFields answer, Colours colours, Instant now) {
     NodeStatus status = answer.as(NodeStatus.class);
     Lines lines =
-        self(answer, status, Optional.empty(), colours)
-            .section(
+        localNodeLines(answer, status, Optional.empty(), colours)
+            .addSection(
                 status.peers().isEmpty() ? List.of() : Lists.nodes(status.peers(), colours, now))
-            .section(Lists.links(status.links(), colours, now))
-            .section(problems(status.problems(), colours, now));
-    return new Lines().all(lines.fit(colours)).section(nextSteps(answer, colours)).list();
+            .addSection(Lists.links(status.links(), colours, now))
+            .addSection(problems(status.problems(), colours, now));
+    return new Lines().addAll(lines.fit(colours)).addSection(nextSteps(answer, colours)).toList();
   }
 
-  private static Lines self(
+  private static Lines localNodeLines(
       AnswerFields answer, NodeStatus status, Optional<TaskCounts> tasks, Colours colours) {
     String up =
         status.state().equals("stopped")
@@ -73,7 +76,7 @@ public final class StatusFormatter {
             : status.uptimeS().map(seconds -> ", up " + TimeText.seconds(seconds)).orElse("");
     Lines lines =
         new Lines()
-            .painted(
+            .addFormatted(
                 HealthFormatter.state(status.node(), status.state(), status.score(), colours) + up)
             .add("  swarm   " + swarm(status.swarm(), answer))
             .add("  ledger  " + ledger(status, tasks));
@@ -89,8 +92,8 @@ public final class StatusFormatter {
     }
     return lines
         .add("  folder  " + folder(status))
-        .labelled("  broker  ", status.broker().orElse(""))
-        .labelled(
+        .addLabelled("  broker  ", status.broker().orElse(""))
+        .addLabelled(
             "  ", answer.as(AlertFields.class).notices().map(StatusFormatter::notices).orElse(""));
   }
 
@@ -138,24 +141,24 @@ public final class StatusFormatter {
   /** Lists optional steps, which no problem requires. */
   private static List<String> nextSteps(AnswerFields answer, Colours colours) {
     List<NodeStatus.Suggestion> steps = answer.as(NodeStatus.Standing.class).nextSteps();
-    Lines lines = new Lines().painted(colours.bold("Next steps"));
+    Lines lines = new Lines().addFormatted(colours.bold("Next steps"));
     for (NodeStatus.Suggestion step : steps) {
-      lines.all(new Lines().add("  - " + step.what()).fit(colours));
-      lines.labelled("    type: ", step.type());
+      lines.addAll(new Lines().add("  - " + step.what()).fit(colours));
+      lines.addLabelled("    type: ", step.type());
     }
-    return steps.isEmpty() ? List.of() : lines.list();
+    return steps.isEmpty() ? List.of() : lines.toList();
   }
 
   /** Lists problems, each with its next step. */
   static List<String> problems(
       List<ProblemRow.WithCommand> problems, Colours colours, Instant now) {
-    Lines lines = new Lines().painted(colours.bold("Problems"));
+    Lines lines = new Lines().addFormatted(colours.bold("Problems"));
     for (ProblemRow.WithCommand row : problems) {
       String since = TimeText.since(row.problem().since().orElse(""), now);
       String what = FleetLines.text(row.problem());
       lines.add("  - " + what + (since.isEmpty() ? "" : " This has lasted " + since + "."));
-      lines.labelled("    next: ", row.next());
+      lines.addLabelled("    next: ", row.next());
     }
-    return problems.isEmpty() ? List.of() : lines.list();
+    return problems.isEmpty() ? List.of() : lines.toList();
   }
 }

@@ -38,22 +38,22 @@ public final class SwarmFormatter {
   /** Number of key digits shown, enough to tell members apart. {@code -o json} has the full key. */
   private static final int KEY_DIGITS = 16;
 
-  private static final String NEW = "the new machine";
+  private static final String NEW_MACHINE = "the new machine";
 
   private SwarmFormatter() {}
 
   /** Shows what closing the swarm would do. */
-  public static List<String> planned(SwarmCreated.Plan plan) {
+  public static List<String> formatPlan(SwarmCreated.Plan plan) {
     String keys = plan.keysDir().isEmpty() ? "" : " with keys in " + plan.keysDir();
     List<CutOff> cutOff = plan.cutOff();
     return new Lines()
         .add("would close the swarm " + quoted(plan.title()) + keys + "; nothing was changed")
-        .all(cutOff.isEmpty() ? List.of() : cutOff(cutOff))
-        .list();
+        .addAll(cutOff.isEmpty() ? List.of() : formatDisconnected(cutOff))
+        .toList();
   }
 
   /** Lists the nodes that would have to join again, and how. */
-  public static List<String> cutOff(List<CutOff> nodes) {
+  public static List<String> formatDisconnected(List<CutOff> nodes) {
     Lines lines =
         new Lines()
             .add(
@@ -67,7 +67,7 @@ public final class SwarmFormatter {
       String form = "  %-" + width + "s  %s";
       lines.add(form.formatted(node.node(), node.next()).stripTrailing());
     }
-    return lines.list();
+    return lines.toList();
   }
 
   /**
@@ -75,10 +75,12 @@ public final class SwarmFormatter {
    *
    * @param start the command that starts the node, if it is not running
    */
-  public static List<String> created(SwarmCreated answer, Colours colours, Optional<String> start) {
+  public static List<String> formatCreated(
+      SwarmCreated answer, Colours colours, Optional<String> start) {
     String first = " is closed. Its first member is " + Table.printable(answer.plan().node()) + ".";
     Lines lines =
-        new Lines().painted("The swarm " + colours.bold(quoted(answer.plan().title())) + first);
+        new Lines()
+            .addFormatted("The swarm " + colours.bold(quoted(answer.plan().title())) + first);
     lines.addIf(answer.plan().encrypted(), "Only members can read its tasks and files.");
     lines.addIf(
         answer.keep().isPresent(),
@@ -97,7 +99,7 @@ public final class SwarmFormatter {
       next.add("echofield swarm invite NAME#a line to paste on the machine NAME");
       next.add("echofield swarm backup FILE#so that another node can take over");
     }
-    return lines.all(past(answer.moved())).add("").all(next(next)).list();
+    return lines.addAll(earlierTaskLines(answer.moved())).add("").addAll(nextSteps(next)).toList();
   }
 
   /** Says how other machines reach the broker, if they may. */
@@ -115,13 +117,13 @@ public final class SwarmFormatter {
   }
 
   /** Explains how long and how often the printed line is valid. */
-  public static List<String> invited(Invited answer, Instant now) {
-    return invitation(answer, now, "Paste the line on " + answer.node().orElse(NEW) + ".");
+  public static List<String> formatInvitation(Invited answer, Instant now) {
+    return invitation(answer, now, "Paste the line on " + answer.node().orElse(NEW_MACHINE) + ".");
   }
 
-  /** Like {@link #invited}, for a code in a file. */
-  public static List<String> invitedByFile(Invited answer, Path file, Instant now) {
-    String take = "The code is in " + file + ". Take it to " + answer.node().orElse(NEW);
+  /** Like {@link #formatInvitation}, for a code in a file. */
+  public static List<String> formatInvitationFile(Invited answer, Path file, Instant now) {
+    String take = "The code is in " + file + ". Take it to " + answer.node().orElse(NEW_MACHINE);
     return invitation(answer, now, take + " and run:", "  " + answer.command());
   }
 
@@ -131,10 +133,13 @@ public final class SwarmFormatter {
     if (answer.replacement().isPresent()) {
       Invited.Replacement old = answer.replacement().get();
       String moved = Plural.of(old.tasksMoved(), "open task") + " moved to " + node + ".";
-      lines.add(old.removed() + " is no longer a member; " + moved).all(ended(old.withdrawn()));
+      lines
+          .add(old.removed() + " is no longer a member; " + moved)
+          .addAll(withdrawnInvitationLines(old.withdrawn()));
     }
     long uses = Math.max(1, answer.uses());
-    String valid = (uses == 1 ? "once, " : uses + " times, ") + until(answer.expires(), now);
+    String valid =
+        (uses == 1 ? "once, " : uses + " times, ") + formatValidity(answer.expires(), now);
     return lines
         .add(howToUse)
         // The name is already in use, and the user may have meant a replacement machine.
@@ -146,12 +151,12 @@ public final class SwarmFormatter {
             answer.command().startsWith("sudo "),
             "Omit sudo if the node there is not the installed service.")
         .add("It is valid " + valid + ". Keep it secret until then.")
-        .all(reach(answer))
-        .list();
+        .addAll(connectionAdvice(answer))
+        .toList();
   }
 
   /** Explains the membership file, which gives its holder the node's identity. */
-  public static List<String> membershipWritten(
+  public static List<String> formatMembershipFile(
       Invited.Offline answer, RosterCopy roster, Path file, String command) {
     return new Lines()
         .add(
@@ -163,8 +168,8 @@ public final class SwarmFormatter {
         .addIf(
             answer.encrypted(),
             "The swarm is encrypted, so earlier versions of EchoField refuse the file.")
-        .all(missingRoster(answer.node(), roster))
-        .list();
+        .addAll(missingRoster(answer.node(), roster))
+        .toList();
   }
 
   /** Says that a membership file is valid, but did not carry the roster. */
@@ -175,17 +180,17 @@ public final class SwarmFormatter {
                 "The roster was not copied: " + answer.rosterProblem().orElse("") + ".",
                 node + " runs no tasks until it has the roster, from its first link or from a",
                 "file that a member writes with: echofield sync export")
-            .list()
+            .toList()
         : List.of();
   }
 
   /** Says how the invited machine reaches this one. */
-  private static List<String> reach(Invited answer) {
+  private static List<String> connectionAdvice(Invited answer) {
     String append = "  append --sync-path DIR or --link URI to the line";
     if (!answer.reach().isEmpty()) {
       Lines lines = new Lines().add("The machine must reach one of:");
       answer.reach().forEach(address -> lines.add("  " + address));
-      return lines.list();
+      return lines.toList();
     } else if (answer.broker()) {
       return List.of(
           "This machine has no network address now, so the line contains no link to it.",
@@ -194,15 +199,15 @@ public final class SwarmFormatter {
     } else if (answer.brokerProblem().isPresent()) {
       return new Lines()
           .add("The line contains no link to this machine:")
-          .below(answer.brokerProblem().orElse(""))
+          .addIndented(answer.brokerProblem().orElse(""))
           .add("Invite again when that is fixed, or append --sync-path DIR or --link URI.")
-          .list();
+          .toList();
     }
     return List.of(
         "This node has no broker for other machines. Add a link that both can use:", append);
   }
 
-  private static String until(String expires, Instant now) {
+  private static String formatValidity(String expires, Instant now) {
     Instant end = TimeText.parse(expires);
     if (end == null) {
       return expires.isEmpty() ? "for a short time" : "until " + Table.printable(expires);
@@ -217,13 +222,14 @@ public final class SwarmFormatter {
    *
    * @param start the command that starts the node, if it is not running
    */
-  public static List<String> joined(AnswerFields fields, Colours colours, Optional<String> start) {
+  public static List<String> formatJoined(
+      AnswerFields fields, Colours colours, Optional<String> start) {
     SwarmJoined answer = fields.as(SwarmJoined.class);
     String is = answer.memberAlready() ? " stays a member of " : " is a member of ";
     String by = answer.invitedBy().isEmpty() ? "." : ", invited by " + answer.invitedBy() + ".";
     Lines lines =
         new Lines()
-            .painted(
+            .addFormatted(
                 Table.printable(answer.node())
                     + is
                     + colours.bold(quoted(answer.title()))
@@ -233,14 +239,14 @@ public final class SwarmFormatter {
     if (fields.as(SwarmJoined.ByFile.class).byFile()) {
       lines.addIf(renamed, "It was called " + before + " before.");
       lines.add("Delete the file now: whoever has it is this node.");
-      lines.all(missingRoster(answer.node(), fields.as(RosterCopy.class)));
+      lines.addAll(missingRoster(answer.node(), fields.as(RosterCopy.class)));
     } else if (answer.wasCopy()) {
-      lines.paragraph(
+      lines.addParagraph(
           "It has a new key. The old key and its tasks stay with "
               + before
               + "; if no machine has that name now, remove that member.");
     } else if (renamed && answer.memberAlready()) {
-      lines.paragraph(
+      lines.addParagraph(
           "It was called "
               + before
               + " before, and that name is no longer a member. If this machine is a copy of "
@@ -264,7 +270,7 @@ public final class SwarmFormatter {
       lines.add("It keeps the link " + address + unreached.orElse("") + ".");
     }
     if (!answer.accepts().isEmpty()) {
-      lines.paragraph(
+      lines.addParagraph(
           "It accepts from operators: "
               + String.join(", ", answer.accepts())
               + ". To change that: echofield config accept");
@@ -273,19 +279,19 @@ public final class SwarmFormatter {
         start
             .map(command -> command + "#start this node")
             .orElse("echofield node list#the other nodes");
-    answer.left().map(SwarmFormatter::farewell).ifPresent(lines::all);
-    answer.moved().map(SwarmFormatter::past).ifPresent(lines::all);
-    return lines.section(next(List.of(next))).list();
+    answer.left().map(SwarmFormatter::formerSwarmAdvice).ifPresent(lines::addAll);
+    answer.moved().map(SwarmFormatter::earlierTaskLines).ifPresent(lines::addAll);
+    return lines.addSection(nextSteps(List.of(next))).toList();
   }
 
   /** Explains what happened to the node's tasks from the open swarm. */
-  private static List<String> past(MovedTasks answer) {
+  private static List<String> earlierTaskLines(MovedTasks answer) {
     String kept = "It keeps " + Plural.of(answer.tasksKept(), "open task") + ".";
     String list = "  echofield task list --data-dir " + ShellWord.of(answer.archive().orElse(""));
     return new Lines()
         .addIf(answer.tasksKept() > 0, kept)
         .addIf(answer.archive().isPresent(), "To see its earlier tasks:", list)
-        .list();
+        .toList();
   }
 
   /** Lists members and valid invitations, and counts the removed machines. */
@@ -304,7 +310,7 @@ public final class SwarmFormatter {
     }
     Table open = new Table(colours, "INVITED", ">USES LEFT", "VALID", "ID");
     for (InvitationRow one : answer.invitations()) {
-      String valid = until(one.expires(), now);
+      String valid = formatValidity(one.expires(), now);
       open.row(one.node().orElse("any machine"), one.usesLeft(), valid, one.id());
     }
     int removed = answer.removed().size();
@@ -320,20 +326,20 @@ public final class SwarmFormatter {
             .map(Table::printable)
             .toList();
     return new Lines()
-        .painted(colours.bold(quoted(answer.title())))
-        .all(table.lines())
-        .section(renamed)
-        .section(open.linesOr())
+        .addFormatted(colours.bold(quoted(answer.title())))
+        .addAll(table.lines())
+        .addSection(renamed)
+        .addSection(open.linesOr())
         .addIf(removed > 0, "", "Removed: " + Plural.of(removed, "machine") + ".")
-        .list();
+        .toList();
   }
 
   /** Reports that a member is an operator, and warns if it can reach the authority's key. */
-  public static List<String> appointed(OperatorAppointed answer) {
+  public static List<String> formatNewOperator(OperatorAppointed answer) {
     if (answer.operatorAlready()) {
       return new Lines()
           .add(answer.node() + " is an operator already; nothing was changed.")
-          .list();
+          .toList();
     }
     return new Lines()
         .add(answer.node() + " is an operator now.")
@@ -342,21 +348,21 @@ public final class SwarmFormatter {
             answer.scriptsHere(),
             "This machine accepts scripts, so an operator's script could read its authority",
             "key. To change that: echofield config accept")
-        .list();
+        .toList();
   }
 
   /** Warns before the removal of a member that is in contact. */
-  public static List<String> removing(MemberRow member) {
+  public static List<String> removalWarning(MemberRow member) {
     return new Lines()
         .add(
             member.node() + " is in contact. If you remove it,",
             "it takes no more orders, and drops the shared rules and schedules.",
             "To undo that, somebody must log in there and join again.")
-        .list();
+        .toList();
   }
 
   /** Reports that a member was removed, and which invitations that ended. */
-  public static List<String> removed(MemberRemoved answer) {
+  public static List<String> formatRemoved(MemberRemoved answer) {
     return new Lines()
         .add(answer.node() + " is no longer a member, and the swarm has a new key.")
         .add("The other members apply this as soon as a link reaches them.")
@@ -367,12 +373,12 @@ public final class SwarmFormatter {
             answer.authority(),
             "It has the authority key, which cannot be revoked. If it was stolen, only a new",
             "swarm is safe: move every machine there with echofield join --leave CODE.")
-        .all(failingOrders(answer))
-        .all(ended(answer.withdrawn()))
+        .addAll(failingOrders(answer))
+        .addAll(withdrawnInvitationLines(answer.withdrawn()))
         .add(
             "To bring it back, run this and paste the line on that machine:",
             "  echofield swarm invite " + answer.node())
-        .list();
+        .toList();
   }
 
   private static List<String> failingOrders(MemberRemoved answer) {
@@ -387,13 +393,13 @@ public final class SwarmFormatter {
       String node = order.node().isEmpty() ? "any machine" : order.node();
       lines.add("  " + id + "  " + order.action() + " on " + node);
     }
-    return lines.list();
+    return lines.toList();
   }
 
   /**
    * Lists the invitations that a removal withdrew, and how to replace one that others still needed.
    */
-  private static List<String> ended(List<InvitationRow> withdrawn) {
+  private static List<String> withdrawnInvitationLines(List<InvitationRow> withdrawn) {
     Lines lines = new Lines();
     for (InvitationRow one : withdrawn) {
       long left = one.usesLeft();
@@ -407,11 +413,11 @@ public final class SwarmFormatter {
             "  echofield swarm invite" + (left > 1 ? " --uses " + left : ""));
       }
     }
-    return lines.list();
+    return lines.toList();
   }
 
   /** Reports which invitations were withdrawn. */
-  public static List<String> withdrawn(InvitationsWithdrawn answer) {
+  public static List<String> formatWithdrawn(InvitationsWithdrawn answer) {
     List<InvitationRow> gone = answer.invitations();
     if (gone.isEmpty()) {
       return List.of("There was no open invitation.");
@@ -425,7 +431,7 @@ public final class SwarmFormatter {
   }
 
   /** Explains what leaving the swarm means. */
-  public static List<String> leaving(SwarmLeft plan) {
+  public static List<String> formatLeavePlan(SwarmLeft plan) {
     String title = quoted(plan.left().title());
     String what =
         plan.left().dissolved()
@@ -435,20 +441,20 @@ public final class SwarmFormatter {
   }
 
   /** Reports that the node left its swarm. */
-  public static List<String> left(SwarmLeft answer) {
+  public static List<String> formatLeft(SwarmLeft answer) {
     Lines lines = new Lines().add(answer.node() + " belongs to no closed swarm now.");
-    lines.all(farewell(answer.left()));
-    answer.moved().map(SwarmFormatter::past).ifPresent(lines::all);
-    return lines.list();
+    lines.addAll(formerSwarmAdvice(answer.left()));
+    answer.moved().map(SwarmFormatter::earlierTaskLines).ifPresent(lines::addAll);
+    return lines.toList();
   }
 
   /** Says what the members of the swarm that the node left have to do. */
-  private static List<String> farewell(FormerSwarm left) {
+  private static List<String> formerSwarmAdvice(FormerSwarm left) {
     String at =
         left.at().filter(names -> !names.isEmpty()).orElse("the machine that manages its members");
     String type = "If " + quoted(left.title()) + " still lists it as a member, run on " + at + ":";
     return left.command()
-        .map(command -> new Lines().add(type, "  " + command).list())
+        .map(command -> new Lines().add(type, "  " + command).toList())
         .orElse(List.of());
   }
 
@@ -461,7 +467,7 @@ public final class SwarmFormatter {
     }
     return new Lines()
         .add("The swarm is not encrypted yet. These members have not answered:")
-        .all(awaited(answer.waitingFor()))
+        .addAll(unansweredMemberLines(answer.waitingFor()))
         .add("Upgrade or remove them if necessary, then repeat the command.")
         .fit(colours);
   }
@@ -480,7 +486,8 @@ public final class SwarmFormatter {
             Texts.format(
                 "  archive     %s in %s",
                 Texts.size(answer.archiveBytes()), answer.archive().orElse("")))
-        .labelled("  not here    archive files number ", String.join(", ", answer.archiveMissing()))
+        .addLabelled(
+            "  not here    archive files number ", String.join(", ", answer.archiveMissing()))
         .add(
             answer.problems().stream()
                 .flatMap(problem -> Stream.of(problem.what(), "  " + problem.next()))
@@ -488,22 +495,22 @@ public final class SwarmFormatter {
         .addIf(
             !answer.waitingFor().isEmpty(),
             "Nothing is forgotten until these members answer or are removed:")
-        .all(awaited(answer.waitingFor()))
+        .addAll(unansweredMemberLines(answer.waitingFor()))
         .fit(colours);
   }
 
   /** Lists the members that have not answered a poll, by the likely reason. */
-  private static List<String> awaited(List<PolledMember> members) {
-    String absent = String.join(", ", unanswered(members, false));
-    String reachable = String.join(", ", unanswered(members, true));
+  private static List<String> unansweredMemberLines(List<PolledMember> members) {
+    String absent = String.join(", ", unansweredMembers(members, false));
+    String reachable = String.join(", ", unansweredMembers(members, true));
     return new Lines()
-        .labelled("  away, so they answer when they return: ", absent)
-        .labelled("  of an earlier version, or on a slow link: ", reachable)
-        .list();
+        .addLabelled("  away, so they answer when they return: ", absent)
+        .addLabelled("  of an earlier version, or on a slow link: ", reachable)
+        .toList();
   }
 
   /** Returns the reachable or the absent members that have not answered a poll. */
-  public static List<String> unanswered(List<PolledMember> members, boolean reachable) {
+  public static List<String> unansweredMembers(List<PolledMember> members, boolean reachable) {
     return members.stream()
         .filter(node -> node.reachable() == reachable)
         .map(PolledMember::node)
@@ -511,14 +518,14 @@ public final class SwarmFormatter {
   }
 
   /** Reports that the recovery file was written. */
-  public static List<String> backedUp(SwarmBackup answer, Path file) {
+  public static List<String> formatBackup(SwarmBackup answer, Path file) {
     return new Lines()
         .add(
             "The recovery file of \"" + answer.title() + "\" is " + file + ".",
             "Keep it on another machine: whoever has it decides who is a member.",
             "If this machine is lost, run on a member or a new machine:",
             "  echofield swarm recover FILE")
-        .list();
+        .toList();
   }
 
   /**
@@ -526,7 +533,7 @@ public final class SwarmFormatter {
    *
    * @param start the command that starts the node, if it is not running
    */
-  public static List<String> recovered(SwarmRecovered answer, Optional<String> start) {
+  public static List<String> formatRecovered(SwarmRecovered answer, Optional<String> start) {
     Lines lines =
         new Lines()
             .add(
@@ -548,10 +555,10 @@ public final class SwarmFormatter {
             reconnection.flatMap(Reconnection::keepsOwnKey).orElse(false),
             "Members that know this machine's own key can still connect too. For a recovery",
             "file with both keys, run: echofield swarm backup FILE")
-        .all(
+        .addAll(
             reconnection
                 .flatMap(Reconnection::lockedOut)
-                .map(SwarmFormatter::lockedOut)
+                .map(SwarmFormatter::lockedOutAdvice)
                 .orElse(List.of()))
         .addIf(
             reconnection.flatMap(Reconnection::admitsUnknown).orElse(false),
@@ -570,14 +577,14 @@ public final class SwarmFormatter {
     next.add("echofield node list#see which members are back");
     next.add("echofield swarm invite --uses 20#a line for those that have no link here");
     next.add("echofield swarm remove NODE#remove the lost machine");
-    answer.moved().map(SwarmFormatter::past).ifPresent(lines::all);
-    return lines.section(next(next)).list();
+    answer.moved().map(SwarmFormatter::earlierTaskLines).ifPresent(lines::addAll);
+    return lines.addSection(nextSteps(next)).toList();
   }
 
   /**
    * Explains why some members cannot reconnect through the lost machine's address, and what to do.
    */
-  private static List<String> lockedOut(LockedOut out) {
+  private static List<String> lockedOutAdvice(LockedOut out) {
     String listener = out.listener().orElse("");
     String cause =
         switch (out.cause()) {
@@ -600,18 +607,18 @@ public final class SwarmFormatter {
     }
     Lines lines =
         new Lines()
-            .paragraph(
+            .addParagraph(
                 "Members that know only the lost machine's broker cannot connect: "
                     + cause
                     + " Otherwise, paste an invitation on each of them.");
     if (!out.nodes().isEmpty()) {
-      lines.paragraph("Not reachable now: " + String.join(", ", out.nodes()) + ".");
+      lines.addParagraph("Not reachable now: " + String.join(", ", out.nodes()) + ".");
     }
-    return lines.list();
+    return lines.toList();
   }
 
   /** Lists commands and their purposes, which follow a {@code #}. */
-  private static List<String> next(List<String> commands) {
+  private static List<String> nextSteps(List<String> commands) {
     if (commands.isEmpty()) {
       return List.of();
     }

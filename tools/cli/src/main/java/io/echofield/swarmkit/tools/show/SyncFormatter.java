@@ -10,7 +10,7 @@ public final class SyncFormatter {
   private SyncFormatter() {}
 
   /** Reports that reconciliation started on every link. */
-  public static List<String> now(AnswerFields answer) {
+  public static List<String> formatSyncNow(AnswerFields answer) {
     long links = answer.number("links");
     return links == 0
         ? List.of("This node has no links; write a file to carry: echofield sync export")
@@ -18,10 +18,12 @@ public final class SyncFormatter {
   }
 
   /** Lists the files that were written. */
-  public static List<String> exported(AnswerFields answer) {
+  public static List<String> formatExport(AnswerFields answer) {
     List<String> files = answer.texts("files");
     String size =
-        answer.counted("entries", "entry") + ", " + LedgerFormatter.bytes(answer.number("bytes"));
+        answer.formatCount("entries", "entry")
+            + ", "
+            + LedgerFormatter.bytes(answer.number("bytes"));
     String what =
         answer.has("for") && answer.number("entries") == 0
             ? answer.fill(
@@ -30,17 +32,17 @@ public final class SyncFormatter {
     String name = files.get(0).substring(files.get(0).lastIndexOf('/') + 1);
     return new Lines()
         .add(files.toArray(String[]::new))
-        .paragraph(what)
+        .addParagraph(what)
         .add("On the other node: echofield sync import " + ShellWord.of(name))
-        .list();
+        .toList();
   }
 
   /** Lists the files that were checked, and what was imported. */
-  public static List<String> taken(AnswerFields answer, Colours colours, Instant now) {
+  public static List<String> formatImport(AnswerFields answer, Colours colours, Instant now) {
     Lines lines = new Lines();
     for (AnswerFields file : answer.docs("files")) {
       if (!file.has("maker")) {
-        lines.painted(unusable(file, colours));
+        lines.addFormatted(describeUnusable(file, colours));
         continue;
       }
       String verdict = file.flag("good") ? colours.green("good") : colours.red("damaged");
@@ -50,10 +52,11 @@ public final class SyncFormatter {
                   ? file.fill("{new} new here")
                   : "made " + Table.printable(TimeText.exact(file.text("made"))));
       lines
-          .painted(verdict + file.fill("  {file}: ") + file.counted("entries", "entry") + made)
+          .addFormatted(
+              verdict + file.fill("  {file}: ") + file.formatCount("entries", "entry") + made)
           .addIf(
               !file.flag("good"),
-              file.fill("  At byte {fault_byte} {fault}. ") + good(file),
+              file.fill("  At byte {fault_byte} {fault}. ") + describeIntactPart(file),
               file.number("good_bytes") == 0
                   ? "  Copy the file again."
                   : "  Copy the file again and import it again: the import continues there.")
@@ -63,7 +66,7 @@ public final class SyncFormatter {
   }
 
   /** Describes an unusable file among others. */
-  private static String unusable(AnswerFields file, Colours colours) {
+  private static String describeUnusable(AnswerFields file, Colours colours) {
     String name = file.text("file");
     String fault = file.text("fault");
     String next = file.text("next").isEmpty() ? "" : "; " + file.text("next");
@@ -73,7 +76,7 @@ public final class SyncFormatter {
         + Table.printable((fault.contains(name) ? fault : name + ": " + fault) + next);
   }
 
-  private static String good(AnswerFields file) {
+  private static String describeIntactPart(AnswerFields file) {
     String imported = file.has("new") ? " and were imported." : ".";
     return file.number("good_bytes") == 0
         ? "Nothing before it can be used."
@@ -89,12 +92,12 @@ public final class SyncFormatter {
     String when = start.isEmpty() ? "from now on." : "while this node runs.";
     String used = answer.flag("new") ? "are used " + when : "were used already.";
     return new Lines()
-        .paragraph(answer.fill("USB drives that are mounted at {folder} ") + used)
+        .addParagraph(answer.fill("USB drives that are mounted at {folder} ") + used)
         .add(
             start
                 .map("Start this node: "::concat)
                 .orElse("To see when you can unplug one: echofield sync inbox"))
-        .list();
+        .toList();
   }
 
   /** Lists the folders for removable disks, and whether each disk can be unplugged. */
@@ -117,8 +120,8 @@ public final class SyncFormatter {
       String done = "the drive has everything from this node; you can unmount it";
       below
           .addIf(state.equals("up"), name + done)
-          .addIf(!inbox.text("reason").isEmpty(), name + inbox.joined("; ", "reason", "next"));
+          .addIf(!inbox.text("reason").isEmpty(), name + inbox.join("; ", "reason", "next"));
     }
-    return new Lines().all(table.lines()).section(below.list()).fit(colours);
+    return new Lines().addAll(table.lines()).addSection(below.toList()).fit(colours);
   }
 }

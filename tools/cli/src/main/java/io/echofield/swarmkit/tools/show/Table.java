@@ -19,26 +19,26 @@ public final class Table {
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}]");
 
   /** Replaces the end of a shortened text. */
-  private static final String CUT = "..";
+  private static final String ELLIPSIS = "..";
 
   /** Minimum width to which a column is shortened. */
-  private static final int CUT_MIN = 8;
+  private static final int COLUMN_WIDTH_MIN = 8;
 
   /** Minimum width of wrapped text. If its column is narrower, the text goes below the row. */
-  private static final int WRAPPED_MIN = 16;
+  private static final int WRAP_WIDTH_MIN = 16;
 
   private final List<String> headings = new ArrayList<>();
-  private final List<Boolean> right = new ArrayList<>();
-  private final List<Boolean> mayBeCut = new ArrayList<>();
+  private final List<Boolean> rightAligned = new ArrayList<>();
+  private final List<Boolean> truncatable = new ArrayList<>();
   private final List<List<Cell>> rows = new ArrayList<>();
   private final Colours colours;
 
-  private record Cell(String plain, String painted) {
-    Cell cut(int width) {
+  private record Cell(String plain, String coloured) {
+    Cell truncate(int width) {
       if (Columns.of(plain) <= width) {
         return this;
       }
-      String start = Columns.start(plain, width - CUT.length()) + CUT;
+      String start = Columns.prefix(plain, width - ELLIPSIS.length()) + ELLIPSIS;
       return new Cell(start, start);
     }
   }
@@ -46,8 +46,8 @@ public final class Table {
   public Table(Colours colours, String... headings) {
     this.colours = colours;
     for (String heading : headings) {
-      right.add(heading.startsWith(">"));
-      mayBeCut.add(heading.startsWith("~"));
+      rightAligned.add(heading.startsWith(">"));
+      truncatable.add(heading.startsWith("~"));
       this.headings.add(heading.replaceFirst("^[>~]", ""));
     }
   }
@@ -64,10 +64,10 @@ public final class Table {
   }
 
   /** Removes the named columns unless the condition holds. Call it after adding all rows. */
-  Table keepIf(boolean worth, String... columns) {
-    for (String heading : worth ? List.<String>of() : List.of(columns)) {
+  Table keepIf(boolean condition, String... columns) {
+    for (String heading : condition ? List.<String>of() : List.of(columns)) {
       int column = headings.indexOf(heading);
-      Stream.concat(Stream.of(headings, right, mayBeCut), rows.stream())
+      Stream.concat(Stream.of(headings, rightAligned, truncatable), rows.stream())
           .forEach(cells -> cells.remove(column));
     }
     return this;
@@ -76,7 +76,7 @@ public final class Table {
   /** Removes these columns one after the other, until the last one has room on the terminal. */
   Table dropToFit(String... columns) {
     for (String heading : columns) {
-      keepIf(lastColumn(widths()) + WRAPPED_MIN <= colours.columns(), heading);
+      keepIf(lastColumnStart(widths()) + WRAP_WIDTH_MIN <= colours.columns(), heading);
     }
     return this;
   }
@@ -111,10 +111,10 @@ public final class Table {
         widths[i] = Math.max(widths[i], Columns.of(row.get(i).plain()));
       }
     }
-    while (lastColumn(widths) - GAP > colours.columns()) {
+    while (lastColumnStart(widths) - GAP > colours.columns()) {
       OptionalInt widest =
           IntStream.range(0, widths.length)
-              .filter(i -> mayBeCut.get(i) && widths[i] > CUT_MIN)
+              .filter(i -> truncatable.get(i) && widths[i] > COLUMN_WIDTH_MIN)
               .reduce((one, other) -> widths[other] > widths[one] ? other : one);
       if (widest.isEmpty()) {
         break;
@@ -125,7 +125,7 @@ public final class Table {
   }
 
   /** Returns where the last column starts. */
-  private static int lastColumn(int[] widths) {
+  private static int lastColumnStart(int[] widths) {
     return IntStream.of(widths).limit(widths.length - 1).map(width -> width + GAP).sum();
   }
 
@@ -136,32 +136,33 @@ public final class Table {
     }
     int last = row.size() - 1;
     String others = line(row.subList(0, last), widths);
-    if (lastColumn(widths) + WRAPPED_MIN > colours.columns() && !line.equals(others)) {
+    if (lastColumnStart(widths) + WRAP_WIDTH_MIN > colours.columns() && !line.equals(others)) {
       String indent = Paragraph.INDENT;
       return new Lines()
-          .painted(others)
-          .all(Paragraph.broken(indent, indent, row.get(last).painted(), colours.columns()))
-          .list();
+          .addFormatted(others)
+          .addAll(Paragraph.wrap(indent, indent, row.get(last).coloured(), colours.columns()))
+          .toList();
     }
-    String gap = " ".repeat(Math.max(0, lastColumn(widths) - Colours.width(others)));
+    String gap = " ".repeat(Math.max(0, lastColumnStart(widths) - Colours.width(others)));
     int longest = Stream.of(row.get(last).plain().split(" ")).mapToInt(Columns::of).max().orElse(0);
-    int indent = Math.min(lastColumn(widths), colours.columns() - longest);
+    int indent = Math.min(lastColumnStart(widths), colours.columns() - longest);
     String below = " ".repeat(Math.max(Paragraph.INDENT.length(), indent));
-    return Paragraph.broken(others + gap, below, row.get(last).painted(), colours.columns());
+    return Paragraph.wrap(others + gap, below, row.get(last).coloured(), colours.columns());
   }
 
   private String line(List<Cell> cells, int[] widths) {
     StringBuilder line = new StringBuilder();
     int blanks = 0;
     for (int i = 0; i < cells.size(); i++) {
-      Cell cell = mayBeCut.get(i) ? cells.get(i).cut(widths[i]) : cells.get(i);
+      Cell cell = truncatable.get(i) ? cells.get(i).truncate(widths[i]) : cells.get(i);
       int gap = widths[i] - Columns.of(cell.plain());
       boolean isEmpty = cell.plain().isEmpty();
       if (!isEmpty) {
-        line.append(" ".repeat(right.get(i) ? blanks + gap : blanks)).append(cell.painted());
+        line.append(" ".repeat(rightAligned.get(i) ? blanks + gap : blanks))
+            .append(cell.coloured());
         blanks = 0;
       }
-      blanks += GAP + (right.get(i) && !isEmpty ? 0 : gap);
+      blanks += GAP + (rightAligned.get(i) && !isEmpty ? 0 : gap);
     }
     return line.toString();
   }

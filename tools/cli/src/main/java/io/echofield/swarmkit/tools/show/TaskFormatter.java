@@ -37,12 +37,12 @@ public final class TaskFormatter {
   private static final int PARAMETER_COLUMNS_NARROW = 16;
 
   /** Parameters that identify a task best, and are shown in preference to its first one. */
-  private static final List<String> SUBJECTS = List.of(Transfer.PATH, Transfer.LOG);
+  private static final List<String> SUBJECT_PARAMETERS = List.of(Transfer.PATH, Transfer.LOG);
 
   private TaskFormatter() {}
 
   /** Reports a new task. The line ends with the ID, so that users can copy it. */
-  public static List<String> added(TaskAdded task) {
+  public static List<String> formatAdded(TaskAdded task) {
     return List.of(
         (task.addedBefore().orElse(false) ? "already added " : "added ") + task.id().orElse(""));
   }
@@ -52,7 +52,7 @@ public final class TaskFormatter {
    *
    * @param unansweredAt when that command ended; empty if there was none
    */
-  public static List<String> addedBefore(TaskAdded task, String unansweredAt, Instant now) {
+  public static List<String> explainRetry(TaskAdded task, String unansweredAt, Instant now) {
     if (unansweredAt.isEmpty()) {
       return List.of();
     } else if (task.addedBefore().isEmpty()) {
@@ -68,7 +68,7 @@ public final class TaskFormatter {
   }
 
   /** Reports a changed task. The line ends with the ID. */
-  public static List<String> changed(String what, TaskChanged task, String typed) {
+  public static List<String> formatChanged(String what, TaskChanged task, String typed) {
     String id = task.id().isEmpty() ? typed : task.id();
     if (task.group()
         .filter(group -> group.tasks() == 0 && group.continued().orElse(false))
@@ -97,13 +97,13 @@ public final class TaskFormatter {
     if (lines.size() > tasks.size() + 1) {
       lines = rows(tasks, PARAMETER_COLUMNS_NARROW, colours, now);
     }
-    return new Lines().all(lines).all(more(list.next())).list();
+    return new Lines().addAll(lines).addAll(nextPageHint(list.next())).toList();
   }
 
   /** Returns a hint on how to see the rest, if a list has a next page. */
-  private static List<String> more(Optional<?> next) {
+  private static List<String> nextPageHint(Optional<?> next) {
     return next.stream()
-        .map(place -> "more: repeat the command with --after " + place + "; all: -o jsonl")
+        .map(cursor -> "more: repeat the command with --after " + cursor + "; all: -o jsonl")
         .toList();
   }
 
@@ -114,7 +114,7 @@ public final class TaskFormatter {
           Lists.shortId(task.id()),
           (task.action() + "  " + parameter(task, columns)).strip(),
           status(task),
-          where(task),
+          displayNode(task),
           task.creator(),
           TimeText.age(task.created(), now),
           remark(task));
@@ -129,7 +129,8 @@ public final class TaskFormatter {
   static String parameter(TaskRow task, int columns) {
     Map<String, String> all = parameters(task);
     return Stream.concat(
-            SUBJECTS.stream().filter(all::containsKey).map(all::get), all.values().stream())
+            SUBJECT_PARAMETERS.stream().filter(all::containsKey).map(all::get),
+            all.values().stream())
         .findFirst()
         .map(value -> Columns.cutAtEnd(Table.printable(value), columns))
         .orElse("");
@@ -141,8 +142,8 @@ public final class TaskFormatter {
   }
 
   /** Returns the node that holds or ran the task; before that, the node that it is for. */
-  static String where(TaskRow task) {
-    return task.holder().orElse(on(task));
+  static String displayNode(TaskRow task) {
+    return task.holder().orElse(targetNode(task));
   }
 
   private static String remark(TaskRow task) {
@@ -156,7 +157,7 @@ public final class TaskFormatter {
     // Agents of earlier versions send no code, and their sentence does not say what a task awaits.
     if (task.code().equals(TaskCode.TASK_RETRIES.word())
         || (!task.code().isEmpty() && task.status() == ReportedStatus.OPEN)) {
-      remarks.add(TimeText.inSentence(task.why()));
+      remarks.add(TimeText.reformatTimestamps(task.why()));
       return String.join("; ", remarks);
     }
     Stream.of(task.summary(), Optional.of(task.reason()), task.remark(), task.blocked())
@@ -198,29 +199,34 @@ public final class TaskFormatter {
     String unverified = ", not verified as a member, so no node acts on it";
     Lines lines =
         new Lines()
-            .painted(state + reason(task))
-            .labelled("  says      ", task.summary().orElse(""))
+            .addFormatted(state + reason(task))
+            .addLabelled("  says      ", task.summary().orElse(""))
             .add("  id        " + task.id())
             .addIf(shown.archived().orElse(false), "  archived  the swarm has forgotten it")
             .add("  for       " + target(task))
             .add("  added by  " + task.creator() + (isUnverified(task) ? unverified : ""))
-            .labelled("  group     ", shown.task().group().orElse(""))
-            .labelled("  ", task.holder().map(name -> holder(task, name, run)).orElse(""))
+            .addLabelled("  group     ", shown.task().group().orElse(""))
+            .addLabelled("  ", task.holder().map(name -> holder(task, name, run)).orElse(""))
             .add("  created   " + TimeText.exact(task.created()))
             .add("  updated   " + TimeText.exact(task.updated()) + ", " + age + " ago")
-            .labelled("  expires   ", run.expires().map(TimeText::exact).orElse(""))
-            .labelled("  after     ", run.after().map(id -> id + blocked).orElse(""))
+            .addLabelled("  expires   ", run.expires().map(TimeText::exact).orElse(""))
+            .addLabelled("  after     ", run.after().map(id -> id + blocked).orElse(""))
             .addIf(run.exclusive(), "  exclusive: never repeated automatically once started")
             .add("  priority  " + task.priority())
-            .add("  attempts  " + attempts(task) + " of " + run.attemptsMax() + doubles(task, run));
+            .add(
+                "  attempts  "
+                    + attempts(task)
+                    + " of "
+                    + run.attemptsMax()
+                    + doubleRunNote(task, run));
     parameters(task).forEach((name, value) -> lines.add("  " + name + " = " + value));
-    return lines.all(remarks(shown.task().remarks(), colours)).fit(colours);
+    return lines.addAll(remarks(shown.task().remarks(), colours)).fit(colours);
   }
 
   /** Returns the reason as a sentence. Agents of earlier versions send a shorter one. */
   private static String reason(TaskRow task) {
     String why = task.why().isEmpty() ? task.reason() : task.why();
-    return why.isEmpty() ? "." : ": " + Table.printable(TimeText.inSentence(why));
+    return why.isEmpty() ? "." : ": " + Table.printable(TimeText.reformatTimestamps(why));
   }
 
   /** Returns the status, or why no node will start an open task. */
@@ -234,18 +240,18 @@ public final class TaskFormatter {
   }
 
   private static ReportedStatus status(
-      ReportedStatus usual, boolean isCancelling, boolean isExpired) {
+      ReportedStatus baseStatus, boolean isCancelling, boolean isExpired) {
     if (isCancelling) {
       return ReportedStatus.CANCELLING;
     }
-    return isExpired ? ReportedStatus.EXPIRED : usual;
+    return isExpired ? ReportedStatus.EXPIRED : baseStatus;
   }
 
   /**
    * Returns the node that the task is for, or {@code any}. A node that was unknown when the task
    * was added is stored as a label.
    */
-  private static String on(TaskRow task) {
+  private static String targetNode(TaskRow task) {
     List<String> labels = task.labels();
     return labels.size() == 1 && labels.get(0).startsWith(NODE_LABEL)
         ? labels.get(0).substring(NODE_LABEL.length())
@@ -253,9 +259,9 @@ public final class TaskFormatter {
   }
 
   private static String target(TaskRow task) {
-    String on = on(task);
+    String node = targetNode(task);
     String labels = String.join(" and ", task.labels());
-    return on.equals("any") && !labels.isEmpty() ? "any node with " + labels : on;
+    return node.equals("any") && !labels.isEmpty() ? "any node with " + labels : node;
   }
 
   /** Names the node that claimed, runs or ran the task. */
@@ -272,7 +278,7 @@ public final class TaskFormatter {
         + run.leaseUntil().map(end -> ", lease until " + TimeText.exact(end)).orElse("");
   }
 
-  private static String doubles(TaskRow task, Execution run) {
+  private static String doubleRunNote(TaskRow task, Execution run) {
     String nodes = String.join(" and ", run.starters());
     return ranTwice(task) ? ", ran on " + (nodes.isEmpty() ? "two nodes" : nodes) : "";
   }
@@ -289,7 +295,7 @@ public final class TaskFormatter {
         table.row(time, remark.author(), remark.kind(), remark.plainText());
       }
     }
-    return new Lines().section(table.linesOr()).all(outputs.list()).list();
+    return new Lines().addSection(table.linesOr()).addAll(outputs.toList()).toList();
   }
 
   /** Whether a remark is multi-line script output, which is printed below the table. */
@@ -307,21 +313,23 @@ public final class TaskFormatter {
       String note = entry.proven() ? "" : " (not verified yet)";
       table.row(TimeText.exact(remark.time()), sentence.replace("\n", " | ") + note);
     }
-    return new Lines().all(table.lines()).all(more(history.next())).list();
+    return new Lines().addAll(table.lines()).addAll(nextPageHint(history.next())).toList();
   }
 
   /** Explains a task's state: reason, since when, and next step. */
   public static List<String> why(TaskWhy task, Colours colours, Instant now) {
     Lines lines = new Lines();
-    lines.painted("Task " + Lists.shortId(task.id()) + " " + statusSince(task, colours, now) + ".");
-    String why = TimeText.inSentence(task.why());
+    lines.addFormatted(
+        "Task " + Lists.shortId(task.id()) + " " + statusSince(task, colours, now) + ".");
+    String why = TimeText.reformatTimestamps(task.why());
     if (task.repair().isPresent()) {
-      lines.paragraph(why).all(latest(task.id(), task.repair().get().attempts()));
+      lines.addParagraph(why).addAll(latestAttempts(task.id(), task.repair().get().attempts()));
     } else {
       lines.add(why);
       task.added().ifPresent(lines::add);
     }
-    task.now().ifPresent(text -> lines.paragraph("Now: " + TimeText.inSentence(text) + "."));
+    task.now()
+        .ifPresent(text -> lines.addParagraph("Now: " + TimeText.reformatTimestamps(text) + "."));
     // Agents of earlier versions do not say whether there is a next step.
     boolean isOver = task.reason().code().isEmpty() && task.status().isDoneOrCancelled();
     boolean hasNext = !task.next().isEmpty() && !task.nothingToDo() && !isOver;
@@ -352,7 +360,7 @@ public final class TaskFormatter {
   }
 
   /** Lists the latest attempts of a task that a rule created. */
-  private static List<String> latest(String id, List<TaskWhy.Attempt> attempts) {
+  private static List<String> latestAttempts(String id, List<TaskWhy.Attempt> attempts) {
     int first = Math.max(0, attempts.size() - ATTEMPTS_SHOWN);
     String earlier = "  " + Plural.of(first, "earlier attempt") + ": echofield task history ";
     Lines lines = new Lines().addIf(first > 0, earlier + Lists.shortId(id));
@@ -360,15 +368,16 @@ public final class TaskFormatter {
       String outcome =
           attempt.result().map(text -> text + "; ").orElse("")
               + RepairNote.plain(attempt.outcome());
-      lines.below(TimeText.exact(attempt.time()) + " " + attempt.action() + ": " + outcome);
+      lines.addIndented(TimeText.exact(attempt.time()) + " " + attempt.action() + ": " + outcome);
     }
-    return lines.list();
+    return lines.toList();
   }
 
   /** Reports a page of the archive without a task; older pages may follow. */
-  public static List<String> noneArchived(TaskList list) {
+  public static List<String> formatEmptyArchive(TaskList list) {
     String where = list.next().isPresent() ? "this part of the archive" : "the archive";
-    return Stream.concat(Stream.of("no matching tasks in " + where), more(list.next()).stream())
+    return Stream.concat(
+            Stream.of("no matching tasks in " + where), nextPageHint(list.next()).stream())
         .toList();
   }
 }

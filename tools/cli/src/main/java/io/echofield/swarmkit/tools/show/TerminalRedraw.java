@@ -19,17 +19,17 @@ public final class TerminalRedraw {
   private static final String HOME = "\u001b[H";
   private static final String CLEAR_LINE = "\u001b[K";
   private static final String CLEAR_BELOW = "\u001b[J";
-  private static final int REMEMBERED = 50;
+  private static final int SCROLLBACK_MAX = 50;
 
   // Set at construction.
   private final PrintStream out;
   private final Supplier<ScreenSize> size;
 
   /** Text that scrolled, newest last, to print it again after a change of size. */
-  private final Deque<FittedText> scrolled = new ArrayDeque<>();
+  private final Deque<FittedText> scrollback = new ArrayDeque<>();
 
   // The screen size and line count of the latest frame.
-  private ScreenSize drawnFor;
+  private ScreenSize lastSize;
   private int drawnLines;
 
   public TerminalRedraw(PrintStream out, Supplier<ScreenSize> size) {
@@ -45,26 +45,29 @@ public final class TerminalRedraw {
    * @param frame returns the lines for a size; lines below the screen's height are dropped
    */
   public void draw(List<FittedText> above, Function<ScreenSize, List<String>> frame) {
-    ScreenSize now = size.get();
-    List<String> lines = frame.apply(now);
-    List<String> fitting = lines.subList(0, Math.min(lines.size(), Math.max(0, now.lines() - 1)));
-    above.forEach(scrolled::add);
-    while (scrolled.size() > REMEMBERED) {
-      scrolled.remove();
+    ScreenSize currentSize = size.get();
+    List<String> lines = frame.apply(currentSize);
+    List<String> fitting =
+        lines.subList(0, Math.min(lines.size(), Math.max(0, currentSize.lines() - 1)));
+    above.forEach(scrollback::add);
+    while (scrollback.size() > SCROLLBACK_MAX) {
+      scrollback.remove();
     }
     StringBuilder text = new StringBuilder();
-    boolean sizeChanged = drawnFor != null && !drawnFor.equals(now);
+    boolean sizeChanged = lastSize != null && !lastSize.equals(currentSize);
     if (sizeChanged) {
       text.append(HOME).append(CLEAR_BELOW);
-      latest(now, now.lines() - 1 - fitting.size()).forEach(line -> append(text, line));
+      recentLines(currentSize, currentSize.lines() - 1 - fitting.size())
+          .forEach(line -> append(text, line));
     } else {
       text.append(drawnLines == 0 ? "" : "\u001b[" + drawnLines + "A").append('\r');
-      above.forEach(one -> one.lines(now.textColumns()).forEach(line -> append(text, line)));
+      above.forEach(
+          one -> one.lines(currentSize.textColumns()).forEach(line -> append(text, line)));
     }
     fitting.forEach(line -> append(text, line));
     out.print(text.append(CLEAR_BELOW));
     out.flush();
-    drawnFor = now;
+    lastSize = currentSize;
     drawnLines = fitting.size();
   }
 
@@ -72,9 +75,9 @@ public final class TerminalRedraw {
     text.append(line).append(CLEAR_LINE).append(System.lineSeparator());
   }
 
-  private List<String> latest(ScreenSize now, int count) {
+  private List<String> recentLines(ScreenSize currentSize, int count) {
     List<String> lines = new ArrayList<>();
-    scrolled.forEach(one -> lines.addAll(one.lines(now.textColumns())));
+    scrollback.forEach(one -> lines.addAll(one.lines(currentSize.textColumns())));
     return lines.subList(Math.max(0, lines.size() - Math.max(0, count)), lines.size());
   }
 }

@@ -18,7 +18,7 @@ public final class TimeText {
   private static final long DAY = 24 * HOUR;
 
   /** Age below which a time is shown without its date, even if it was yesterday. */
-  private static final long LATELY_HOURS = 12;
+  private static final long RECENT_HOURS = 12;
 
   private static final DateTimeFormatter HOUR_MINUTE =
       DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
@@ -41,12 +41,12 @@ public final class TimeText {
       return seconds / MINUTE + " min";
     }
     if (seconds < 2 * DAY) {
-      return with(seconds / HOUR + " h", seconds % HOUR / MINUTE, " min");
+      return appendRemainder(seconds / HOUR + " h", seconds % HOUR / MINUTE, " min");
     }
-    return with(seconds / DAY + " d", seconds % DAY / HOUR, " h");
+    return appendRemainder(seconds / DAY + " d", seconds % DAY / HOUR, " h");
   }
 
-  private static String with(String most, long rest, String unit) {
+  private static String appendRemainder(String most, long rest, String unit) {
     return rest == 0 ? most : most + " " + rest + unit;
   }
 
@@ -81,20 +81,20 @@ public final class TimeText {
     }
     ZoneId zone = ZoneId.systemDefault();
     boolean today = then.atZone(zone).toLocalDate().equals(now.atZone(zone).toLocalDate());
-    boolean lately = today || Duration.between(then, now).toHours() < LATELY_HOURS;
-    return (lately ? HOUR_MINUTE : DAY_MONTH).format(then.atZone(zone));
+    boolean isRecent = today || Duration.between(then, now).toHours() < RECENT_HOURS;
+    return (isRecent ? HOUR_MINUTE : DAY_MONTH).format(then.atZone(zone));
   }
 
   /**
    * Returns a time as {@link ReturnTimeFormat#text} does; {@code -} if the text is not a timestamp.
    */
-  static String near(String time, Instant now) {
+  static String relative(String time, Instant now) {
     Instant then = parse(time);
     return then == null ? "-" : ReturnTimeFormat.text(then, now, ZoneId.systemDefault());
   }
 
   /** Returns the time of day with seconds: {@code 03:12:04}. */
-  static String second(Instant time) {
+  static String timeOfDay(Instant time) {
     return HOUR_MINUTE_SECOND.format(time.atZone(ZoneId.systemDefault()));
   }
 
@@ -114,7 +114,7 @@ public final class TimeText {
   }
 
   /** Reformats the times in an agent's sentence like {@link #exact}. */
-  static String inSentence(String sentence) {
+  static String reformatTimestamps(String sentence) {
     return RFC_3339.matcher(sentence).replaceAll(time -> exact(time.group()));
   }
 

@@ -20,13 +20,13 @@ public final class WatchFrames {
   /** Terminal width below which shorter texts are used. */
   private static final int NARROW_COLUMNS = 60;
 
-  private static final int ROLL_LINES_MAX = 3;
+  private static final int SYMBOL_LINES_MAX = 3;
 
   /** Width of a task's first parameter. */
   private static final int TEXT_COLUMNS = 20;
 
   /** Terminal height up to which the row of machine symbols is omitted. */
-  private static final int LOW_LINES = 7;
+  private static final int SHORT_SCREEN_LINES = 7;
 
   private final Colours colours;
 
@@ -53,7 +53,7 @@ public final class WatchFrames {
      * Returns the view that a key selects. The key of the current view returns to {@link #FLEET};
      * an unknown key changes nothing.
      */
-    public View after(int typed) {
+    public View afterKey(int typed) {
       for (View view : values()) {
         if (view.key == typed) {
           return view == this ? FLEET : view;
@@ -67,46 +67,49 @@ public final class WatchFrames {
    * Returns the lines of a frame.
    *
    * @param tasks the answer of {@code task.list}; used by its own view only
-   * @param trouble why the agent does not answer; empty if it does
+   * @param connectionWarning why the agent does not answer; empty if it does
    */
   public List<String> lines(
       View view,
       AnswerFields answer,
       AnswerFields tasks,
-      String trouble,
+      String connectionWarning,
       ScreenSize size,
       Instant now) {
     Overview overview = answer.as(Overview.class);
     String title = answer.as(Overview.Configured.class).title().orElse("");
     int columns = size.textColumns();
     List<String> lines = new ArrayList<>();
-    lines.add(trouble.isEmpty() ? verdict(overview, title, columns, now) : lost(trouble, columns));
-    if (view == View.FLEET && size.lines() > LOW_LINES) {
-      lines.addAll(StateSymbols.roll(overview.nodes(), colours, columns, ROLL_LINES_MAX));
+    lines.add(
+        connectionWarning.isEmpty()
+            ? headline(overview, title, columns, now)
+            : warningLine(connectionWarning, columns));
+    if (view == View.FLEET && size.lines() > SHORT_SCREEN_LINES) {
+      lines.addAll(StateSymbols.fleetSymbols(overview.nodes(), colours, columns, SYMBOL_LINES_MAX));
     }
-    if (size.lines() > LOW_LINES) {
+    if (size.lines() > SHORT_SCREEN_LINES) {
       lines.add("");
     }
     // Reserve a line for the keys and one for the cursor.
-    int room = Math.max(0, size.lines() - 2 - lines.size());
+    int linesLeft = Math.max(0, size.lines() - 2 - lines.size());
     List<String> body =
         switch (view) {
-          case FLEET -> problems(overview.problems(), columns, room, now);
-          case HEALTH -> health(overview.nodes(), columns, room, now);
-          case TASKS -> tasks(tasks.as(TaskList.class).tasks(), columns, room, now);
-          case LINKS -> links(overview.links(), columns, room, now);
+          case FLEET -> problems(overview.problems(), columns, linesLeft, now);
+          case HEALTH -> health(overview.nodes(), columns, linesLeft, now);
+          case TASKS -> tasks(tasks.as(TaskList.class).tasks(), columns, linesLeft, now);
+          case LINKS -> links(overview.links(), columns, linesLeft, now);
         };
-    lines.addAll(body.subList(0, Math.min(room, body.size())));
+    lines.addAll(body.subList(0, Math.min(linesLeft, body.size())));
     lines.add(keys(view, overview, columns));
     return lines;
   }
 
-  private String lost(String trouble, int columns) {
-    return colours.red(Columns.cutAtEnd(Table.printable(trouble), columns));
+  private String warningLine(String connectionWarning, int columns) {
+    return colours.red(Columns.cutAtEnd(Table.printable(connectionWarning), columns));
   }
 
   /** Returns the headline, followed by swarm, node and time if they fit. */
-  private String verdict(Overview overview, String title, int columns, Instant now) {
+  private String headline(Overview overview, String title, int columns, Instant now) {
     boolean narrow = columns < NARROW_COLUMNS;
     Overview.Headline headline = overview.headline();
     boolean brief = narrow && !headline.shortText().isEmpty();
@@ -115,65 +118,67 @@ public final class WatchFrames {
     String start = needs + (needs.isEmpty() ? "" : " ");
     String rest = Columns.cutAtEnd(text, columns - Columns.of(start));
     String swarm = title.isEmpty() ? overview.swarm() : title;
-    String clock = TimeText.second(now);
+    String clock = TimeText.timeOfDay(now);
     String end = narrow ? clock : Table.printable(swarm + " by " + overview.node()) + " " + clock;
     int gap = columns - Columns.of(start + rest + end);
-    return FleetLines.urgent(overview, Columns.cutAtEnd(start, columns), colours)
+    return FleetLines.colourBySeverity(overview, Columns.cutAtEnd(start, columns), colours)
         + rest
         + (gap < 1 ? "" : " ".repeat(gap) + end);
   }
 
-  private List<String> problems(List<ProblemRow> problems, int columns, int room, Instant now) {
+  private List<String> problems(
+      List<ProblemRow> problems, int columns, int linesLeft, Instant now) {
     boolean narrow = columns < NARROW_COLUMNS;
     List<ProblemRow> shown = new ArrayList<>(problems);
     List<String> lines = new ArrayList<>();
-    long heal = problems.stream().filter(ProblemRow::byItself).count();
-    boolean counted = heal > 1 && (narrow || problems.size() > room);
+    long selfHealingCount = problems.stream().filter(ProblemRow::byItself).count();
+    boolean counted = selfHealingCount > 1 && (narrow || problems.size() > linesLeft);
     if (counted) {
       shown.removeIf(ProblemRow::byItself);
     }
-    int most = room - (counted ? 1 : 0);
-    int whole = shown.size() <= most ? shown.size() : Math.max(0, most - 1);
-    for (ProblemRow problem : shown.subList(0, whole)) {
+    int most = linesLeft - (counted ? 1 : 0);
+    int shownCount = shown.size() <= most ? shown.size() : Math.max(0, most - 1);
+    for (ProblemRow problem : shown.subList(0, shownCount)) {
       String start =
           narrow
-              ? StateSymbols.painted(problem.state(), colours) + " "
-              : FleetLines.start(problem, colours, now);
+              ? StateSymbols.coloured(problem.state(), colours) + " "
+              : FleetLines.problemPrefix(problem, colours, now);
       String what =
           Table.printable((problem.known().isPresent() ? "Known: " : "") + problem.what());
       lines.add(start + Columns.cutAtEnd(what, columns - Colours.width(start)));
     }
-    if (whole < shown.size()) {
-      lines.add("+ " + (shown.size() - whole) + " more");
+    if (shownCount < shown.size()) {
+      lines.add("+ " + (shown.size() - shownCount) + " more");
     }
     if (counted) {
-      lines.add(Columns.cutAtEnd("> " + heal + " need no action.", columns));
+      lines.add(Columns.cutAtEnd("> " + selfHealingCount + " need no action.", columns));
     }
     return lines;
   }
 
   /** Lists machines with a problem first, and the others as far as they fit. */
-  private List<String> health(List<NodeRow> nodes, int columns, int room, Instant now) {
+  private List<String> health(List<NodeRow> nodes, int columns, int linesLeft, Instant now) {
     FrameTable table =
         new FrameTable("NODE", "STATE", "SINCE", ">HEARD", ">SCORE", "LINK", "~REASON")
             .dropToFit("SCORE", "LINK", "HEARD", "SINCE");
-    List<NodeRow> sorted = nodes.stream().sorted(Comparator.comparing(FleetLines::isWell)).toList();
-    List<NodeRow> shown = fitting(sorted, room);
+    List<NodeRow> sorted =
+        nodes.stream().sorted(Comparator.comparing(FleetLines::isHealthy)).toList();
+    List<NodeRow> shown = rowsThatFit(sorted, linesLeft);
     for (NodeRow node : shown) {
       table.row(
           node.node(),
           node.state(),
           TimeText.clock(node.since().orElse(""), now),
-          Lists.heard(node),
+          Lists.lastContactAge(node),
           node.isGone() ? "-" : Lists.orDash(node.reported().score()),
           Lists.orDash(node.link()),
-          FleetLines.isWell(node) ? "" : node.reason());
+          FleetLines.isHealthy(node) ? "" : node.reason());
     }
     List<String> lines = table.lines(colours, columns);
     List<NodeRow> left = sorted.subList(shown.size(), sorted.size());
     if (!left.isEmpty()) {
       lines.add(
-          "+ " + left.size() + (left.stream().allMatch(FleetLines::isWell) ? " ok" : " more"));
+          "+ " + left.size() + (left.stream().allMatch(FleetLines::isHealthy) ? " ok" : " more"));
     }
     return lines;
   }
@@ -182,11 +187,11 @@ public final class WatchFrames {
    * Returns the rows that fit, reserving one line for the heading and one for the count of omitted
    * rows.
    */
-  private static List<NodeRow> fitting(List<NodeRow> rows, int room) {
-    return rows.size() < room ? rows : rows.subList(0, Math.max(0, room - 2));
+  private static List<NodeRow> rowsThatFit(List<NodeRow> rows, int linesLeft) {
+    return rows.size() < linesLeft ? rows : rows.subList(0, Math.max(0, linesLeft - 2));
   }
 
-  private List<String> tasks(List<TaskRow> rows, int columns, int room, Instant now) {
+  private List<String> tasks(List<TaskRow> rows, int columns, int linesLeft, Instant now) {
     // Filter here too, because older agents do not hide internal tasks.
     List<TaskRow> tasks = rows.stream().filter(row -> !TaskFormatter.isInternal(row)).toList();
     if (tasks.isEmpty()) {
@@ -196,7 +201,7 @@ public final class WatchFrames {
         new FrameTable("ID", "ACTION", "TEXT", "STATUS", "NODE", ">AGE", "~REMARK")
             .dropToFit("TEXT", "AGE", "ID", "NODE");
     tasks.stream()
-        .limit(Math.max(1, room - 1))
+        .limit(Math.max(1, linesLeft - 1))
         .forEach(
             task ->
                 table.row(
@@ -204,13 +209,14 @@ public final class WatchFrames {
                     task.action(),
                     TaskFormatter.parameter(task, TEXT_COLUMNS),
                     TaskFormatter.status(task),
-                    TaskFormatter.where(task),
+                    TaskFormatter.displayNode(task),
                     TimeText.age(task.created(), now),
-                    TimeText.inSentence(task.why().isEmpty() ? task.reason() : task.why())));
+                    TimeText.reformatTimestamps(
+                        task.why().isEmpty() ? task.reason() : task.why())));
     return table.lines(colours, columns);
   }
 
-  private List<String> links(List<LinkRow> links, int columns, int room, Instant now) {
+  private List<String> links(List<LinkRow> links, int columns, int linesLeft, Instant now) {
     if (links.isEmpty()) {
       return List.of("no links");
     }
@@ -219,7 +225,7 @@ public final class WatchFrames {
             .dropToFit("PEERS", "SINCE", "PENDING");
     links.stream()
         .sorted(Comparator.comparing(LinkRow::isUp))
-        .limit(Math.max(1, room - 1))
+        .limit(Math.max(1, linesLeft - 1))
         .forEach(link -> table.row(FleetLines.cells(link, now)));
     return table.lines(colours, columns);
   }
@@ -233,12 +239,13 @@ public final class WatchFrames {
       }
     }
     keys.append(narrow ? "q" : "q quit");
-    long under =
+    long activeCount =
         overview
             .tasks()
             .map(tasks -> tasks.underWay().orElse(tasks.claimed() + tasks.running()))
             .orElse(0L);
-    String counts = under + " under way" + (narrow ? " " : ", ") + overview.owed() + " pending";
+    String counts =
+        activeCount + " under way" + (narrow ? " " : ", ") + overview.owed() + " pending";
     int gap = columns - keys.length() - counts.length();
     return Columns.cutAtEnd(keys.toString(), columns) + (gap < 1 ? "" : " ".repeat(gap) + counts);
   }

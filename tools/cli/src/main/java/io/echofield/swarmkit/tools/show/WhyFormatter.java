@@ -37,13 +37,13 @@ public final class WhyFormatter {
       Optional<String> forget) {}
 
   /** The document of {@code why outbox}. */
-  public record WhyOutbox(List<Waiting> links) {}
+  public record WhyOutbox(List<PendingLink> links) {}
 
   /**
    * A link with pending entries. {@code owed} duplicates {@code pending} under its earlier JSON
    * name.
    */
-  public record Waiting(
+  public record PendingLink(
       String name,
       String state,
       long owed,
@@ -67,7 +67,7 @@ public final class WhyFormatter {
     } else {
       String since = TimeText.since(why.since().orElse(""), now);
       String reason = gone || problems.isEmpty() ? why.reason() : "";
-      lines.painted(
+      lines.addFormatted(
           name
               + (since.isEmpty() ? " is " : " has been ")
               + colours.state(state)
@@ -86,9 +86,9 @@ public final class WhyFormatter {
       // The first sentence said already that this node is not reachable.
       boolean repeats =
           List.of("silent", "gone").contains(problem.code()) && problem.nodes().size() == 1;
-      lines.labelled(
+      lines.addLabelled(
           "",
-          Lines.joined(
+          Lines.joinNonEmpty(
               " ",
               repeats ? "" : problem.what(),
               problem.why().orElse(""),
@@ -97,12 +97,13 @@ public final class WhyFormatter {
     }
     String link = why.link().orElse("");
     String onLink = link.isEmpty() || OwnLinks.has(link) ? "" : " on the link " + link;
-    String way = why.via().map(", through "::concat).orElse(onLink);
+    String route = why.via().map(", through "::concat).orElse(onLink);
     if (!why.self()) {
       why.ageS()
           .ifPresent(
               age ->
-                  lines.add("Its last report came " + TimeText.seconds(age) + " ago" + way + "."));
+                  lines.add(
+                      "Its last report came " + TimeText.seconds(age) + " ago" + route + "."));
     }
     why.accepts()
         .ifPresent(
@@ -110,7 +111,7 @@ public final class WhyFormatter {
                 lines.add(
                     "It accepts from operators: "
                         + (words.isEmpty() ? "nothing" : String.join(" ", words))));
-    lines.all(SharedFormatter.needs(name, why.needs().orElse(List.of())));
+    lines.addAll(SharedFormatter.consentAdvice(name, why.needs().orElse(List.of())));
     // Report whether the node's last link still works for other nodes.
     List<String> others = why.heardThere().orElse(List.of());
     if (gone && why.heardThere().isPresent()) {
@@ -121,32 +122,32 @@ public final class WhyFormatter {
                   + MessageCatalog.joinNames(others)
                   + ". So that link works.");
     }
-    return lines.labelled("If it is gone for good: ", why.forget().orElse("")).fit(colours);
+    return lines.addLabelled("If it is gone for good: ", why.forget().orElse("")).fit(colours);
   }
 
   /** Adds the next step. Omits the command if it is the one that the user just typed. */
   private static void next(ProblemRow problem, String node, Lines lines) {
     boolean recovers = problem.byItself() && problem.known().isEmpty();
     String command = problem.command().orElse("");
-    boolean typed = (command + " ").startsWith("echofield why node " + node + " ");
+    boolean isCurrentCommand = (command + " ").startsWith("echofield why node " + node + " ");
     lines
         .addIf(recovers && !problem.state().equals("suspect"), "  It recovers automatically.")
-        .labelled("  Next: ", problem.next().orElse(""))
-        .labelled("  Type: ", typed ? "" : command);
+        .addLabelled("  Next: ", problem.next().orElse(""))
+        .addLabelled("  Type: ", isCurrentCommand ? "" : command);
   }
 
   /** Explains why entries are pending. */
   public static List<String> outbox(AnswerFields answer, Colours colours, Instant now) {
     Lines lines = new Lines();
-    List<Waiting> links = answer.as(WhyOutbox.class).links();
-    for (Waiting link : links) {
+    List<PendingLink> links = answer.as(WhyOutbox.class).links();
+    for (PendingLink link : links) {
       String wait = Plural.of(link.owed(), "entry") + (link.owed() == 1 ? " waits" : " wait");
       String oldest =
           link.oldestS().map(age -> ", the oldest for " + TimeText.seconds(age)).orElse("");
       lines
           .add(wait + " for the link " + link.name() + oldest + ".")
           .add("  " + sentence(link.why()))
-          .labelled("  Next: ", link.next());
+          .addLabelled("  Next: ", link.next());
     }
     String nothing = "Nothing is pending: other nodes have every entry of this one.";
     return lines.addIf(links.isEmpty(), nothing).fit(colours);

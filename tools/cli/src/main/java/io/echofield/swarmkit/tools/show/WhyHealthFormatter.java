@@ -20,9 +20,9 @@ public final class WhyHealthFormatter {
       return Paragraph.lines(why.node() + " is " + state + ". " + why.week());
     }
     Lines lines = new Lines();
-    troubles.forEach(trouble -> lines.all(trouble(trouble, colours, now)));
-    faults.forEach(fault -> lines.paragraph("a check failed: " + fault));
-    return lines.paragraph(why.week()).fit(colours);
+    troubles.forEach(trouble -> lines.addAll(trouble(trouble, colours, now)));
+    faults.forEach(fault -> lines.addParagraph("a check failed: " + fault));
+    return lines.addParagraph(why.week()).fit(colours);
   }
 
   private static List<String> trouble(Trouble trouble, Colours colours, Instant now) {
@@ -30,8 +30,8 @@ public final class WhyHealthFormatter {
     ReadingRow reading = trouble.reading();
     List<HealthExplanation.Watcher> rules = trouble.rules().orElse(List.of());
     String since = TimeText.age(trouble.since().orElse(""), now);
-    lines.painted(
-        colours.bold(HealthFormatter.clause(reading))
+    lines.addFormatted(
+        colours.bold(HealthFormatter.describe(reading))
             + ", "
             + colours.state(reading.state())
             + (since.equals("-") ? "" : " for " + since)
@@ -40,16 +40,16 @@ public final class WhyHealthFormatter {
       lines.add("  no rule covers " + reading.name() + "; you can add one to remediation.rules");
     }
     for (HealthExplanation.Watcher rule : rules) {
-      lines.below("rule " + rule.rule()).below(rule.text());
-      rule.tried().forEach(line -> lines.below("before: " + line));
-      rule.often().ifPresent(lines::below);
+      lines.addIndented("rule " + rule.rule()).addIndented(rule.text());
+      rule.tried().forEach(line -> lines.addIndented("before: " + line));
+      rule.often().ifPresent(lines::addIndented);
     }
-    trouble.elsewhere().orElse(List.of()).forEach(lines::below);
+    trouble.elsewhere().orElse(List.of()).forEach(lines::addIndented);
     rules.stream()
         .map(HealthExplanation.Watcher::next)
         .filter(next -> !next.isEmpty())
         .findFirst()
-        .ifPresent(next -> lines.below("next: " + next));
-    return lines.list();
+        .ifPresent(next -> lines.addIndented("next: " + next));
+    return lines.toList();
   }
 }

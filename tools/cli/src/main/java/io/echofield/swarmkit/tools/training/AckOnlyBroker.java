@@ -24,11 +24,11 @@ final class AckOnlyBroker {
   private static final byte SUBACK = (byte) 0x90;
   private static final byte GRANTED_QOS_1 = 1;
 
-  private final ServerSocket port;
-  private volatile boolean messages;
+  private final ServerSocket serverSocket;
+  private volatile boolean hasMessages;
 
-  private AckOnlyBroker(ServerSocket port) {
-    this.port = port;
+  private AckOnlyBroker(ServerSocket serverSocket) {
+    this.serverSocket = serverSocket;
   }
 
   /** Listens on a free port until the process ends. */
@@ -40,19 +40,22 @@ final class AckOnlyBroker {
   }
 
   String address() {
-    return "mqtt://" + port.getInetAddress().getHostAddress() + ":" + port.getLocalPort();
+    return "mqtt://"
+        + serverSocket.getInetAddress().getHostAddress()
+        + ":"
+        + serverSocket.getLocalPort();
   }
 
   /** Whether the client has published anything. */
   boolean hasMessages() {
-    return messages;
+    return hasMessages;
   }
 
   private void serve() {
-    try (Socket client = port.accept()) {
+    try (Socket client = serverSocket.accept()) {
       DataInputStream in = new DataInputStream(client.getInputStream());
       for (int header = in.read(); header >= 0; header = in.read()) {
-        client.getOutputStream().write(answer(header, in.readNBytes(length(in))));
+        client.getOutputStream().write(answer(header, in.readNBytes(readVarInt(in))));
       }
     } catch (IOException e) {
       // The node has stopped. After any other error, training fails because no messages arrive.
@@ -60,11 +63,11 @@ final class AckOnlyBroker {
   }
 
   private byte[] answer(int header, byte[] body) throws IOException {
-    messages |= header >> 4 == PUBLISH;
+    hasMessages |= header >> 4 == PUBLISH;
     return switch (header >> 4) {
       case CONNECT -> new byte[] {CONNACK, 3, 0, 0, 0};
-      case SUBSCRIBE -> granted(body);
-      case PUBLISH -> (header & QOS_BITS) == 0 ? new byte[0] : received(body);
+      case SUBSCRIBE -> subAck(body);
+      case PUBLISH -> (header & QOS_BITS) == 0 ? new byte[0] : pubAck(body);
       default -> new byte[0];
     };
   }
@@ -73,10 +76,10 @@ final class AckOnlyBroker {
    * Builds the SUBACK for a SUBSCRIBE, which has a packet ID, properties, and a string and an
    * options byte per filter.
    */
-  private static byte[] granted(byte[] subscribe) throws IOException {
+  private static byte[] subAck(byte[] subscribe) throws IOException {
     DataInputStream in =
         new DataInputStream(new ByteArrayInputStream(subscribe, 2, subscribe.length));
-    in.skipNBytes(length(in));
+    in.skipNBytes(readVarInt(in));
     int filters = 0;
     while (in.available() > 0) {
       in.skipNBytes(in.readUnsignedShort() + 1L);
@@ -89,12 +92,12 @@ final class AckOnlyBroker {
   }
 
   /** Builds the PUBACK for a PUBLISH, whose packet ID follows its topic. */
-  private static byte[] received(byte[] publish) {
+  private static byte[] pubAck(byte[] publish) {
     int id = 2 + ByteBuffer.wrap(publish).getShort();
     return new byte[] {PUBACK, 2, publish[id], publish[id + 1]};
   }
 
-  private static int length(DataInputStream in) throws IOException {
+  private static int readVarInt(DataInputStream in) throws IOException {
     int length = 0;
     for (int shift = 0; ; shift += 7) {
       int next = in.readUnsignedByte();

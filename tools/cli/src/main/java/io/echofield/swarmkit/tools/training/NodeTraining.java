@@ -33,7 +33,7 @@ public final class NodeTraining {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path data = Path.of(arguments[1]).toAbsolutePath();
     AckOnlyBroker broker = AckOnlyBroker.start();
-    Daemons.start("training", () -> useAndHalt(broker, data));
+    Daemons.start("training", () -> exerciseAndHalt(broker, data));
     EchoField.main(
         new String[] {
           "agent",
@@ -51,7 +51,7 @@ public final class NodeTraining {
    * Exercises the node, then halts. A clean shutdown would add classes to the archive that stay in
    * memory unused for months.
    */
-  private static void useAndHalt(AckOnlyBroker broker, Path data) {
+  private static void exerciseAndHalt(AckOnlyBroker broker, Path data) {
     int exit = Exit.FAILED;
     try {
       await(broker::hasMessages);

@@ -19,14 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 class AgentChoiceTest {
   @Test
   void nodesOfOneNameAreChosenByTheirFolders() {
-    Failure failure = AgentChoice.several(List.of(agent("base", "/a"), agent("base", "/b c")));
+    Failure failure =
+        AgentChoice.ambiguousAgentFailure(List.of(agent("base", "/a"), agent("base", "/b c")));
     assertThat(failure).hasMessage("2 nodes called base are running");
     assertThat(failure.next()).isEqualTo("choose one with --data-dir /a or --data-dir '/b c'");
   }
 
   @Test
   void otherNodesAreChosenByName() {
-    Failure failure = AgentChoice.several(List.of(agent("base", "/a"), agent("van", "/b")));
+    Failure failure =
+        AgentChoice.ambiguousAgentFailure(List.of(agent("base", "/a"), agent("van", "/b")));
     assertThat(failure).hasMessage("several agents are running: base (/a), van (/b)");
   }
 

@@ -149,7 +149,7 @@ class FleetCommandsTest {
         "sudo echofield join north-\n  7Q4M-ABCD\n"
       })
   void joinAcceptsTheWholeInvitationLine(String pasted) {
-    assertThat(SecretText.bare(pasted)).isEqualTo(CODE);
+    assertThat(SecretText.extractCode(pasted)).isEqualTo(CODE);
   }
 
   @Test

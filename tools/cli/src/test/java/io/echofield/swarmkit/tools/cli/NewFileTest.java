@@ -14,13 +14,13 @@ final class NewFileTest {
   @Test
   void reservesSpaceBeforeTheSecretExists() throws IOException {
     Path path = folder.resolve("van-2.key");
-    try (NewFile file = NewFile.at(path, 100_000)) {
+    try (NewFile file = NewFile.createReserved(path, 100_000)) {
       assertThat(path).hasSize(100_000);
       file.write("the secret");
     }
     assertThat(path).hasContent("the secret");
     Path unused = folder.resolve("van-3.key");
-    NewFile.at(unused, 100_000).close();
+    NewFile.createReserved(unused, 100_000).close();
     assertThat(unused).doesNotExist();
   }
 }

@@ -44,7 +44,7 @@ class PlainWordsTest {
         Map.of(
             "links",
             List.of(Map.of("next", "echofield agent run", "reason", "echofield agent run")));
-    assertThat(StartAdvice.in(told, "echofield agent run -n van-2"))
+    assertThat(StartAdvice.substitute(told, "echofield agent run -n van-2"))
         .isEqualTo(
             Map.of(
                 "links",

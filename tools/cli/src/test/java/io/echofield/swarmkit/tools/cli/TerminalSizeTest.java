@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 class TerminalSizeTest {
   @Test
   void aTerminalWithoutASizeKeepsTheDefault() {
-    assertThat(TerminalSize.parse("24 132", ScreenSize.USUAL)).isEqualTo(new ScreenSize(132, 24));
-    assertThat(TerminalSize.parse("0 0", ScreenSize.USUAL)).isEqualTo(ScreenSize.USUAL);
-    assertThat(TerminalSize.parse("", ScreenSize.USUAL)).isEqualTo(new ScreenSize(80, 24));
+    assertThat(TerminalSize.parse("24 132", ScreenSize.DEFAULT)).isEqualTo(new ScreenSize(132, 24));
+    assertThat(TerminalSize.parse("0 0", ScreenSize.DEFAULT)).isEqualTo(ScreenSize.DEFAULT);
+    assertThat(TerminalSize.parse("", ScreenSize.DEFAULT)).isEqualTo(new ScreenSize(80, 24));
   }
 }

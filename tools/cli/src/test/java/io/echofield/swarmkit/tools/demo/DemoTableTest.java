@@ -40,9 +40,9 @@ class DemoTableTest {
   @Test
   void showsManyTasksAsANumber() {
     List<String> all = IntStream.range(0, 21).mapToObj(Integer::toString).toList();
-    assertThat(DemoTable.drawn(all, all.subList(0, 12))).isEqualTo("12");
-    assertThat(DemoTable.drawn(all.subList(0, 11), all)).isEqualTo("12345678901");
-    assertThat(DemoTable.drawn(List.of(), List.of())).isEqualTo("-");
+    assertThat(DemoTable.drawTasks(all, all.subList(0, 12))).isEqualTo("12");
+    assertThat(DemoTable.drawTasks(all.subList(0, 11), all)).isEqualTo("12345678901");
+    assertThat(DemoTable.drawTasks(List.of(), List.of())).isEqualTo("-");
   }
 
   private static DemoSnapshot photo(

@@ -33,7 +33,7 @@ class StoryPageTest {
   void showsWhichNodesHaveEachTask() {
     DemoReport report = new DemoReport();
     report.startMillis = 1;
-    report.end(List.of(photo("demo-a", "up", "1", "2"), photo("demo-b", "down", "1")), false, 9);
+    report.update(List.of(photo("demo-a", "up", "1", "2"), photo("demo-b", "down", "1")), false, 9);
     assertThat(page(report))
         .contains("<title>demo-b is disconnected; the others continue.</title>")
         .containsOnlyOnce("class=\"some\"")

@@ -24,10 +24,10 @@ class AlertRangeTest {
   })
   void aValueOutsideAlerts(String range, String alerting, String good) {
     for (String value : alerting.split(" ")) {
-      assertThat(AlertRange.parse(range).alerts(new BigDecimal(value))).as(value).isTrue();
+      assertThat(AlertRange.parse(range).raisesAlert(new BigDecimal(value))).as(value).isTrue();
     }
     for (String value : good.split(" ")) {
-      assertThat(AlertRange.parse(range).alerts(new BigDecimal(value))).as(value).isFalse();
+      assertThat(AlertRange.parse(range).raisesAlert(new BigDecimal(value))).as(value).isFalse();
     }
   }
 

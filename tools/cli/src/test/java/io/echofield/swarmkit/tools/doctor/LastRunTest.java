@@ -105,7 +105,7 @@ class LastRunTest {
         assertThat(found.command()).contains("-Xmx");
       }
     }
-    assertThat(lastRun().diagnosis(now + 2 * LastRun.SHOWN_MILLIS)).isEmpty();
+    assertThat(lastRun().diagnosis(now + 2 * LastRun.REPORT_PERIOD_MILLIS)).isEmpty();
   }
 
   @Test

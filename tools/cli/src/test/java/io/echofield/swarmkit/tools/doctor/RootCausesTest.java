@@ -44,7 +44,7 @@ class RootCausesTest {
   }
 
   private static List<String> fixes(Diagnosis... exams) {
-    return RootCauses.first(List.of(exams)).stream()
+    return RootCauses.demoteConsequences(List.of(exams)).stream()
         .filter(exam -> exam.verdict() == Diagnosis.Verdict.FIX)
         .map(Diagnosis::what)
         .toList();

@@ -24,7 +24,7 @@ class SecretRemoverTest {
 
     String text =
         String.join(" ", KEY, HASH, "h4KxsMPassword-of-Broker", "only-for-commands-1", "18481");
-    assertThat(SecretRemover.of(folder).clean(text + " only-for-the-page-2"))
+    assertThat(SecretRemover.of(folder).redact(text + " only-for-the-page-2"))
         .isEqualTo("(secret) (secret) (secret) (secret) 18481 (secret)");
   }
 
@@ -39,12 +39,12 @@ class SecretRemoverTest {
     write("fleet.yaml", "# They hold beside the configuration.\nnode_id: weather-station-12\n");
     write("broker/data/persistence/retained_messages/0.xd", told);
 
-    assertThat(SecretRemover.of(folder).clean(told)).isEqualTo(told);
+    assertThat(SecretRemover.of(folder).redact(told)).isEqualTo(told);
   }
 
   @Test
   void aNodeWithoutDataHasNoSecrets() throws IOException {
-    assertThat(SecretRemover.of(folder.resolve("none")).clean("all is well"))
+    assertThat(SecretRemover.of(folder.resolve("none")).redact("all is well"))
         .isEqualTo("all is well");
   }
 

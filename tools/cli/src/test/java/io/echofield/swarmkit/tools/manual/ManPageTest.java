@@ -39,7 +39,7 @@ class ManPageTest {
         "Müll, M\\[u00FC]ll"
       })
   void specialCharactersAreEscaped(String text, String roff) {
-    assertThat(ManPage.escaped(text)).isEqualTo(roff);
+    assertThat(ManPage.escape(text)).isEqualTo(roff);
   }
 
   @Test

@@ -135,11 +135,11 @@ class PagesTest {
         {"files":[{"file":"a.bundle","maker":"a","made":"2026-11-23T07:00:00Z","entries":9,
           "good":false,"fault":"it ends too early","fault_byte":123,"good_bytes":%d}]}
         """;
-    assertThat(SyncFormatter.taken(doc(file.formatted(0)), PLAIN, NOW))
+    assertThat(SyncFormatter.formatImport(doc(file.formatted(0)), PLAIN, NOW))
         .endsWith(
             "  At byte 123 it ends too early. Nothing before it can be used.",
             "  Copy the file again.");
-    assertThat(SyncFormatter.taken(doc(file.formatted(100)), PLAIN, NOW))
+    assertThat(SyncFormatter.formatImport(doc(file.formatted(100)), PLAIN, NOW))
         .contains("  At byte 123 it ends too early. The 100 bytes before it are intact.");
   }
 
@@ -415,7 +415,7 @@ class PagesTest {
                {"link":"mqtt://far:1883","reached":false,"reason":"nothing listens on far:1883"},
                {"link":"mqtts://base:8883?pin=x","reached":true}]}
             """);
-    assertThat(SwarmFormatter.joined(joined, PLAIN, Optional.empty()))
+    assertThat(SwarmFormatter.formatJoined(joined, PLAIN, Optional.empty()))
         .startsWith(
             "v4 stays a member of \"North Sea\", invited by base.",
             "It keeps the link mqtt://far:1883 (not reached yet: nothing listens on far:1883).",
@@ -474,7 +474,8 @@ class PagesTest {
 
     assertThat(
             String.join(
-                " ", SwarmFormatter.recovered(answer.as(SwarmRecovered.class), Optional.empty())))
+                " ",
+                SwarmFormatter.formatRecovered(answer.as(SwarmRecovered.class), Optional.empty())))
         .contains("Correct that before you remove")
         .doesNotContain("reconnect");
   }

@@ -54,7 +54,7 @@ class SharedFormatterTest {
     Map<String, Object> forOne = settings(List.of(node("van-1", "applied", true)));
     AnswerFields answer = new AnswerFields(Map.of("settings", List.of(forAll, forOne)));
 
-    assertThat(SharedFormatter.shared(answer, PLAIN, Instant.EPOCH))
+    assertThat(SharedFormatter.formatShared(answer, PLAIN, Instant.EPOCH))
         .filteredOn(line -> line.startsWith("Rules repair nothing"))
         .singleElement()
         .asString()

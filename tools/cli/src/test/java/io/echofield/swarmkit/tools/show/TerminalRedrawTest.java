@@ -46,7 +46,7 @@ class TerminalRedrawTest {
   }
 
   private void draw(String above, String... frame) {
-    FittedText story = columns -> Paragraph.broken("", Paragraph.INDENT, above, columns);
+    FittedText story = columns -> Paragraph.wrap("", Paragraph.INDENT, above, columns);
     drawing.draw(above == null ? List.of() : List.of(story), size -> List.of(frame));
   }
 }

@@ -27,7 +27,7 @@ class WatchFramesTest {
     assertThat(lines(View.FLEET, 80, 24))
         .containsExactly(
             "3 things need you; 23 of 30 machines are well.           north by base "
-                + TimeText.second(NOW),
+                + TimeText.timeOfDay(NOW),
             "|X?!|",
             "",
             "X " + CLOCK + "  barn-3 has 2 % of its disk left.",
@@ -42,7 +42,7 @@ class WatchFramesTest {
   void aNarrowScreenGetsShorterText() throws IOException {
     assertThat(lines(View.FLEET, 40, 24))
         .containsExactly(
-            "3 need you; 23 of 30 are well. " + TimeText.second(NOW),
+            "3 need you; 23 of 30 are well. " + TimeText.timeOfDay(NOW),
             "|X?!|",
             "",
             "X barn-3 has 2 % of its disk left.",
@@ -76,10 +76,10 @@ class WatchFramesTest {
 
   @Test
   void theSameKeyReturnsToTheOverview() {
-    assertThat(View.FLEET.after('t')).isEqualTo(View.TASKS);
-    assertThat(View.TASKS.after('t')).isEqualTo(View.FLEET);
-    assertThat(View.TASKS.after('l')).isEqualTo(View.LINKS);
-    assertThat(View.TASKS.after(-1)).isEqualTo(View.TASKS);
+    assertThat(View.FLEET.afterKey('t')).isEqualTo(View.TASKS);
+    assertThat(View.TASKS.afterKey('t')).isEqualTo(View.FLEET);
+    assertThat(View.TASKS.afterKey('l')).isEqualTo(View.LINKS);
+    assertThat(View.TASKS.afterKey(-1)).isEqualTo(View.TASKS);
   }
 
   private List<String> lines(View view, int columns, int height) throws IOException {

@@ -123,9 +123,9 @@ final class MergeRate implements Benchmark {
 
   private static List<Measurement> theirs(BaselineProcess peer) throws Exception {
     AnswerFields answer = peer.run();
-    double entries = answer.real("entries");
+    double entries = answer.doubleValue("entries");
     return List.of(
-        new Measurement(RATE, entries / answer.real("seconds")),
-        new Measurement(BYTES, answer.real("bytes") / entries));
+        new Measurement(RATE, entries / answer.doubleValue("seconds")),
+        new Measurement(BYTES, answer.doubleValue("bytes") / entries));
   }
 }

@@ -132,7 +132,7 @@ final class PartitionSync implements Benchmark {
             .filter(round -> round.number("changes") == size.changes())
             .findFirst()
             .orElseThrow();
-    return List.of(new Measurement(BYTES, answer.real("bytes")));
+    return List.of(new Measurement(BYTES, answer.doubleValue("bytes")));
   }
 
   static List<Measurement> run(long seed, int tasks, int changes) {

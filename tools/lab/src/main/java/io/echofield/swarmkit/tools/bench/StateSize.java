@@ -80,7 +80,8 @@ final class StateSize implements Benchmark {
                     new Trial(
                         STATE,
                         side,
-                        unused -> List.of(new Measurement(SIZE, peer.run().real("bytes"))))));
+                        unused ->
+                            List.of(new Measurement(SIZE, peer.run().doubleValue("bytes"))))));
     trials.add(ours(UNSIGNED, load, TaskLoad.unsigned(load.writers())));
     List<BenchTarget> targets = new ArrayList<>();
     if (peers.has(Baselines.AUTOMERGE)) {

@@ -135,7 +135,7 @@ final class BenchCommand implements Callable<Integer> {
     List<Benchmark> chosen = chosen();
     List<Values> values = chosen.stream().map(this::values).toList();
     if (globals.isDryRun()) {
-      return DryRun.say(globals, "run " + Plural.of(rounds, "round") + " of " + names(chosen));
+      return DryRun.print(globals, "run " + Plural.of(rounds, "round") + " of " + names(chosen));
     }
     checkRecordable();
     Path scratch = scratch();

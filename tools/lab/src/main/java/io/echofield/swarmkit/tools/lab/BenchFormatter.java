@@ -40,8 +40,8 @@ public final class BenchFormatter {
         .formatted(
             Plural.of(benchmark.number("rounds"), "round"),
             parameters(benchmark),
-            NumberText.of(benchmark.real("load_before")),
-            NumberText.of(benchmark.real("load_after")));
+            NumberText.of(benchmark.doubleValue("load_before")),
+            NumberText.of(benchmark.doubleValue("load_after")));
   }
 
   private static String parameters(AnswerFields benchmark) {
@@ -62,10 +62,10 @@ public final class BenchFormatter {
           first ? row.text("workload") : "",
           first ? row.text("metric") + ", " + row.text("unit") : "",
           row.text("side"),
-          NumberText.of(row.real("median")),
-          NumberText.of(row.real("min")),
-          NumberText.of(row.real("max")),
-          row.has("ours_ratio") ? NumberText.of(row.real("ours_ratio")) + " x" : "");
+          NumberText.of(row.doubleValue("median")),
+          NumberText.of(row.doubleValue("min")),
+          NumberText.of(row.doubleValue("max")),
+          row.has("ours_ratio") ? NumberText.of(row.doubleValue("ours_ratio")) + " x" : "");
     }
     return table.lines();
   }
@@ -75,7 +75,7 @@ public final class BenchFormatter {
     for (AnswerFields target : benchmark.docs("targets")) {
       table.row(
           target.text("target"),
-          NumberText.of(target.real("reached")),
+          NumberText.of(target.doubleValue("reached")),
           target.flag("met") ? "met" : "not met");
     }
     return table.lines();

@@ -87,7 +87,7 @@ final class CrashTestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (globals.isDryRun()) {
-      return DryRun.say(globals, "run the experiments in a temporary folder");
+      return DryRun.print(globals, "run the experiments in a temporary folder");
     }
     // Hide the store's warnings by default, because the report already counts them.
     Logging.setUp(globals.isVerbose() ? "warn" : "error", globals.isVerbose());

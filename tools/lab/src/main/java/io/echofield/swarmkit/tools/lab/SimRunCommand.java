@@ -150,7 +150,7 @@ final class SimRunCommand implements Callable<Integer> {
     }
     check();
     if (globals.isDryRun()) {
-      return DryRun.say(globals, "run the simulator, which changes nothing");
+      return DryRun.print(globals, "run the simulator, which changes nothing");
     }
     if (HEALING.equals(name)) {
       return story("disruptive actions", HealingSchedule::run);

@@ -85,17 +85,17 @@ public final class ResultsFile {
           row.text("workload"),
           row.text("metric") + ", " + row.text("unit"),
           row.text("side"),
-          NumberText.of(row.real("median")),
-          NumberText.of(row.real("min")),
-          NumberText.of(row.real("max")),
-          row.has("ours_ratio") ? NumberText.of(row.real("ours_ratio")) + " x" : "",
+          NumberText.of(row.doubleValue("median")),
+          NumberText.of(row.doubleValue("min")),
+          NumberText.of(row.doubleValue("max")),
+          row.has("ours_ratio") ? NumberText.of(row.doubleValue("ours_ratio")) + " x" : "",
           rounds(row));
     }
     text.append('\n');
     row(text, "target", "reached", "");
     text.append("|---|---:|---|\n");
     for (AnswerFields target : benchmark.docs("targets")) {
-      String reached = NumberText.of(target.real("reached"));
+      String reached = NumberText.of(target.doubleValue("reached"));
       row(text, target.text("target"), reached, target.flag("met") ? "met" : "not met");
     }
     return text.toString();
@@ -123,8 +123,8 @@ public final class ResultsFile {
         "load",
         "%s before, %s after"
             .formatted(
-                NumberText.of(benchmark.real("load_before")),
-                NumberText.of(benchmark.real("load_after"))));
+                NumberText.of(benchmark.doubleValue("load_before")),
+                NumberText.of(benchmark.doubleValue("load_after"))));
     text.append('\n');
   }
 

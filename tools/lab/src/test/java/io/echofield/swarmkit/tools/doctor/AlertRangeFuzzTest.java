@@ -17,6 +17,6 @@ class AlertRangeFuzzTest {
             "a range",
             List.of("10", "10:", "~:10", "@-1.5:20"),
             IllegalArgumentException.class,
-            text -> AlertRange.parse(text).alerts(BigDecimal.TEN)));
+            text -> AlertRange.parse(text).raisesAlert(BigDecimal.TEN)));
   }
 }

@@ -77,8 +77,8 @@ class RoundsTest {
     assertThat(document.docs("rows").get(0).has("ours_ratio")).isFalse();
     AnswerFields peer = document.docs("rows").get(1);
     assertThat(peer.text("side")).isEqualTo("peer");
-    assertThat(peer.real("median")).isEqualTo(6);
-    assertThat(peer.real("ours_ratio")).isBetween(0.7, 0.9);
+    assertThat(peer.doubleValue("median")).isEqualTo(6);
+    assertThat(peer.doubleValue("ours_ratio")).isBetween(0.7, 0.9);
     assertThat(document.docs("targets").get(0).flag("met")).isFalse();
   }
 

@@ -51,7 +51,7 @@ public final class AgentCommands {
     @Override
     public Integer call() throws InterruptedException {
       AgentProcess process = new AgentProcess(globals, options.flags(globals));
-      return once ? process.once() : process.run(untilStdinCloses);
+      return once ? process.runOnce() : process.run(untilStdinCloses);
     }
   }
 
@@ -68,7 +68,7 @@ public final class AgentCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      return new AgentProcess(globals, options.flags(globals)).once();
+      return new AgentProcess(globals, options.flags(globals)).runOnce();
     }
   }
 
@@ -81,10 +81,10 @@ public final class AgentCommands {
 
     @Override
     public Integer call() throws InterruptedException {
-      RunningAgent agent = AgentChoice.running(globals).orElseThrow(this::notRunning);
+      RunningAgent agent = AgentChoice.findRunning(globals).orElseThrow(this::notRunning);
       String name = agent.node().text();
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "stop " + name);
+        return DryRun.print(globals, "stop " + name);
       }
       int timeoutMillis = globals.timeoutMillis(AgentRequirement.RESTART);
       long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
@@ -92,7 +92,7 @@ public final class AgentCommands {
         ApiAnswer answer = calls.call("stop", Map.of());
         // An agent that stops may close the connection before its answer arrives.
         boolean refused = answer.isError() && answer.exit() != Exit.UNAVAILABLE;
-        if (refused || (!hasEnded(agent, endNanos) && answer.isError())) {
+        if (refused || (!awaitExit(agent, endNanos) && answer.isError())) {
           AnswerPrinter.check(answer);
         }
       }
@@ -106,14 +106,17 @@ public final class AgentCommands {
 
     private Failure notRunning() {
       return RequiredSettings.read(AgentOptions.globalFlags(globals))
-          .fold(loaded -> AgentChoice.notHere(globals, loaded), faulty -> Optional.<Failure>empty())
+          .fold(
+              loaded -> AgentChoice.unknownNodeFailure(globals, loaded),
+              faulty -> Optional.<Failure>empty())
           .orElseGet(
               () ->
                   AgentChoice.notFound(
                       "no such agent is running", "find it with ps -C java, or select it with -n"));
     }
 
-    private static boolean hasEnded(RunningAgent agent, long endNanos) throws InterruptedException {
+    private static boolean awaitExit(RunningAgent agent, long endNanos)
+        throws InterruptedException {
       while (agent.process().isAlive()) {
         if (System.nanoTime() - endNanos > 0) {
           return false;

@@ -46,12 +46,12 @@ final class AgentProcess {
    * Longest wait for one cycle. Health checks and connecting links have shorter limits of their
    * own.
    */
-  private static final Duration ROUND_MAX = Duration.ofSeconds(30);
+  private static final Duration CYCLE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Globals globals;
   private final AgentFlags flags;
   private final SettingsResult.Loaded loaded;
-  private final Optional<ServiceNotifier> manager;
+  private final Optional<ServiceNotifier> serviceNotifier;
   private final LastRun lastRun;
 
   /** The running agent; null before the start. Guarded by {@code this}. */
@@ -62,7 +62,7 @@ final class AgentProcess {
     this.flags = flags;
     this.loaded = RequiredSettings.load(flags);
     Settings settings = loaded.settings();
-    OwnerProcess.enter(settings.dataDir());
+    OwnerProcess.requireOwner(settings.dataDir());
     Logging.setUp(globals.isVerbose() ? "debug" : settings.logLevel().word(), globals.isVerbose());
     RequiredSettings.printNotices(globals, loaded);
     if (loaded.notices().isEmpty()) {
@@ -70,13 +70,13 @@ final class AgentProcess {
           .ifPresent(line -> globals.terminal().err().println("echofield: " + line));
     }
     this.lastRun = new LastRun(settings.dataDir());
-    this.manager = ServiceNotifier.of(System.getenv());
+    this.serviceNotifier = ServiceNotifier.of(System.getenv());
   }
 
   /** Runs until a signal, a {@code stop} call or, if requested, the end of standard input. */
   int run(boolean untilStdinCloses) {
     StopHook hook = stopOnSignal();
-    Optional<Throwable> broken;
+    Optional<Throwable> failure;
     try {
       Agent running = start();
       DaemonSignals.reloadWith(() -> reload(running));
@@ -84,34 +84,35 @@ final class AgentProcess {
       running
           .brokerStart()
           .ifPresentOrElse(
-              first -> reportRunningOrEnd(running, first, end), () -> reportRunning(running));
+              brokerStart -> reportRunningOrEnd(running, brokerStart, end),
+              () -> reportRunning(running));
       if (untilStdinCloses) {
         endWithStdin(end);
       }
-      broken = end.join();
+      failure = end.join();
     } finally {
       stop();
       hook.close();
     }
-    broken.ifPresent(AgentProcess::rethrow);
+    failure.ifPresent(AgentProcess::rethrow);
     return Exit.OK;
   }
 
   /** Runs one cycle and prints the node's status. */
-  int once() throws InterruptedException {
+  int runOnce() throws InterruptedException {
     StopHook hook = stopOnSignal();
     Map<String, Object> document;
     try {
       Agent running = start();
-      if (!running.awaitRound(ROUND_MAX.toMillis())) {
+      if (!running.awaitRound(CYCLE_TIMEOUT.toMillis())) {
         throw new Failure(
             Exit.UNAVAILABLE,
-            "the cycle did not finish within " + ROUND_MAX.toSeconds() + " s",
+            "the cycle did not finish within " + CYCLE_TIMEOUT.toSeconds() + " s",
             "run it again, or check the links: echofield link list");
       }
       Map<String, Object> all = Map.of("removed_links", true);
       String start = StartAdvice.command(globals, loaded.settings());
-      document = StartAdvice.in(running.api().call("status", all).document(), start);
+      document = StartAdvice.substitute(running.api().call("status", all).document(), start);
       // Stop explicitly, so that peers do not expect this node to keep running.
       ApiAnswer unused = running.api().call("stop", Map.of());
     } finally {
@@ -145,7 +146,7 @@ final class AgentProcess {
       }
       lastRun.begin(System.currentTimeMillis());
       String status = agent.name() + " accepts commands";
-      manager.ifPresent(service -> service.ready(status, agent::alive));
+      serviceNotifier.ifPresent(service -> service.notifyReady(status, agent::alive));
       return agent;
     } catch (AgentException e) {
       throw new Failure(e);
@@ -187,11 +188,11 @@ final class AgentProcess {
   /** Stops the node. Waits for a start or stop in progress, which must not be interrupted. */
   private synchronized void stop() {
     if (agent != null) {
-      manager.ifPresent(ServiceNotifier::stopping);
+      serviceNotifier.ifPresent(ServiceNotifier::notifyStopping);
       agent.close();
     }
     lastRun.close();
-    manager.ifPresent(ServiceNotifier::close);
+    serviceNotifier.ifPresent(ServiceNotifier::close);
   }
 
   /**
@@ -199,9 +200,9 @@ final class AgentProcess {
    * read-only folder does not go away by waiting.
    */
   private void reportRunningOrEnd(
-      Agent running, CompletableFuture<?> first, CompletableFuture<Optional<Throwable>> end) {
+      Agent running, CompletableFuture<?> brokerStart, CompletableFuture<Optional<Throwable>> end) {
     CompletableFuture<?> unused =
-        first.whenComplete(
+        brokerStart.whenComplete(
             (endpoints, thrown) -> {
               Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
               if (cause instanceof BrokerException broker
@@ -226,14 +227,14 @@ final class AgentProcess {
         });
   }
 
-  private static void rethrow(Throwable broken) {
-    if (broken instanceof BrokerException broker) {
+  private static void rethrow(Throwable failure) {
+    if (failure instanceof BrokerException broker) {
       throw BrokerCommands.failure(broker);
     }
     throw new Failure(
         Exit.FAILED,
-        "the node failed: " + Optional.ofNullable(broken.getMessage()).orElse(broken.toString()),
+        "the node failed: " + Optional.ofNullable(failure.getMessage()).orElse(failure.toString()),
         "see its log, then start it again",
-        broken);
+        failure);
   }
 }

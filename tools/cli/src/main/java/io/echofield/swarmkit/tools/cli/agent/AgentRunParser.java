@@ -24,14 +24,15 @@ public final class AgentRunParser {
   private boolean untilStdinCloses;
 
   /** Runs a node and returns its exit code; empty if picocli must parse the command. */
-  public static Optional<Integer> of(String... arguments) throws IOException, InterruptedException {
+  public static Optional<Integer> tryRun(String... arguments)
+      throws IOException, InterruptedException {
     List<String> words = List.of(arguments);
     if (words.size() < 2 || !words.get(0).equals("agent") || !words.get(1).equals("run")) {
       return Optional.empty();
     }
-    AgentRunParser plain = new AgentRunParser();
-    return plain.read(words.subList(2, words.size()))
-        ? Optional.of(plain.run(arguments))
+    AgentRunParser parser = new AgentRunParser();
+    return parser.parse(words.subList(2, words.size()))
+        ? Optional.of(parser.run(arguments))
         : Optional.empty();
   }
 
@@ -40,35 +41,35 @@ public final class AgentRunParser {
     try {
       return new AgentProcess(globals, flags).run(untilStdinCloses);
     } catch (RuntimeException e) {
-      return AnswerPrinter.failed(globals, arguments, e);
+      return AnswerPrinter.handleException(globals, arguments, e);
     }
   }
 
   /** Parses the arguments, and returns whether this parser supports all of them. */
-  boolean read(List<String> words) {
+  boolean parse(List<String> words) {
     int next = 0;
     while (next < words.size()) {
       String word = words.get(next++);
-      if (isSwitch(word)) {
+      if (applySwitch(word)) {
         continue;
       }
       Optional<Flag> flag = flag(word);
       if (flag.isEmpty()) {
         return false;
       }
-      boolean valued = next < words.size() && !words.get(next).startsWith("-");
-      boolean needs = !WITHOUT_VALUE.contains(flag.get()) && flag.get() != Flag.BROKER;
-      boolean twice = flag.get() != Flag.LINK && flags.given().containsKey(flag.get());
-      if (twice || (needs && !valued)) {
+      boolean hasValue = next < words.size() && !words.get(next).startsWith("-");
+      boolean needsValue = !WITHOUT_VALUE.contains(flag.get()) && flag.get() != Flag.BROKER;
+      boolean isRepeated = flag.get() != Flag.LINK && flags.given().containsKey(flag.get());
+      if (isRepeated || (needsValue && !hasValue)) {
         return false;
       }
-      boolean takes = valued && !WITHOUT_VALUE.contains(flag.get());
-      flags = flags.with(flag.get(), takes ? words.get(next++) : "");
+      boolean takesValue = hasValue && !WITHOUT_VALUE.contains(flag.get());
+      flags = flags.with(flag.get(), takesValue ? words.get(next++) : "");
     }
     return true;
   }
 
-  private boolean isSwitch(String word) {
+  private boolean applySwitch(String word) {
     switch (word) {
       case "-v", "--verbose" -> verbose = true;
       case "-q", "--quiet" -> quiet = true;

@@ -60,14 +60,14 @@ import picocli.CommandLine.Option;
 public final class DoctorCommand extends Subcommand {
   private static final String LINKS = "link.list";
 
-  /** The agent calls that the diagnoses need. The archive also includes {@link #MORE_CALLS}. */
+  /** The agent calls that the diagnoses need. The archive also includes {@link #ARCHIVE_CALLS}. */
   private static final List<String> CALLS = List.of("status", "health.show", LINKS, "node.list");
 
-  private static final List<String> MORE_CALLS =
+  private static final List<String> ARCHIVE_CALLS =
       List.of("overview", "outbox.list", "why.health", "health.history", "task.list", "log.list");
 
-  private final List<Diagnosis> exams = new ArrayList<>();
-  private final Map<String, AnswerFields> answers = new LinkedHashMap<>();
+  private final List<Diagnosis> diagnoses = new ArrayList<>();
+  private final Map<String, AnswerFields> answerByCall = new LinkedHashMap<>();
 
   @Option(
       names = "--archive",
@@ -82,52 +82,55 @@ public final class DoctorCommand extends Subcommand {
       names = "--on",
       paramLabel = "NODE",
       description = "check clock, links, broker, peers and health of that machine instead")
-  private String remote;
+  private String remoteNode;
 
   @Override
   public Integer call() {
-    if (remote != null && archive != null) {
+    if (remoteNode != null && archive != null) {
       throw new Failure(Exit.USAGE, "--archive works only for this machine", "omit --on");
-    } else if (remote != null) {
-      return RemoteDoctor.run(globals, remote);
+    } else if (remoteNode != null) {
+      return RemoteDoctor.run(globals, remoteNode);
     }
-    if (archive != null && !SupportBundle.isKnown(archive)) {
+    if (archive != null && !SupportBundle.hasSupportedExtension(archive)) {
       throw new Failure(Exit.USAGE, "--archive must end with .tar.gz or .zip", "");
     }
-    exams.add(ProgramDiagnoses.java());
-    Optional<RunningAgent> running = running();
+    diagnoses.add(ProgramDiagnoses.checkJava());
+    Optional<RunningAgent> running = findRunningAgent();
     Optional<AnswerFields> agentSettings =
         running
             .flatMap(agent -> ActiveSettings.ofAgent(globals, agent, true))
             .map(AnswerFields::new);
     Optional<SettingsResult.Loaded> loaded =
-        agentSettings.isPresent() ? Optional.empty() : settings();
-    agentSettings.ifPresent(settings -> exams.add(SettingsDiagnosis.ofRunning(settings)));
+        agentSettings.isPresent() ? Optional.empty() : diagnoseSettings();
+    agentSettings.ifPresent(settings -> diagnoses.add(SettingsDiagnosis.ofRunning(settings)));
     Optional<Path> folder =
         running.map(RunningAgent::dataDir).or(() -> loaded.map(l -> l.settings().dataDir()));
-    folder.ifPresent(there -> exams.addAll(FolderDiagnoses.of(there)));
+    folder.ifPresent(dataDir -> diagnoses.addAll(FolderDiagnoses.of(dataDir)));
     folder
-        .flatMap(there -> new LastRun(there).diagnosis(System.currentTimeMillis()))
-        .ifPresent(exams::add);
-    folder.flatMap(there -> new LastRun(there).limitDiagnosis()).ifPresent(exams::add);
+        .flatMap(dataDir -> new LastRun(dataDir).diagnosis(System.currentTimeMillis()))
+        .ifPresent(diagnoses::add);
+    folder.flatMap(dataDir -> new LastRun(dataDir).limitDiagnosis()).ifPresent(diagnoses::add);
     if (running.isPresent()) {
-      ask(running.get());
-      if (answers.containsKey(LINKS)) {
+      diagnoseRunning(running.get());
+      if (answerByCall.containsKey(LINKS)) {
         agentSettings
-            .flatMap(settings -> ProxyDiagnosis.of(settings, answers.get(LINKS), System.getenv()))
-            .ifPresent(exams::add);
+            .flatMap(
+                settings -> ProxyDiagnosis.of(settings, answerByCall.get(LINKS), System.getenv()))
+            .ifPresent(diagnoses::add);
       }
     } else {
-      stopped(loaded, folder);
+      diagnoseStopped(loaded, folder);
     }
-    List<Diagnosis> judged =
-        RootCauses.first(
-            isService(folder) ? exams.stream().map(StartAdvice::forService).toList() : exams);
+    List<Diagnosis> ordered =
+        RootCauses.demoteConsequences(
+            isService(folder)
+                ? diagnoses.stream().map(StartAdvice::forService).toList()
+                : diagnoses);
     Row document = Documents.of("doctor").with("running", running.isPresent());
     document.put("data_dir", folder.map(Path::toString).orElse(""));
-    ApiAnswer answer = Diagnosis.answer(document, judged);
+    ApiAnswer answer = Diagnosis.answer(document, ordered);
     if (archive != null) {
-      write(
+      writeArchive(
           document,
           agentSettings.or(
               () -> loaded.map(known -> new AnswerFields(ActiveSettings.ofFiles(known, true)))),
@@ -143,12 +146,12 @@ public final class DoctorCommand extends Subcommand {
   }
 
   /**
-   * Returns the running agent, if any. Ignores configuration errors, which {@link #settings()}
-   * reports.
+   * Returns the running agent, if any. Ignores configuration errors, which {@link
+   * #diagnoseSettings()} reports.
    */
-  private Optional<RunningAgent> running() {
+  private Optional<RunningAgent> findRunningAgent() {
     try {
-      return AgentChoice.running(globals);
+      return AgentChoice.findRunning(globals);
     } catch (Failure e) {
       if (e.exit() != Exit.CONFIG) {
         throw e;
@@ -157,34 +160,34 @@ public final class DoctorCommand extends Subcommand {
     }
   }
 
-  private Optional<SettingsResult.Loaded> settings() {
+  private Optional<SettingsResult.Loaded> diagnoseSettings() {
     try {
-      SettingsResult.Loaded loaded = AgentChoice.chosen(globals);
+      SettingsResult.Loaded loaded = AgentChoice.selectedSettings(globals);
       String file = loaded.file().map(Path::toString).orElse("no file, so the defaults apply");
-      exams.add(Diagnosis.ok("settings", file));
+      diagnoses.add(Diagnosis.ok("settings", file));
       return Optional.of(loaded);
     } catch (Failure e) {
       if (e.exit() != Exit.CONFIG) {
         throw e;
       }
       String check =
-          AgentChoice.meansService(globals)
+          AgentChoice.targetsService(globals)
               ? ServiceNode.checkCommand()
               : "echofield config check" + AgentChoice.nodeOptions(globals);
-      exams.add(Diagnosis.fix("settings", e.what(), "correct it", check));
+      diagnoses.add(Diagnosis.fix("settings", e.message(), "correct it", check));
       return Optional.empty();
     }
   }
 
-  private void ask(RunningAgent running) {
+  private void diagnoseRunning(RunningAgent running) {
     long start = System.nanoTime();
     List<Diagnosis> sole;
     try (AgentCalls agent = AgentChoice.calls(running, globals.timeoutMillis())) {
       for (String call : CALLS) {
         ApiAnswer answer = agent.call(call, Map.of());
-        if (answer.isError() && answers.isEmpty()) {
+        if (answer.isError() && answerByCall.isEmpty()) {
           String why = AnswerFields.of(answer).text("error");
-          exams.add(
+          diagnoses.add(
               Diagnosis.fix(
                   "agent",
                   "process " + running.pid() + " does not answer: " + why,
@@ -192,39 +195,39 @@ public final class DoctorCommand extends Subcommand {
                   "echofield agent stop" + AgentChoice.nodeOptions(globals)));
           return;
         }
-        answers.put(call, AnswerFields.of(answer));
+        answerByCall.put(call, AnswerFields.of(answer));
       }
       long millis = (System.nanoTime() - start) / 1_000_000;
       String where = ServiceNode.owns(running.dataDir()) ? "runs as a service" : "runs";
-      exams.add(
+      diagnoses.add(
           Diagnosis.ok(
               "agent",
               Texts.format(
                   "%s %s and answers on port %d within %s",
                   running.node(), where, running.http().port(), Spans.exact(millis))));
-      if (answers.get(LINKS).as(AddressFields.class).addressChanged().isPresent()) {
-        answers.put("link.shared", AnswerFields.of(agent, "link.shared"));
+      if (answerByCall.get(LINKS).as(AddressFields.class).addressChanged().isPresent()) {
+        answerByCall.put("link.shared", AnswerFields.of(agent, "link.shared"));
       }
-      sole = SoleDiagnoses.of(answers.get("status"), agent);
+      sole = SoleDiagnoses.of(answerByCall.get("status"), agent);
       if (archive != null) {
-        MORE_CALLS.forEach(call -> answers.put(call, AnswerFields.of(agent, call)));
+        ARCHIVE_CALLS.forEach(call -> answerByCall.put(call, AnswerFields.of(agent, call)));
       }
     }
-    exams.addAll(AgentDiagnoses.of(answers, System.currentTimeMillis()));
-    exams.addAll(sole);
+    diagnoses.addAll(AgentDiagnoses.of(answerByCall, System.currentTimeMillis()));
+    diagnoses.addAll(sole);
   }
 
-  private void stopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {
-    loaded.ifPresent(known -> exams.addAll(ProgramDiagnoses.ports(known.settings())));
-    exams.add(AgentDiagnoses.clock(List.of(), System.currentTimeMillis()));
+  private void diagnoseStopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {
+    loaded.ifPresent(known -> diagnoses.addAll(ProgramDiagnoses.checkPorts(known.settings())));
+    diagnoses.add(AgentDiagnoses.checkClock(List.of(), System.currentTimeMillis()));
     boolean service = isService(folder);
     Optional<Failure> other =
         service
-            ? AgentChoice.closedService()
-            : loaded.flatMap(known -> AgentChoice.notHere(globals, known));
+            ? AgentChoice.serviceAccessFailure()
+            : loaded.flatMap(known -> AgentChoice.unknownNodeFailure(globals, known));
     Diagnosis.Verdict verdict = service ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE;
     if (other.isPresent()) {
-      exams.add(new Diagnosis("agent", verdict, other.get().what(), other.get().next(), ""));
+      diagnoses.add(new Diagnosis("agent", verdict, other.get().message(), other.get().next(), ""));
       return;
     }
     String start =
@@ -234,9 +237,9 @@ public final class DoctorCommand extends Subcommand {
                 () ->
                     service
                         ? ServiceNode.startCommand()
-                        : StartAdvice.ANY + AgentChoice.nodeOptions(globals));
+                        : StartAdvice.GENERIC_COMMAND + AgentChoice.nodeOptions(globals));
     boolean isNew = folder.filter(Files::notExists).isPresent();
-    exams.add(
+    diagnoses.add(
         new Diagnosis(
             "agent", verdict, isNew ? "has never run here" : "is not running", "start it", start));
   }
@@ -246,10 +249,10 @@ public final class DoctorCommand extends Subcommand {
    * configuration is invalid.
    */
   private boolean isService(Optional<Path> folder) {
-    return folder.map(ServiceNode::owns).orElseGet(() -> AgentChoice.meansService(globals));
+    return folder.map(ServiceNode::owns).orElseGet(() -> AgentChoice.targetsService(globals));
   }
 
-  private void write(
+  private void writeArchive(
       Map<String, Object> document,
       Optional<AnswerFields> settings,
       Optional<RunningAgent> running,
@@ -264,7 +267,7 @@ public final class DoctorCommand extends Subcommand {
                 System.getProperty("java.version"),
                 System.getProperty("os.name"),
                 System.getProperty("os.version")));
-    answers.forEach((call, answer) -> texts.put(call + ".json", JsonText.of(answer.fields())));
+    answerByCall.forEach((call, answer) -> texts.put(call + ".json", JsonText.of(answer.fields())));
     settings.ifPresent(known -> texts.put("settings.txt", SettingsDiagnosis.text(known)));
     running
         .flatMap(agent -> AgentLog.ofProcess(agent.pid()))
@@ -272,7 +275,7 @@ public final class DoctorCommand extends Subcommand {
         .ifPresent(log -> texts.put("agent.log", log));
     try {
       SecretRemover scrubber = SecretRemover.of(folder.orElse(Path.of("/nonexistent")));
-      texts.replaceAll((name, text) -> scrubber.clean(text));
+      texts.replaceAll((name, text) -> scrubber.redact(text));
       SupportBundle.write(archive, texts, System.currentTimeMillis());
     } catch (IOException e) {
       throw Failure.cannotWrite(archive, e, "choose a new file in a writable folder");

@@ -23,13 +23,13 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  private final Level least;
+  private final Level minLevel;
   private final boolean traces;
 
   /** Creates a logger. If {@code traces} is set, it also prints the stack traces of exceptions. */
-  LineLogger(String name, Level least, boolean traces) {
+  LineLogger(String name, Level minLevel, boolean traces) {
     this.name = name;
-    this.least = least;
+    this.minLevel = minLevel;
     this.traces = traces;
   }
 
@@ -70,31 +70,31 @@ final class LineLogger extends LegacyAbstractLogger implements LoggingEventAware
 
   @Override
   public boolean isTraceEnabled() {
-    return writes(Level.TRACE);
+    return isLevelEnabled(Level.TRACE);
   }
 
   @Override
   public boolean isDebugEnabled() {
-    return writes(Level.DEBUG);
+    return isLevelEnabled(Level.DEBUG);
   }
 
   @Override
   public boolean isInfoEnabled() {
-    return writes(Level.INFO);
+    return isLevelEnabled(Level.INFO);
   }
 
   @Override
   public boolean isWarnEnabled() {
-    return writes(Level.WARN);
+    return isLevelEnabled(Level.WARN);
   }
 
   @Override
   public boolean isErrorEnabled() {
-    return writes(Level.ERROR);
+    return isLevelEnabled(Level.ERROR);
   }
 
-  private boolean writes(Level level) {
-    return level.toInt() >= least.toInt();
+  private boolean isLevelEnabled(Level level) {
+    return level.toInt() >= minLevel.toInt();
   }
 
   /** Formats stack traces. A separate class, so that Logback is loaded only when one is printed. */

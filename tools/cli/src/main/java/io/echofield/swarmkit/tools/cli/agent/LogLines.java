@@ -21,13 +21,13 @@ import org.slf4j.spi.SLF4JServiceProvider;
  */
 public final class LogLines implements SLF4JServiceProvider {
   private static final String API_VERSION = "2.0.99";
-  private static final String OWN = "io.echofield.swarmkit.";
+  private static final String OWN_PREFIX = "io.echofield.swarmkit.";
 
   /**
    * Logger prefix of JmDNS, which is silenced because it logs an error whenever a network cable is
    * unplugged.
    */
-  private static final String SILENCED = "javax.jmdns.";
+  private static final String SILENCED_PREFIX = "javax.jmdns.";
 
   private final Level ownLevel = Logging.level();
   private final boolean traces = Logging.hasTraces();
@@ -51,9 +51,9 @@ public final class LogLines implements SLF4JServiceProvider {
 
   private Logger logger(String name) {
     String path = name + ".";
-    return path.startsWith(SILENCED)
+    return path.startsWith(SILENCED_PREFIX)
         ? NOPLogger.NOP_LOGGER
-        : new LineLogger(name, path.startsWith(OWN) ? ownLevel : Level.WARN, traces);
+        : new LineLogger(name, path.startsWith(OWN_PREFIX) ? ownLevel : Level.WARN, traces);
   }
 
   @Override

@@ -24,7 +24,7 @@ public final class PauseCommands {
   private PauseCommands() {}
 
   /** Returns exit code 1 if a machine has refused, and 2 if one has not answered. */
-  private static ApiAnswer judge(ApiAnswer answer) {
+  private static ApiAnswer withExitCode(ApiAnswer answer) {
     List<String> states =
         AnswerFields.of(answer).docs("machines").stream().map(one -> one.text("state")).toList();
     return states.stream().allMatch("applied"::equals)
@@ -34,12 +34,12 @@ public final class PauseCommands {
   }
 
   /** The options that set the duration and reason of a pause. */
-  private static final class Term {
+  private static final class PauseOptions {
     @Option(
         names = "--for",
         paramLabel = "TIME",
         description = "duration, such as 45m, 2h or 1d (default: until resumed)")
-    private Duration span;
+    private Duration duration;
 
     @Option(
         names = "--reason",
@@ -48,29 +48,29 @@ public final class PauseCommands {
     private String reason;
 
     AgentRequest addTo(AgentRequest request) {
-      if (span != null) {
+      if (duration != null) {
         // The ledger stores whole seconds. Round up, or a short pause would already be over.
-        Instant end = Instant.now().plus(span).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+        Instant end = Instant.now().plus(duration).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
         request.with("until", end.toString());
       }
       return request.with("reason", reason);
     }
 
     /** Formats the duration, such as {@code for 2 h}; empty for an indefinite pause. */
-    String length() {
-      return span == null ? "" : " for " + Spans.exact(span.toMillis());
+    String formatDuration() {
+      return duration == null ? "" : " for " + Spans.exact(duration.toMillis());
     }
 
     /**
      * Formats the duration and end, such as {@code for 2 h, until 18:00}; empty for an indefinite
      * pause.
      */
-    String until(String time) {
+    String formatEnd(String time) {
       if (time.isEmpty()) {
         return "";
       }
       Instant end = Instant.parse(time);
-      return length()
+      return formatDuration()
           + ", until "
           + ReturnTimeFormat.text(end, Instant.now(), ZoneId.systemDefault());
     }
@@ -93,8 +93,8 @@ public final class PauseCommands {
         "  echofield agent pause --for 30m --service web    only the service web",
         "  echofield agent pause --for 2h --on 'van-*'",
       })
-  public static final class OfAgent extends Subcommand {
-    @Mixin private Term term;
+  public static final class PauseAgent extends Subcommand {
+    @Mixin private PauseOptions pauseOptions;
 
     @Option(
         names = "--service",
@@ -106,31 +106,31 @@ public final class PauseCommands {
 
     @Override
     public Integer call() {
-      AgentRequest request = term.addTo(request("agent.pause")).with("service", service);
+      AgentRequest request = pauseOptions.addTo(request("agent.pause")).with("service", service);
       if (machines.isGiven()) {
         return machines.print(
             globals,
-            request.judgedBy(PauseCommands::judge),
-            "keep %s from starting actions" + term.length(),
+            request.mapAnswer(PauseCommands::withExitCode),
+            "keep %s from starting actions" + pauseOptions.formatDuration(),
             "machines",
             (doc, colours, now) ->
                 doc.has("machines")
                     ? PauseFormatter.machines(
-                        doc, "paused" + term.until(doc.text("until")), colours)
-                    : done(doc));
+                        doc, "paused" + pauseOptions.formatEnd(doc.text("until")), colours)
+                    : formatResult(doc));
       }
       return request
-          .intent("keep this node from starting actions" + term.length())
-          .print((doc, colours, now) -> done(doc));
+          .withDryRunText("keep this node from starting actions" + pauseOptions.formatDuration())
+          .print((doc, colours, now) -> formatResult(doc));
     }
 
-    private List<String> done(AnswerFields answer) {
+    private List<String> formatResult(AnswerFields answer) {
       String what =
           answer.has("service")
               ? answer.text("node") + " will not start repairs of " + answer.text("service")
               : answer.text("node") + " will not start new actions";
       return List.of(
-          what + term.until(answer.text("until")),
+          what + pauseOptions.formatEnd(answer.text("until")),
           "to undo this: echofield agent resume"
               + (answer.has("service") ? " --service " + answer.text("service") : ""));
     }
@@ -162,20 +162,20 @@ public final class PauseCommands {
       if (machines.isGiven()) {
         return machines.print(
             globals,
-            request.judgedBy(PauseCommands::judge),
+            request.mapAnswer(PauseCommands::withExitCode),
             "let %s start actions again",
             "machines",
             (doc, colours, now) ->
                 doc.has("machines")
                     ? PauseFormatter.machines(doc, "resumed", colours)
-                    : List.of(done(doc)));
+                    : List.of(formatResult(doc)));
       }
       return request
-          .intent("let this node start actions again")
-          .print((doc, colours, now) -> List.of(done(doc)));
+          .withDryRunText("let this node start actions again")
+          .print((doc, colours, now) -> List.of(formatResult(doc)));
     }
 
-    private static String done(AnswerFields answer) {
+    private static String formatResult(AnswerFields answer) {
       if (answer.has("service")) {
         return answer.text("node") + " may repair " + answer.text("service");
       }
@@ -195,19 +195,20 @@ public final class PauseCommands {
         "then, the pause lasts until it is back."
       },
       footer = "  echofield swarm pause --for 2h --reason \"new router\"")
-  public static final class OfSwarm extends Subcommand {
-    @Mixin private Term term;
+  public static final class PauseSwarm extends Subcommand {
+    @Mixin private PauseOptions pauseOptions;
 
     @Override
     public Integer call() {
-      return term.addTo(request("swarm.pause"))
-          .intent("keep all members from starting actions" + term.length())
-          .print((doc, colours, now) -> done(doc.as(SwarmPaused.class)));
+      return pauseOptions
+          .addTo(request("swarm.pause"))
+          .withDryRunText("keep all members from starting actions" + pauseOptions.formatDuration())
+          .print((doc, colours, now) -> formatResult(doc.as(SwarmPaused.class)));
     }
 
-    private List<String> done(SwarmPaused answer) {
+    private List<String> formatResult(SwarmPaused answer) {
       return List.of(
-          "the swarm is paused" + term.until(answer.until().orElse("")),
+          "the swarm is paused" + pauseOptions.formatEnd(answer.until().orElse("")),
           "to undo this: echofield swarm resume");
     }
   }
@@ -224,7 +225,7 @@ public final class PauseCommands {
     public Integer call() {
       String done = "the swarm is not paused; each member resumes as soon as this reaches it";
       return request("swarm.resume")
-          .intent("let all members start actions again")
+          .withDryRunText("let all members start actions again")
           .print((doc, colours, now) -> List.of(done));
     }
   }

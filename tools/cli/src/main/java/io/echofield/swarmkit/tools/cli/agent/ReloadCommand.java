@@ -24,7 +24,7 @@ public final class ReloadCommand extends Subcommand {
   public Integer call() {
     return request("agent.reload")
         .with("check", globals.isDryRun())
-        .effort(new AgentRequirement(AgentRequirement.RESTART.timeout(), false, true))
+        .require(new AgentRequirement(AgentRequirement.RESTART.timeout(), false, true))
         .print((doc, colours, now) -> lines(doc));
   }
 

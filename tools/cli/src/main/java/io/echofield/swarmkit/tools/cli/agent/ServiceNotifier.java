@@ -60,17 +60,17 @@ final class ServiceNotifier implements AutoCloseable {
 
   // Set at construction.
   private final String socket;
-  private final Optional<Long> feedMicros;
-  private final ScheduledExecutorService thread =
+  private final Optional<Long> keepAliveMicros;
+  private final ScheduledExecutorService executor =
       new ScheduledThreadPoolExecutor(
           1, Daemons.named("service-manager"), new ThreadPoolExecutor.DiscardPolicy());
 
   // Confined to the executor's thread.
-  private boolean failed;
+  private boolean lastSendFailed;
 
-  private ServiceNotifier(String socket, Optional<Long> feedMicros) {
+  private ServiceNotifier(String socket, Optional<Long> keepAliveMicros) {
     this.socket = socket;
-    this.feedMicros = feedMicros;
+    this.keepAliveMicros = keepAliveMicros;
   }
 
   /**
@@ -83,14 +83,14 @@ final class ServiceNotifier implements AutoCloseable {
         .map(
             socket ->
                 new ServiceNotifier(
-                    socket, feedMicros(environment, ProcessHandle.current().pid())));
+                    socket, keepAliveMicros(environment, ProcessHandle.current().pid())));
   }
 
   /**
    * Returns the interval for keep-alive messages: half of the watchdog's timeout, as
    * sd_watchdog_enabled(3) advises. Empty if the watchdog is off.
    */
-  static Optional<Long> feedMicros(Map<String, String> environment, long pid) {
+  static Optional<Long> keepAliveMicros(Map<String, String> environment, long pid) {
     boolean isWatched = environment.getOrDefault(WATCHDOG_PID, "" + pid).equals("" + pid);
     return Optional.ofNullable(environment.get(WATCHDOG))
         .filter(micros -> isWatched && MICROS.matcher(micros).matches())
@@ -101,44 +101,44 @@ final class ServiceNotifier implements AutoCloseable {
    * Reports that the node accepts commands, and starts the keep-alive messages if the watchdog is
    * on.
    *
-   * @param loop checks that the driver thread is responsive
+   * @param livenessCheck checks that the driver thread is responsive
    */
-  void ready(String status, Supplier<CompletableFuture<Boolean>> loop) {
+  void notifyReady(String status, Supplier<CompletableFuture<Boolean>> livenessCheck) {
     send("READY=1", "STATUS=" + status);
-    feedMicros.ifPresent(
+    keepAliveMicros.ifPresent(
         micros -> {
-          WatchdogFeeder watchdog = new WatchdogFeeder(loop, () -> send("WATCHDOG=1"));
+          WatchdogFeeder watchdog = new WatchdogFeeder(livenessCheck, () -> send("WATCHDOG=1"));
           Future<?> unused =
-              thread.scheduleAtFixedRate(watchdog::tick, 0, micros, TimeUnit.MICROSECONDS);
+              executor.scheduleAtFixedRate(watchdog::tick, 0, micros, TimeUnit.MICROSECONDS);
         });
   }
 
   /** Reports that the node begins to stop. */
-  void stopping() {
+  void notifyStopping() {
     send("STOPPING=1");
   }
 
   /** Waits for pending messages and sends no more. */
   @Override
   public void close() {
-    Daemons.end(thread, MESSAGE_MILLIS_MAX);
+    Daemons.end(executor, MESSAGE_MILLIS_MAX);
   }
 
   /** Queues a message. Has no effect after {@link #close}. */
   private void send(String... assignments) {
-    thread.execute(() -> run(List.of(assignments)));
+    executor.execute(() -> run(List.of(assignments)));
   }
 
   private void run(List<String> assignments) {
-    Optional<String> fault = fault(assignments, ATTEMPTS_MAX);
-    if (fault.isPresent() && !failed) {
-      LOG.warn("service_manager=unreachable reason=\"{}\"", fault.get());
+    Optional<String> error = tryNotify(assignments, ATTEMPTS_MAX);
+    if (error.isPresent() && !lastSendFailed) {
+      LOG.warn("service_manager=unreachable reason=\"{}\"", error.get());
     }
-    failed = fault.isPresent();
+    lastSendFailed = error.isPresent();
   }
 
   /** Runs systemd-notify and returns its error, if any. */
-  private Optional<String> fault(List<String> assignments, int attempts) {
+  private Optional<String> tryNotify(List<String> assignments, int attempts) {
     List<String> command = new ArrayList<>(List.of(PROGRAM));
     command.addAll(assignments);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -156,7 +156,7 @@ final class ServiceNotifier implements AutoCloseable {
           return Optional.empty();
         }
         if (process.exitValue() > EXIT_BY_SIGNAL && attempts > 1) {
-          return fault(assignments, attempts - 1);
+          return tryNotify(assignments, attempts - 1);
         }
         byte[] error = process.getInputStream().readNBytes(ERROR_BYTES_MAX);
         return Optional.of(new String(error, StandardCharsets.UTF_8).strip());

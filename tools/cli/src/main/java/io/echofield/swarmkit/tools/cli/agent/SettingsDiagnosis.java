@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** The part of {@code doctor} that checks an agent's settings. */
 final class SettingsDiagnosis {
   /** Options that choose a node but do not change how it works. */
-  private static final Set<String> NAMING = Set.of("--node-id", "--data-dir");
+  private static final Set<String> SELECTOR_OPTIONS = Set.of("--node-id", "--data-dir");
 
   private SettingsDiagnosis() {}
 
@@ -45,7 +45,7 @@ final class SettingsDiagnosis {
     String flags =
         answer.docs("settings").stream()
             .map(setting -> setting.text("from"))
-            .filter(from -> from.startsWith("--") && !NAMING.contains(from))
+            .filter(from -> from.startsWith("--") && !SELECTOR_OPTIONS.contains(from))
             .distinct()
             .collect(Collectors.joining(" "));
     String found = file.isEmpty() ? "no file" : file;

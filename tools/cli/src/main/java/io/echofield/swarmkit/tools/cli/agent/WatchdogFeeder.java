@@ -10,30 +10,31 @@ import java.util.function.Supplier;
  * outstanding. Call {@link #tick} from a single thread.
  */
 final class WatchdogFeeder {
-  private final Supplier<CompletableFuture<Boolean>> loop;
-  private final Runnable feed;
-  private CompletableFuture<?> asked = CompletableFuture.completedFuture(null);
+  private final Supplier<CompletableFuture<Boolean>> livenessCheck;
+  private final Runnable keepAlive;
+  private CompletableFuture<?> pendingCheck = CompletableFuture.completedFuture(null);
 
   /**
-   * @param loop sends a request to the driver thread; see {@link
+   * @param livenessCheck sends a request to the driver thread; see {@link
    *     io.echofield.swarmkit.app.Agent#alive}
-   * @param feed sends the keep-alive message. Runs on the thread that brings the answer, and must
-   *     not block.
+   * @param keepAlive sends the keep-alive message. Runs on the thread that brings the answer, and
+   *     must not block.
    */
-  WatchdogFeeder(Supplier<CompletableFuture<Boolean>> loop, Runnable feed) {
-    this.loop = loop;
-    this.feed = feed;
+  WatchdogFeeder(Supplier<CompletableFuture<Boolean>> livenessCheck, Runnable keepAlive) {
+    this.livenessCheck = livenessCheck;
+    this.keepAlive = keepAlive;
   }
 
   /** Called at each keep-alive interval. */
   void tick() {
-    if (asked.isDone()) {
-      asked =
-          loop.get()
+    if (pendingCheck.isDone()) {
+      pendingCheck =
+          livenessCheck
+              .get()
               .thenAccept(
                   alive -> {
                     if (alive) {
-                      feed.run();
+                      keepAlive.run();
                     }
                   });
     }

@@ -61,15 +61,15 @@ import picocli.CommandLine.Parameters;
       "  sudo echofield config accept --remove scripts --remove repairs"
     })
 public final class ConfigAcceptCommand extends Subcommand {
-  private static final Pattern KEYS =
+  private static final Pattern RELEVANT_SETTINGS =
       Pattern.compile(
           "accept\\.(orders|scripts|nearby|repairs|logs|files|upgrades)=|labels\\.|keep=|remediation\\.mode=(off|approve)");
 
   @Parameters(paramLabel = "WHAT", description = "permission to grant")
-  private List<String> added = new ArrayList<>();
+  private List<String> consentToAdd = new ArrayList<>();
 
   @Option(names = "--remove", paramLabel = "WHAT", description = "permission to revoke")
-  private List<String> removed = new ArrayList<>();
+  private List<String> consentToRemove = new ArrayList<>();
 
   @Option(names = "--label", paramLabel = "KEY=VALUE", description = "set a label")
   private List<String> labels = new ArrayList<>();
@@ -80,17 +80,18 @@ public final class ConfigAcceptCommand extends Subcommand {
   @Override
   public Integer call() {
     StoredConsent stored = new StoredConsent(globals);
-    if (!stored.file().rootOwned() && AgentChoice.running(globals).isEmpty()) {
+    if (!stored.file().rootOwned() && AgentChoice.findRunning(globals).isEmpty()) {
       Settings unused = AgentChoice.settingsOfStopped(globals); // Throws if the node has no data.
     }
-    ConsentFile.Content content = changed(stored.before());
-    boolean changes = !Stream.of(added, removed, labels, removedLabels).allMatch(List::isEmpty);
+    ConsentFile.Content content = applyChanges(stored.original());
+    boolean changes =
+        !Stream.of(consentToAdd, consentToRemove, labels, removedLabels).allMatch(List::isEmpty);
     if (changes && globals.isDryRun()) {
-      return DryRun.say(globals, "change " + stored.file().path());
+      return DryRun.print(globals, "change " + stored.file().path());
     } else if (changes) {
       stored.store(content);
     }
-    List<Row> configured = configured(stored.file());
+    List<Row> configured = configuredSettings(stored.file());
     Consent applied = content.consent().plus(consentOf(configured));
     Row document =
         Documents.of("config.accept")
@@ -99,15 +100,15 @@ public final class ConfigAcceptCommand extends Subcommand {
             .with("applies", applied.words())
             .with("labels", content.labels())
             .with("configured", configured)
-            .with("notices", changes ? notRemoved(stored, applied) : stored.notices());
+            .with("notices", changes ? removalWarnings(stored, applied) : stored.notices());
     return print(document.ok(), (doc, colours, now) -> lines(applied, content, doc, colours));
   }
 
-  private ConsentFile.Content changed(ConsentFile.Content before) {
+  private ConsentFile.Content applyChanges(ConsentFile.Content before) {
     SortedMap<String, String> rest = new TreeMap<>(before.labels());
     removedLabels.forEach(label -> rest.remove(label.replaceFirst("=.*", "")));
     try {
-      Consent consent = before.consent().minus(removed).plus(Consent.parse(added));
+      Consent consent = before.consent().minus(consentToRemove).plus(Consent.parse(consentToAdd));
       return new ConsentFile.Content(consent, rest).withLabels(labels);
     } catch (IllegalArgumentException e) {
       throw new Failure(Exit.USAGE, e.getMessage(), "", e);
@@ -118,14 +119,14 @@ public final class ConfigAcceptCommand extends Subcommand {
    * Returns warnings for removals that had no effect, because the item was absent or is still
    * covered by {@code *}.
    */
-  private List<String> notRemoved(StoredConsent stored, Consent applied) {
+  private List<String> removalWarnings(StoredConsent stored, Consent applied) {
     Stream<String> absent =
-        stored.before().consent().notGranted(removed).stream()
+        stored.original().consent().notGranted(consentToRemove).stream()
             .map(word -> "Not removed: " + stored.file().path() + " has no " + word + ".");
     Stream<String> covered =
         Stream.of("repairs=", "logs=")
             .filter(kind -> applied.grants().contains(kind + OwnServices.ALL))
-            .filter(String.join(",", removed)::contains)
+            .filter(String.join(",", consentToRemove)::contains)
             .map(kind -> kind + "* still covers all services; remove it, and name those to keep.");
     return Stream.concat(absent, covered).toList();
   }
@@ -145,14 +146,18 @@ public final class ConfigAcceptCommand extends Subcommand {
    * Returns the consent and label settings from the configuration file, which this command cannot
    * change.
    */
-  private List<Row> configured(ConsentFile file) {
+  private List<Row> configuredSettings(ConsentFile file) {
     Map<String, Object> settings =
-        ActiveSettings.running(globals)
+        ActiveSettings.findRunningAgent(globals)
             .flatMap(running -> ActiveSettings.ofAgent(globals, running, false))
-            .orElseGet(() -> ActiveSettings.ofFiles(AgentChoice.chosen(globals), false));
+            .orElseGet(() -> ActiveSettings.ofFiles(AgentChoice.selectedSettings(globals), false));
     return new AnswerFields(settings)
         .docs("settings").stream()
-            .filter(one -> KEYS.matcher(one.text("setting") + "=" + one.text("value")).lookingAt())
+            .filter(
+                one ->
+                    RELEVANT_SETTINGS
+                        .matcher(one.text("setting") + "=" + one.text("value"))
+                        .lookingAt())
             .filter(one -> !List.of("", "false").contains(one.text("value")))
             .filter(one -> !one.text("from").startsWith(file.path().toString()))
             .map(

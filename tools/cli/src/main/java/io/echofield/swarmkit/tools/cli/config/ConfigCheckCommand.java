@@ -111,20 +111,21 @@ public final class ConfigCheckCommand extends Subcommand {
     } else if (shared || (file != null && !wouldStart && hasScripts())) {
       return checkShared();
     }
-    if (file == null && AgentChoice.meansService(globals)) {
+    if (file == null && AgentChoice.targetsService(globals)) {
       file = ServiceNode.file().toString();
     }
     AgentFlags flags = AgentOptions.globalFlags(globals).with(Flag.CONFIG, file);
     return wouldStart
-        ? starts(RequiredSettings.load(flags))
-        : ToleratedErrors.strict(RequiredSettings.read(flags)).fold(this::right, this::wrong);
+        ? checkStartup(RequiredSettings.load(flags))
+        : ToleratedErrors.strict(RequiredSettings.read(flags))
+            .fold(this::checkLoaded, this::reportErrors);
   }
 
   /**
    * Implements {@code --would-start}. Also runs the read-only startup checks on the data folder.
    */
-  private int starts(SettingsResult.Loaded loaded) {
-    loaded.file().ifPresent(OwnerProcess::judge);
+  private int checkStartup(SettingsResult.Loaded loaded) {
+    loaded.file().ifPresent(OwnerProcess::requireServiceUser);
     NodeFolders folder = new NodeFolders(loaded.settings().dataDir());
     try {
       LostKeys.requireKeys(
@@ -160,23 +161,25 @@ public final class ConfigCheckCommand extends Subcommand {
    * may have, and suspected secrets are only warnings.
    */
   private int checkShared() {
-    SharedContent content = ShareCommands.Share.content(PathArgument.parse(file));
+    SharedContent content = ShareCommands.Share.readContent(PathArgument.parse(file));
     List<Action> known = ActionCatalog.builtIn("/");
     Faults faults = new Faults();
     SharedReader.check(file, content, known, ActionName::isLegal, true, faults);
     if (!faults.isEmpty()) {
-      return wrong(new SettingsResult.Faulty(faults.inOrder()));
+      return reportErrors(new SettingsResult.Faulty(faults.inOrder()));
     }
-    Set<String> foreign = new TreeSet<>();
-    Predicate<String> noted =
+    Set<String> unknownActions = new TreeSet<>();
+    Predicate<String> collectUnknown =
         name -> {
-          foreign.add(name);
+          unknownActions.add(name);
           return true;
         };
-    SharedReader.Result read = SharedReader.check(file, content, known, noted, false, faults);
+    SharedReader.Result read =
+        SharedReader.check(file, content, known, collectUnknown, false, faults);
     List<String> warnings = new ArrayList<>();
     faults.inOrder().forEach(fault -> warnings.add(Table.printable(fault.line())));
-    foreign.forEach(name -> warnings.add(name + " is not shared; each machine needs that action"));
+    unknownActions.forEach(
+        name -> warnings.add(name + " is not shared; each machine needs that action"));
     List<CollectSource> sources = read.sources().stream().map(SourcedValue::value).toList();
     sources.forEach(source -> warnings.addAll(CollectPreflight.overlaps(source, sources)));
     Map<String, Object> document = document(file, List.of());
@@ -193,26 +196,26 @@ public final class ConfigCheckCommand extends Subcommand {
   /**
    * Returns the shared settings of the node that uses the file; none for a draft that no node uses.
    */
-  private List<SharedText> shared(SettingsResult.Loaded own) {
+  private List<SharedText> sharedTexts(SettingsResult.Loaded own) {
     boolean isDraft = file != null && own.chosen().get("data_dir").origin().equals(Origin.DEFAULT);
-    return LatestReadings.shared(own)
-        .orElseGet(() -> isDraft ? List.of() : ActiveSettings.stored(own));
+    return LatestReadings.sharedTexts(own)
+        .orElseGet(() -> isDraft ? List.of() : ActiveSettings.storedSharedTexts(own));
   }
 
-  private int right(SettingsResult.Loaded own) {
-    own.file().ifPresent(OwnerProcess::judge);
+  private int checkLoaded(SettingsResult.Loaded own) {
+    own.file().ifPresent(OwnerProcess::requireServiceUser);
     List<Fault> faults = new ArrayList<>(ClientKeyFaults.of(own.settings(), own.chosen()));
     faults.addAll(ScheduleCheck.withScripts(own.settings()).faults(own.chosen()));
     if (!faults.isEmpty()) {
-      return wrong(new SettingsResult.Faulty(faults));
+      return reportErrors(new SettingsResult.Faulty(faults));
     }
-    SettingsResult.Loaded loaded = SharedLayers.apply(own, shared(own));
+    SettingsResult.Loaded loaded = SharedLayers.apply(own, sharedTexts(own));
     List<String> obstacles = loaded.obstacles();
     RulesReport rules = new RulesReport(loaded, readings(loaded), obstacles);
     String read = loaded.file().map(Path::toString).orElse("");
     Map<String, Object> document = document(read, List.of());
     document.put("notices", Stream.concat(loaded.notices().stream(), obstacles.stream()).toList());
-    rules.put(document);
+    rules.addTo(document);
     List<String> lines = new ArrayList<>(loaded.notices());
     lines.addAll(Paragraph.lines(String.join(" ", AlertSentences.of(loaded.settings().notices()))));
     lines.addAll(rules.lines());
@@ -234,7 +237,7 @@ public final class ConfigCheckCommand extends Subcommand {
       return LatestReadings.NONE;
     }
     return now
-        ? LatestReadings.taken(loaded, globals.timeoutMillis())
+        ? LatestReadings.runChecks(loaded, globals.timeoutMillis())
         : LatestReadings.ofAgent(loaded);
   }
 
@@ -250,7 +253,7 @@ public final class ConfigCheckCommand extends Subcommand {
     };
   }
 
-  private int wrong(SettingsResult.Faulty faulty) {
+  private int reportErrors(SettingsResult.Faulty faulty) {
     Map<String, Object> document =
         document(file == null ? globals.config().orElse("") : file, faulty.faults());
     return report(

@@ -55,7 +55,7 @@ public final class ConfigCommands {
     public Integer call() {
       String text = text();
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "write " + file);
+        return DryRun.print(globals, "write " + file);
       }
       try {
         ConfigTemplate.write(file, text);
@@ -105,9 +105,9 @@ public final class ConfigCommands {
       Map<String, Object> document =
           (globals.config().isPresent()
                   ? Optional.<RunningAgent>empty()
-                  : ActiveSettings.running(globals))
+                  : ActiveSettings.findRunningAgent(globals))
               .flatMap(running -> ActiveSettings.ofAgent(globals, running, effective))
-              .orElseGet(() -> ofFiles(AgentChoice.chosen(globals)));
+              .orElseGet(() -> ofFiles(AgentChoice.selectedSettings(globals)));
       return print(
           new ApiAnswer(Exit.OK, document),
           "settings",

@@ -41,11 +41,12 @@ import java.util.function.BiFunction;
 /**
  * The latest health readings of this machine, for evaluating the rules of a configuration file.
  *
- * @param now evaluates rules against the readings; empty if there are no readings
- * @param from the node whose agent took them; empty if they were taken here
- * @param line tells the user where the readings come from, or how to get them; may be empty
+ * @param evaluation evaluates rules against the readings; empty if there are no readings
+ * @param sourceNode the node whose agent took them; empty if they were taken here
+ * @param note tells the user where the readings come from, or how to get them; may be empty
  */
-record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, String line) {
+record LatestReadings(
+    Optional<RuleEvaluation> evaluation, Optional<String> sourceNode, String note) {
   static final LatestReadings NONE =
       new LatestReadings(
           Optional.empty(),
@@ -56,18 +57,19 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
   private static final int CALL_MILLIS_MAX = 3_000;
 
   /** Time limit for the search. No further agent is queried after it. */
-  private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+  private static final long SEARCH_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-  private static final List<String> ABOUT_RULES = List.of("health.checks.", "remediation.");
+  private static final List<String> RULE_KEY_PREFIXES = List.of("health.checks.", "remediation.");
 
   /** Runs the checks of the configuration once. */
-  static LatestReadings taken(SettingsResult.Loaded loaded, int timeoutMillis) {
+  static LatestReadings runChecks(SettingsResult.Loaded loaded, int timeoutMillis) {
     Path folder = FileErrors.nearestFolder(loaded.settings().dataDir());
     ChecksOnce once = ChecksOnce.run(LocalChecks.all(folder, loaded.settings()), timeoutMillis);
-    Map<String, String> silent = new TreeMap<>();
-    once.faults().forEach((check, why) -> silent.put(check, "failed: " + why));
+    Map<String, String> reasonByCheck = new TreeMap<>();
+    once.errorByCheck().forEach((check, why) -> reasonByCheck.put(check, "failed: " + why));
     return new LatestReadings(
-        Optional.of(new RuleEvaluation(loaded.settings().checks().named(), once.found(), silent)),
+        Optional.of(
+            new RuleEvaluation(loaded.settings().checks().named(), once.findings(), reasonByCheck)),
         Optional.empty(),
         "");
   }
@@ -78,7 +80,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
   }
 
   /** Returns the shared texts of the running agent that uses the same file; empty if none does. */
-  static Optional<List<SharedText>> shared(SettingsResult.Loaded loaded) {
+  static Optional<List<SharedText>> sharedTexts(SettingsResult.Loaded loaded) {
     return fromAgent(
         loaded, (calls, settings) -> Optional.of(SharedText.of(settings.document().get("shared"))));
   }
@@ -88,7 +90,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
    * answer.
    */
   private static <T> Optional<T> fromAgent(
-      SettingsResult.Loaded loaded, BiFunction<AgentCalls, ApiAnswer, Optional<T>> question) {
+      SettingsResult.Loaded loaded, BiFunction<AgentCalls, ApiAnswer, Optional<T>> query) {
     RunningAgents known = RunningAgents.of(Surroundings.ofThisProcess());
     Set<RunningAgent> agents =
         new LinkedHashSet<>(known.find(Optional.empty(), Optional.of(loaded.settings().dataDir())));
@@ -96,23 +98,24 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
       // Try all agents, because command-line options may override the file's data folder.
       agents.addAll(known.list());
     }
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     return agents.stream()
-        .takeWhile(agent -> System.nanoTime() - begun < NANOS_MAX)
-        .flatMap(agent -> ask(agent, loaded, question).stream())
+        .takeWhile(agent -> System.nanoTime() - startNanos < SEARCH_NANOS_MAX)
+        .flatMap(agent -> queryAgent(agent, loaded, query).stream())
         .findFirst();
   }
 
   /** Runs the query on one agent; empty if the agent uses another file. */
-  private static <T> Optional<T> ask(
+  private static <T> Optional<T> queryAgent(
       RunningAgent agent,
       SettingsResult.Loaded loaded,
-      BiFunction<AgentCalls, ApiAnswer, Optional<T>> question) {
+      BiFunction<AgentCalls, ApiAnswer, Optional<T>> query) {
     try (AgentCalls calls = agent.calls(CALL_MILLIS_MAX)) {
       ApiAnswer settings = calls.call("config.show", Map.of("effective", false));
-      return settings.isError() || !isSame(loaded.file(), AnswerFields.of(settings).text("file"))
+      return settings.isError()
+              || !isSameFile(loaded.file(), AnswerFields.of(settings).text("file"))
           ? Optional.empty()
-          : question.apply(calls, settings);
+          : query.apply(calls, settings);
     } catch (IOException e) {
       return Optional.empty(); // The agent has just exited, or denies this user access.
     }
@@ -126,32 +129,32 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
     if (answer.isError() || health.time().isEmpty()) {
       return Optional.empty();
     }
-    SortedMap<String, String> used = new TreeMap<>();
+    SortedMap<String, String> agentSettings = new TreeMap<>();
     AnswerFields.of(settings)
         .docs("settings")
-        .forEach(one -> used.put(one.text("setting"), one.text("value")));
+        .forEach(one -> agentSettings.put(one.text("setting"), one.text("value")));
     String node = health.node();
     String age = TimeText.age(health.time().orElse(""), Instant.now());
     // The age is unknown if the machine's clock was not set.
-    String line =
+    String note =
         "Based on the readings of " + node + (age.equals("-") ? "." : ", " + age + " ago.");
-    boolean isEdited = !aboutRules(used).equals(aboutRules(given(loaded)));
+    boolean isEdited = !ruleSettings(agentSettings).equals(ruleSettings(explicitSettings(loaded)));
     return Optional.of(
         new LatestReadings(
             Optional.of(
                 new RuleEvaluation(
                     loaded.settings().checks().named(),
                     findings(health),
-                    silent(loaded, used, health))),
+                    missingReadingReasons(loaded, agentSettings, health))),
             Optional.of(node),
             isEdited
-                ? line
+                ? note
                     + " It still uses the previous version of the file; restart it to"
                     + " apply changes."
-                : line));
+                : note));
   }
 
-  private static boolean isSame(Optional<Path> file, String other) {
+  private static boolean isSameFile(Optional<Path> file, String other) {
     try {
       return file.isEmpty()
           ? other.isEmpty()
@@ -162,7 +165,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
   }
 
   /** Returns the non-default settings, formatted as by {@code config show}. */
-  private static SortedMap<String, String> given(SettingsResult.Loaded loaded) {
+  private static SortedMap<String, String> explicitSettings(SettingsResult.Loaded loaded) {
     SortedMap<String, String> given = new TreeMap<>();
     for (Map.Entry<String, EffectiveSetting> one : loaded.chosen().entrySet()) {
       if (one.getValue().origin().kind() != Origin.Kind.DEFAULT) {
@@ -172,27 +175,28 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
     return given;
   }
 
-  private static SortedMap<String, String> aboutRules(SortedMap<String, String> settings) {
+  private static SortedMap<String, String> ruleSettings(SortedMap<String, String> settings) {
     SortedMap<String, String> some = new TreeMap<>(settings);
-    some.keySet().removeIf(key -> ABOUT_RULES.stream().noneMatch(key::startsWith));
+    some.keySet().removeIf(key -> RULE_KEY_PREFIXES.stream().noneMatch(key::startsWith));
     return some;
   }
 
   /** Returns, by check name, why a check has no usable readings. */
-  private static Map<String, String> silent(
-      SettingsResult.Loaded loaded, SortedMap<String, String> used, NodeHealth health) {
-    Map<String, String> silent = new LinkedHashMap<>();
+  private static Map<String, String> missingReadingReasons(
+      SettingsResult.Loaded loaded, SortedMap<String, String> agentSettings, NodeHealth health) {
+    Map<String, String> reasonByCheck = new LinkedHashMap<>();
     for (String fault : health.faults().orElse(List.of())) {
-      CheckFault.read(fault).ifPresent(read -> silent.put(read.check(), "failed: " + read.why()));
+      CheckFault.read(fault)
+          .ifPresent(read -> reasonByCheck.put(read.check(), "failed: " + read.why()));
     }
-    SortedMap<String, String> given = given(loaded);
+    SortedMap<String, String> given = explicitSettings(loaded);
     for (NamedCheck check : loaded.settings().checks().named()) {
       String key = HostChecks.keyOf(check);
-      if (!String.valueOf(given.get(key)).equals(used.get(key))) {
-        silent.put(check.name(), "is new or changed; --now runs it");
+      if (!String.valueOf(given.get(key)).equals(agentSettings.get(key))) {
+        reasonByCheck.put(check.name(), "is new or changed; --now runs it");
       }
     }
-    return silent;
+    return reasonByCheck;
   }
 
   private static Findings findings(NodeHealth health) {

@@ -22,9 +22,9 @@ final class RulesReport {
   private final List<Object> rows = new ArrayList<>();
 
   /** Output lines for rules that do not currently match; {@code acting} has those that do. */
-  private final List<String> calm = new ArrayList<>();
+  private final List<String> inactiveLines = new ArrayList<>();
 
-  private final List<String> acting = new ArrayList<>();
+  private final List<String> activeLines = new ArrayList<>();
 
   /** Problems that keep a rule from working; {@code dangers} has those that make a rule harmful. */
   private final List<String> warnings = new ArrayList<>();
@@ -34,44 +34,46 @@ final class RulesReport {
   /**
    * Evaluates the rules.
    *
-   * @param known warnings that are printed elsewhere and must not be repeated
+   * @param existingWarnings warnings that are printed elsewhere and must not be repeated
    */
-  RulesReport(SettingsResult.Loaded loaded, LatestReadings latest, List<String> known) {
+  RulesReport(SettingsResult.Loaded loaded, LatestReadings latest, List<String> existingWarnings) {
     this.loaded = loaded;
     this.latest = latest;
     this.sentences = new RuleSentences(loaded.settings());
     this.cleaning = new CleaningDryRun(loaded.settings());
-    List<RuleSentences.Explanation> told = sentences.rules();
-    for (int i = 0; i < told.size(); i++) {
-      add(loaded.settings().remediation().rules().get(i), told.get(i), known);
+    List<RuleSentences.Explanation> description = sentences.rules();
+    for (int i = 0; i < description.size(); i++) {
+      add(loaded.settings().remediation().rules().get(i), description.get(i), existingWarnings);
     }
   }
 
-  private void add(Rule rule, RuleSentences.Explanation told, List<String> known) {
-    String at = loaded.chosen().get("remediation.rules." + rule.name()).origin().text() + ": ";
-    Map<String, Object> row = told.document();
+  private void add(
+      Rule rule, RuleSentences.Explanation description, List<String> existingWarnings) {
+    String location =
+        loaded.chosen().get("remediation.rules." + rule.name()).origin().text() + ": ";
+    Map<String, Object> row = description.document();
     rows.add(row);
-    Optional<RuleEvaluation.Result> now = latest.now().map(readings -> readings.of(rule));
+    Optional<RuleEvaluation.Result> now = latest.evaluation().map(readings -> readings.of(rule));
     Optional<Boolean> holds = now.flatMap(RuleEvaluation.Result::holds);
-    List<String> lines = holds.orElse(false) ? acting : calm;
-    lines.addAll(Paragraph.lines(told.sentence()));
-    now.ifPresent(state -> lines.addAll(Paragraph.below(state.sentence())));
+    List<String> lines = holds.orElse(false) ? activeLines : inactiveLines;
+    lines.addAll(Paragraph.lines(description.sentence()));
+    now.ifPresent(state -> lines.addAll(Paragraph.indentedLines(state.sentence())));
     now.ifPresent(state -> row.put("now", state.text()));
     holds.ifPresent(is -> row.put("holds", is));
-    told.warnings().forEach(why -> warnings.add(at + why));
+    description.warnings().forEach(why -> warnings.add(location + why));
     for (ActionName step : rule.steps().stream().distinct().toList()) {
-      Optional<CleaningDryRun.Preview> would = cleaning.of(step);
-      would.ifPresent(answer -> row.put("cleaning", answer.text()));
-      if (would.filter(CleaningDryRun.Preview::isRefused).isEmpty()) {
-        would.ifPresent(answer -> lines.addAll(Paragraph.below(answer.text())));
-      } else if (known.stream().noneMatch(line -> line.contains(would.get().text()))) {
-        warnings.add(at + would.get().text());
+      Optional<CleaningDryRun.Preview> preview = cleaning.of(step);
+      preview.ifPresent(answer -> row.put("cleaning", answer.text()));
+      if (preview.filter(CleaningDryRun.Preview::isRefused).isEmpty()) {
+        preview.ifPresent(answer -> lines.addAll(Paragraph.indentedLines(answer.text())));
+      } else if (existingWarnings.stream().noneMatch(line -> line.contains(preview.get().text()))) {
+        warnings.add(location + preview.get().text());
       }
     }
     // Report each danger once: several rules may share the same permissive limit.
-    told.dangers().stream()
+    description.dangers().stream()
         .filter(why -> dangers.stream().noneMatch(line -> line.endsWith(": " + why)))
-        .forEach(why -> dangers.add(at + why));
+        .forEach(why -> dangers.add(location + why));
   }
 
   /**
@@ -79,13 +81,13 @@ final class RulesReport {
    * mode.
    */
   List<String> lines() {
-    List<String> lines = new ArrayList<>(calm);
-    lines.addAll(acting);
+    List<String> lines = new ArrayList<>(inactiveLines);
+    lines.addAll(activeLines);
     sentences.limits().ifPresent(limit -> lines.addAll(Paragraph.lines(limit)));
     sentences.sharedLimit().ifPresent(limit -> lines.addAll(Paragraph.lines(limit)));
     sentences.mode().ifPresent(mode -> lines.addAll(Paragraph.lines(mode)));
-    if (!rows.isEmpty() && !latest.line().isEmpty()) {
-      lines.addAll(Paragraph.lines(latest.line()));
+    if (!rows.isEmpty() && !latest.note().isEmpty()) {
+      lines.addAll(Paragraph.lines(latest.note()));
     }
     return lines;
   }
@@ -97,10 +99,10 @@ final class RulesReport {
     return all;
   }
 
-  void put(Map<String, Object> document) {
+  void addTo(Map<String, Object> document) {
     document.put("rules", rows);
     sentences.sharedLimit().ifPresent(limit -> document.put("limit", limit));
     sentences.mode().ifPresent(mode -> document.put("mode", mode));
-    latest.from().ifPresent(node -> document.put("readings_of", node));
+    latest.sourceNode().ifPresent(node -> document.put("readings_of", node));
   }
 }

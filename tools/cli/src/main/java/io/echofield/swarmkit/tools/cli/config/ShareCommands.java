@@ -85,7 +85,7 @@ public final class ShareCommands {
       }
       AgentRequest request = request("config.share");
       if (file != null) {
-        SharedContent content = content(file);
+        SharedContent content = readContent(file);
         request
             .with("file", file.toString())
             .with("text", content.yaml())
@@ -96,7 +96,7 @@ public final class ShareCommands {
         // Match first, which fails on an older agent: it would ignore the selection and share with
         // all machines.
         List<String> unused = machines.match(globals);
-        machines.addTo(request).effort(AgentRequirement.MANY_MACHINES);
+        machines.addTo(request).require(AgentRequirement.MANY_MACHINES);
       } else {
         machines.labels().forEach((name, value) -> request.with("label", name + "=" + value));
       }
@@ -104,7 +104,7 @@ public final class ShareCommands {
           .with("previous", previous)
           .with("stop", stop)
           .with("check", globals.isDryRun())
-          .judgedBy(Share::judge)
+          .mapAnswer(Share::withExitCode)
           .print("faults", (doc, colours, now) -> SharedFormatter.share(doc, colours));
     }
 
@@ -112,10 +112,10 @@ public final class ShareCommands {
      * Reads a file and its scripts with the rights of this command: the agent opens no file that a
      * caller names.
      */
-    static SharedContent content(Path file) {
-      String yaml = text(file, SharedText.BYTES_MAX, "32 kB", "remove comments");
+    static SharedContent readContent(Path file) {
+      String yaml = readText(file, SharedText.BYTES_MAX, "32 kB", "remove comments");
       SortedMap<String, String> scripts = new TreeMap<>();
-      String tooLong = "let a short script fetch the rest";
+      String sizeAdvice = "let a short script fetch the rest";
       for (ScriptList.Script script : ScriptList.parse(file.toString(), yaml)) {
         Path path = file.resolveSibling(PathArgument.parse(script.path()));
         if (!Files.exists(path)) {
@@ -136,19 +136,20 @@ public final class ShareCommands {
                   + script.name());
         }
         scripts.put(
-            script.name().text(), text(path, SharedContent.SCRIPTS_BYTES_MAX, "60 kB", tooLong));
+            script.name().text(),
+            readText(path, SharedContent.SCRIPTS_BYTES_MAX, "60 kB", sizeAdvice));
       }
       if (String.join("", scripts.values()).length() > SharedContent.SCRIPTS_BYTES_MAX) {
-        throw new Failure(Exit.CONFIG, "the scripts exceed 60 kB in total", tooLong);
+        throw new Failure(Exit.CONFIG, "the scripts exceed 60 kB in total", sizeAdvice);
       }
       return new SharedContent(yaml, scripts);
     }
 
-    private static String text(Path file, int bytesMax, String size, String tooLong) {
+    private static String readText(Path file, int bytesMax, String size, String sizeAdvice) {
       try {
         return FileText.read(file, bytesMax);
       } catch (FileText.TooLongException e) {
-        throw new Failure(Exit.CONFIG, file + " is larger than " + size, tooLong, e);
+        throw new Failure(Exit.CONFIG, file + " is larger than " + size, sizeAdvice, e);
       } catch (FileText.NoTextException e) {
         String place = Origin.file(file.toString(), e.line(), e.column()).text();
         throw new Failure(Exit.CONFIG, place + ": " + e.getMessage(), "", e);
@@ -157,7 +158,7 @@ public final class ShareCommands {
       }
     }
 
-    private static ApiAnswer judge(ApiAnswer answer) {
+    private static ApiAnswer withExitCode(ApiAnswer answer) {
       return AnswerFields.of(answer).docs("faults").isEmpty()
           ? answer
           : new ApiAnswer(Exit.CONFIG, answer.document());
@@ -181,13 +182,13 @@ public final class ShareCommands {
 
     @Override
     public Integer call() {
-      AnswerFormatter page = SharedFormatter::shared;
+      AnswerFormatter formatter = SharedFormatter::formatShared;
       if (script != null) {
-        page = (doc, colours, now) -> scriptLines(doc);
+        formatter = (doc, colours, now) -> scriptLines(doc);
       } else if (text) {
-        page = (doc, colours, now) -> SharedFormatter.texts(doc);
+        formatter = (doc, colours, now) -> SharedFormatter.texts(doc);
       }
-      return request("config.shared").judgedBy(this::judge).print("settings", page);
+      return request("config.shared").mapAnswer(this::withExitCode).print("settings", formatter);
     }
 
     /**
@@ -206,7 +207,7 @@ public final class ShareCommands {
       return texts.get(0).lines().map(Table::printableOutput).toList();
     }
 
-    private ApiAnswer judge(ApiAnswer answer) {
+    private ApiAnswer withExitCode(ApiAnswer answer) {
       boolean refused =
           AnswerFields.of(answer).docs("settings").stream()
               .flatMap(settings -> settings.docs("nodes").stream())

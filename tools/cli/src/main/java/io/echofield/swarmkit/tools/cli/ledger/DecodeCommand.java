@@ -37,7 +37,7 @@ public final class DecodeCommand extends Subcommand {
       names = "--recovery",
       paramLabel = "FILE",
       description = "decrypt a snapshot with a recovery file from swarm backup; needs no node")
-  private String recovery;
+  private String recoveryFile;
 
   @Override
   public Integer call() {
@@ -58,11 +58,11 @@ public final class DecodeCommand extends Subcommand {
   }
 
   private CaptureDecoder decoder() {
-    if (recovery == null) {
-      return LedgerOpener.read(globals, (ledger, line) -> ledger.decoder(line::at));
+    if (recoveryFile == null) {
+      return LedgerOpener.read(globals, (ledger, line) -> ledger.decoder(line::update));
     }
     try {
-      return CaptureDecoder.ofRecovery(SecretText.file(globals, recovery, "recovery file"));
+      return CaptureDecoder.ofRecovery(SecretText.readFile(globals, recoveryFile, "recovery file"));
     } catch (KeyException e) {
       throw new Failure(Exit.USAGE, e.getMessage(), "use a file written by swarm backup", e);
     }

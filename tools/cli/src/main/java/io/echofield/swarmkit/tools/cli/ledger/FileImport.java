@@ -34,18 +34,18 @@ import java.util.Optional;
  */
 final class FileImport {
   /** Uses a long timeout, because committing new entries takes seconds on a slow, busy SD card. */
-  private static final AgentRequirement EFFORT =
+  private static final AgentRequirement REQUIREMENT =
       new AgentRequirement(Duration.ofSeconds(60), false);
 
   private final Globals globals;
   private final AgentCalls agent;
-  private final boolean imports;
+  private final boolean shouldImport;
   private final boolean inFolder;
 
-  FileImport(Globals globals, AgentCalls agent, boolean imports, boolean inFolder) {
+  FileImport(Globals globals, AgentCalls agent, boolean shouldImport, boolean inFolder) {
     this.globals = globals;
     this.agent = agent;
-    this.imports = imports;
+    this.shouldImport = shouldImport;
     this.inFolder = inFolder;
   }
 
@@ -77,28 +77,28 @@ final class FileImport {
   /**
    * Checks a file with its further volumes, or all files of a folder, and prints the results.
    *
-   * @param imports whether to import the intact entries
+   * @param shouldImport whether to import the intact entries
    * @return the exit code
    */
-  static int run(Globals globals, Path given, boolean imports) {
+  static int run(Globals globals, Path given, boolean shouldImport) {
     List<Row> rows;
-    try (AgentCalls agent = globals.agent(EFFORT)) {
-      FileImport files = new FileImport(globals, agent, imports, Files.isDirectory(given));
-      rows = files.inFolder ? files.folder(given) : files.volumes(given);
+    try (AgentCalls agent = globals.agent(REQUIREMENT)) {
+      FileImport files = new FileImport(globals, agent, shouldImport, Files.isDirectory(given));
+      rows = files.inFolder ? files.processFolder(given) : files.processVolumes(given);
     }
-    int exit = exit(rows.stream().map(Row::exit).toList());
-    Map<String, Object> document = Documents.of(imports ? "sync.import" : "sync.verify");
+    int exit = combinedExitCode(rows.stream().map(Row::exit).toList());
+    Map<String, Object> document = Documents.of(shouldImport ? "sync.import" : "sync.verify");
     document.put("good", exit == Exit.OK);
     document.put("files", rows.stream().map(Row::document).toList());
     return AnswerPrinter.print(
-        globals, new ApiAnswer(exit, document), "files", SyncFormatter::taken);
+        globals, new ApiAnswer(exit, document), "files", SyncFormatter::formatImport);
   }
 
   /**
    * Returns the exit code of the first failure. Files of other swarms are ignored unless there are
    * no others: a disk may serve several swarms, and a retry would not help.
    */
-  private static int exit(List<Integer> exits) {
+  private static int combinedExitCode(List<Integer> exits) {
     boolean onlyOthers = exits.stream().allMatch(exit -> exit == Exit.DENIED);
     return exits.stream()
         .filter(exit -> exit != Exit.OK && (onlyOthers || exit != Exit.DENIED))
@@ -106,24 +106,24 @@ final class FileImport {
         .orElse(Exit.OK);
   }
 
-  private List<Row> folder(Path folder) {
+  private List<Row> processFolder(Path folder) {
     List<Row> rows = new ArrayList<>();
     MissingVolumes missing = new MissingVolumes();
-    for (Path file : files(folder)) {
-      Row row = row(file);
+    for (Path file : listExports(folder)) {
+      Row row = processFile(file);
       rows.add(row);
       missing.add(file, row.checked());
     }
-    missing.gaps().forEach(gap -> rows.add(missing(gap)));
+    missing.gaps().forEach(gap -> rows.add(missingVolumesRow(gap)));
     return rows;
   }
 
-  private List<Row> volumes(Path first) {
+  private List<Row> processVolumes(Path first) {
     List<Row> rows = new ArrayList<>();
     Optional<Path> next = Optional.of(first);
     while (next.isPresent()) {
-      Row row = row(next.get());
-      next = row.checked().flatMap(FileImport::following);
+      Row row = processFile(next.get());
+      next = row.checked().flatMap(FileImport::nextVolume);
       Optional<Path> missing = next.filter(path -> !Files.exists(path));
       if (missing.isPresent()) {
         rows.add(row.incomplete(missing.get()));
@@ -135,7 +135,7 @@ final class FileImport {
   }
 
   /** Returns the exported files of a folder, including those that inboxes wrote there. */
-  private static List<Path> files(Path given) {
+  private static List<Path> listExports(Path given) {
     List<Path> files = new ArrayList<>();
     for (Path folder : List.of(given, given.resolve(BundleFiles.FOLDER))) {
       if (Files.isDirectory(folder)) {
@@ -155,21 +155,21 @@ final class FileImport {
     return files;
   }
 
-  private Row missing(MissingVolumes.Gap gap) {
+  private Row missingVolumesRow(MissingVolumes.Gap gap) {
     boolean one = gap.from() == gap.to();
     String which =
         one ? "volume " + gap.from() : Texts.format("volumes %d to %d", gap.from(), gap.to());
     String fault =
-        "%s of an export by %s %s missing".formatted(which, gap.maker(), one ? "is" : "are");
+        "%s of an export by %s %s missing".formatted(which, gap.author(), one ? "is" : "are");
     String next =
-        "copy %s there, and %s".formatted(one ? "it" : "them", imports ? "import" : "verify");
+        "copy %s there, and %s".formatted(one ? "it" : "them", shouldImport ? "import" : "verify");
     Row row = Row.unusable(gap.file(), Exit.FAILED, fault, next + " again");
     row.document().put("missing", gap.file().toString());
     return row;
   }
 
   /** Returns the path of the next volume; empty if the export ends here. */
-  private static Optional<Path> following(BundleImporter.Checked checked) {
+  private static Optional<Path> nextVolume(BundleImporter.Checked checked) {
     long number = MissingVolumes.volume(checked);
     String name = checked.file().getFileName().toString();
     String own = number == 1 ? "" : "." + number;
@@ -181,9 +181,9 @@ final class FileImport {
         : Optional.empty();
   }
 
-  private Row row(Path file) {
+  private Row processFile(Path file) {
     try (ProgressLine line = ProgressDisplay.line(globals)) {
-      return row(new BundleImporter(agent, Optional.empty(), line::at), file);
+      return processFile(new BundleImporter(agent, Optional.empty(), line::update), file);
     } catch (CallRefusal e) {
       // Any other exit code means that the node itself failed, as with a full disk, and would
       // reject every file.
@@ -194,14 +194,14 @@ final class FileImport {
     } catch (IOException e) {
       Failure failure = unreadable(file, e);
       if (inFolder && Files.exists(file)) {
-        return Row.unusable(file, failure.exit(), failure.what(), failure.next());
+        return Row.unusable(file, failure.exit(), failure.message(), failure.next());
       }
       throw failure;
     }
   }
 
-  private Row row(BundleImporter taker, Path file) throws IOException {
-    BundleImporter.Checked checked = taker.check(file, imports);
+  private Row processFile(BundleImporter importer, Path file) throws IOException {
+    BundleImporter.Checked checked = importer.check(file, shouldImport);
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("file", file.toString());
     row.put("maker", checked.maker());
@@ -217,12 +217,12 @@ final class FileImport {
               row.put("fault_byte", fault.offset());
               row.put("good_bytes", checked.extent().goodBytes());
             });
-    if (imports) {
-      BundleImporter.Taken taken = taker.take(checked);
+    if (shouldImport) {
+      BundleImporter.Taken taken = importer.take(checked);
       row.put("entries", taken.entries());
       row.put("new", taken.fresh());
     } else {
-      row.put("entries", taker.entries(checked));
+      row.put("entries", importer.entries(checked));
     }
     int exit = checked.extent().whole() ? Exit.OK : Exit.FAILED;
     return new Row(exit, Optional.of(checked), row);

@@ -45,17 +45,22 @@ public final class LedgerMaintenanceCommands {
 
     @Override
     public Integer call() {
-      StoreCheck.Report report = LedgerOpener.read(globals, (care, line) -> care.verify(line::at));
+      StoreCheck.Report report =
+          LedgerOpener.read(globals, (maintenance, line) -> maintenance.verify(line::update));
       Map<String, Object> document = Documents.of("ledger.verify");
-      document.putAll(of(report));
+      document.putAll(toDocument(report));
       List<String> archive =
-          LedgerOpener.read(globals, (care, line) -> care.verifyArchive(line::at));
+          LedgerOpener.read(
+              globals, (maintenance, line) -> maintenance.verifyArchive(line::update));
       if (!archive.isEmpty()) {
         document.put("archive_faults", archive);
       }
       ApiAnswer answer =
           new ApiAnswer(report.good() && archive.isEmpty() ? Exit.OK : Exit.FAILED, document);
-      return print(answer, "faults", (doc, colours, now) -> LedgerFormatter.verified(doc, colours));
+      return print(
+          answer,
+          "faults",
+          (doc, colours, now) -> LedgerFormatter.formatVerification(doc, colours));
     }
   }
 
@@ -79,11 +84,13 @@ public final class LedgerMaintenanceCommands {
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "write the ledger to " + file);
+        return DryRun.print(globals, "write the ledger to " + file);
       }
       LedgerCopies.Snapshot written =
           LedgerOpener.read(
-              globals, (care, line) -> care.copies(line::at).snapshot(file, globals.isYes()));
+              globals,
+              (maintenance, line) ->
+                  maintenance.copies(line::update).snapshot(file, globals.isYes()));
       Row document =
           Documents.of("ledger.snapshot")
               .with("file", written.file().toString())
@@ -119,14 +126,15 @@ public final class LedgerMaintenanceCommands {
     public Integer call() {
       Settings settings = LedgerOpener.requireStopped(globals);
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "repair the ledger in " + settings.dataDir());
+        return DryRun.print(globals, "repair the ledger in " + settings.dataDir());
       }
 
       LedgerMaintenance.RepairResult repaired =
-          LedgerOpener.whileStopped(
+          LedgerOpener.runOffline(
               globals,
               settings,
-              (care, line) -> care.repair(settings, Optional.ofNullable(snapshot), line::at));
+              (maintenance, line) ->
+                  maintenance.repair(settings, Optional.ofNullable(snapshot), line::update));
       Map<String, Object> document = Documents.of("ledger.repair");
       document.put("done", repaired.steps());
       if (repaired.entriesBefore() >= 0) {
@@ -134,10 +142,11 @@ public final class LedgerMaintenanceCommands {
       }
       document.put("missing", repaired.finalCheck().missing());
       document.put("snapshot_whole", repaired.snapshotIntact());
-      document.put("after", of(repaired.finalCheck()));
+      document.put("after", toDocument(repaired.finalCheck()));
       boolean good = repaired.finalCheck().good() && repaired.snapshotIntact();
       ApiAnswer answer = new ApiAnswer(good ? Exit.OK : Exit.FAILED, document);
-      return print(answer, "done", (doc, colours, now) -> LedgerFormatter.repaired(doc, colours));
+      return print(
+          answer, "done", (doc, colours, now) -> LedgerFormatter.formatRepair(doc, colours));
     }
   }
 
@@ -154,29 +163,30 @@ public final class LedgerMaintenanceCommands {
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "compact the ledger");
+        return DryRun.print(globals, "compact the ledger");
       }
-      Optional<RunningAgent> running = AgentChoice.running(globals);
-      ApiAnswer answer = running.isPresent() ? byAgent(running.get()) : whileStopped();
-      return print(answer, (doc, colours, now) -> LedgerFormatter.compacted(doc));
+      Optional<RunningAgent> running = AgentChoice.findRunning(globals);
+      ApiAnswer answer = running.isPresent() ? compactViaAgent(running.get()) : compactOffline();
+      return print(answer, (doc, colours, now) -> LedgerFormatter.formatCompaction(doc));
     }
 
-    private static ApiAnswer byAgent(RunningAgent agent) {
+    private static ApiAnswer compactViaAgent(RunningAgent agent) {
       try (AgentCalls calls = AgentChoice.calls(agent, COMPACT_TIMEOUT_MILLIS)) {
         return calls.call("ledger.compact", Map.of());
       }
     }
 
-    private ApiAnswer whileStopped() {
+    private ApiAnswer compactOffline() {
       Settings settings = AgentChoice.settingsToWrite(globals);
 
       NodeStore.Compacted compacted =
-          LedgerOpener.whileStopped(globals, settings, (care, line) -> care.compact(line::at));
+          LedgerOpener.runOffline(
+              globals, settings, (maintenance, line) -> maintenance.compact(line::update));
       return Documents.of("ledger.compact").with(compacted).ok();
     }
   }
 
-  private static Map<String, Object> of(StoreCheck.Report report) {
+  private static Map<String, Object> toDocument(StoreCheck.Report report) {
     return new Row()
         .with("good", report.good())
         .with("compared", report.compared())

@@ -19,41 +19,41 @@ import java.util.Optional;
 
 /** Opens the ledger of the selected node, whether or not its agent is running. */
 final class LedgerOpener {
-  private static final String HOLDER = "echofield ledger";
+  private static final String LOCK_HOLDER = "echofield ledger";
 
   private LedgerOpener() {}
 
   /** An operation on a ledger that reports its progress. */
-  interface Work<T> {
-    T run(LedgerMaintenance care, ProgressLine line) throws AgentException;
+  interface Operation<T> {
+    T run(LedgerMaintenance maintenance, ProgressLine line) throws AgentException;
   }
 
   /** Reads a ledger, also while its agent is running. */
-  static <T> T read(Globals globals, Work<T> work) {
+  static <T> T read(Globals globals, Operation<T> operation) {
     try (ProgressLine line = ProgressDisplay.line(globals)) {
-      Optional<RunningAgent> running = AgentChoice.running(globals);
-      LedgerMaintenance care =
+      Optional<RunningAgent> running = AgentChoice.findRunning(globals);
+      LedgerMaintenance maintenance =
           running.isPresent()
-              ? besideAgent(globals, running.get())
-              : alone(AgentChoice.settingsOfStopped(globals));
-      return work.run(care, line);
+              ? openRunning(globals, running.get())
+              : openStopped(AgentChoice.settingsOfStopped(globals));
+      return operation.run(maintenance, line);
     } catch (AgentException e) {
       throw new Failure(e);
     }
   }
 
   /** Works on the ledger of a stopped node. */
-  static <T> T whileStopped(Globals globals, Settings settings, Work<T> work) {
+  static <T> T runOffline(Globals globals, Settings settings, Operation<T> operation) {
     Logging.setUp("error", globals.isVerbose());
     try (ProgressLine line = ProgressDisplay.line(globals)) {
-      return work.run(alone(settings), line);
+      return operation.run(openStopped(settings), line);
     } catch (AgentException e) {
       throw new Failure(e);
     }
   }
 
-  private static LedgerMaintenance alone(Settings settings) throws AgentException {
-    return LedgerMaintenance.of(settings.dataDir(), settings.topicRoot(), HOLDER);
+  private static LedgerMaintenance openStopped(Settings settings) throws AgentException {
+    return LedgerMaintenance.of(settings.dataDir(), settings.topicRoot(), LOCK_HOLDER);
   }
 
   /**
@@ -62,7 +62,7 @@ final class LedgerOpener {
    * @throws Failure if it is running
    */
   static Settings requireStopped(Globals globals) {
-    Optional<RunningAgent> running = AgentChoice.running(globals);
+    Optional<RunningAgent> running = AgentChoice.findRunning(globals);
     if (running.isPresent()) {
       String node = running.get().node().text();
       throw new Failure(
@@ -77,7 +77,7 @@ final class LedgerOpener {
    * Opens the ledger of a running agent. Asks the agent for the swarm's name, because the entry IDs
    * of an open swarm depend on it.
    */
-  private static LedgerMaintenance besideAgent(Globals globals, RunningAgent agent)
+  private static LedgerMaintenance openRunning(Globals globals, RunningAgent agent)
       throws AgentException {
     if (!Files.isReadable(agent.dataDir())) {
       throw new Failure(
@@ -93,7 +93,7 @@ final class LedgerOpener {
         throw new Failure(
             Exit.UNAVAILABLE, agent.node().text() + " does not answer", status.text("error"));
       }
-      return LedgerMaintenance.of(agent.dataDir(), swarm, HOLDER);
+      return LedgerMaintenance.of(agent.dataDir(), swarm, LOCK_HOLDER);
     }
   }
 }

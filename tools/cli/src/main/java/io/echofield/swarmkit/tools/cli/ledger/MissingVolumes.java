@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
 
 /** Finds missing volumes of the exports in a folder. Not thread-safe. */
 final class MissingVolumes {
-  private static final Pattern FURTHER = Pattern.compile("(.+)\\.([1-9][0-9]{0,8})");
+  private static final Pattern NUMBERED_VOLUME = Pattern.compile("(.+)\\.([1-9][0-9]{0,8})");
 
   /**
    * The volumes found for each export, keyed by the path of its first volume, which may itself be
    * missing. An unusable file has an empty value.
    */
-  private final Map<Path, SortedMap<Integer, Optional<BundleImporter.Checked>>> exports =
+  private final Map<Path, SortedMap<Integer, Optional<BundleImporter.Checked>>> volumesByExport =
       new TreeMap<>();
 
   /**
@@ -29,9 +29,9 @@ final class MissingVolumes {
    * @param export path of the first volume
    * @param from number of the first missing volume
    * @param to number of the last one that is known to be missing
-   * @param maker node that wrote the export
+   * @param author node that wrote the export
    */
-  record Gap(Path export, int from, int to, String maker) {
+  record Gap(Path export, int from, int to, String author) {
     Path file() {
       return BundleFiles.volume(export, from);
     }
@@ -44,13 +44,13 @@ final class MissingVolumes {
       return;
     }
     String name = file.getFileName().toString();
-    Matcher further = FURTHER.matcher(name);
-    int named = further.matches() ? Integer.parseInt(further.group(2)) : 1;
-    long volume = checked.map(MissingVolumes::volume).orElse((long) named);
+    Matcher further = NUMBERED_VOLUME.matcher(name);
+    int numberInName = further.matches() ? Integer.parseInt(further.group(2)) : 1;
+    long volume = checked.map(MissingVolumes::volume).orElse((long) numberInName);
     if (volume == 1) {
       put(file, 1, checked);
-    } else if (volume == named) {
-      put(file.resolveSibling(further.group(1)), named, checked);
+    } else if (volume == numberInName) {
+      put(file.resolveSibling(further.group(1)), numberInName, checked);
     } // A renamed volume is ignored: the names of the other volumes cannot be derived from it.
   }
 
@@ -59,12 +59,12 @@ final class MissingVolumes {
   }
 
   private void put(Path export, int volume, Optional<BundleImporter.Checked> checked) {
-    exports.computeIfAbsent(export, any -> new TreeMap<>()).put(volume, checked);
+    volumesByExport.computeIfAbsent(export, any -> new TreeMap<>()).put(volume, checked);
   }
 
   List<Gap> gaps() {
     List<Gap> gaps = new ArrayList<>();
-    exports.forEach((export, volumes) -> gaps.addAll(gaps(export, volumes)));
+    volumesByExport.forEach((export, volumes) -> gaps.addAll(gaps(export, volumes)));
     return gaps;
   }
 

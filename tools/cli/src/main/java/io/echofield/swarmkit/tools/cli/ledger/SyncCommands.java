@@ -27,7 +27,7 @@ public final class SyncCommands {
   public static final class Now extends Subcommand {
     @Override
     public Integer call() {
-      return request("sync.now").print((doc, colours, now) -> SyncFormatter.now(doc));
+      return request("sync.now").print((doc, colours, now) -> SyncFormatter.formatSyncNow(doc));
     }
   }
 
@@ -63,15 +63,15 @@ public final class SyncCommands {
         try (AgentCalls agent = globals.agent()) {
           ApiAnswer answer = agent.call("sync.inboxes", Map.of());
           int exit = print(answer, "links", SyncFormatter::inboxes);
-          return exit == Exit.OK && !canBePulledOut(answer) ? Exit.DEGRADED : exit;
+          return exit == Exit.OK && !canUnplugAll(answer) ? Exit.DEGRADED : exit;
         }
       }
-      Path place = folder.toAbsolutePath().normalize();
+      Path mountPoint = folder.toAbsolutePath().normalize();
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "exchange entries through USB drives at " + place);
+        return DryRun.print(globals, "exchange entries through USB drives at " + mountPoint);
       }
       try (AgentCalls agent = globals.agent()) {
-        ApiAnswer answer = agent.call("sync.inbox", Map.of("folder", place.toString()));
+        ApiAnswer answer = agent.call("sync.inbox", Map.of("folder", mountPoint.toString()));
         Optional<String> start = AgentChoice.startCommand(agent);
         return print(answer, (doc, colours, now) -> SyncFormatter.inbox(doc, start));
       }
@@ -81,7 +81,7 @@ public final class SyncCommands {
      * Returns whether every disk can be unplugged, so that a script can unmount them after this
      * command.
      */
-    private static boolean canBePulledOut(ApiAnswer answer) {
+    private static boolean canUnplugAll(ApiAnswer answer) {
       return answer.rows("links").stream()
           .map(link -> String.valueOf(link.get("state")))
           .allMatch(state -> state.equals("up") || state.equals("away"));

@@ -62,7 +62,7 @@ public final class SyncExportCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    Path target = Files.isDirectory(file) ? file.resolve(name()) : file;
+    Path target = Files.isDirectory(file) ? file.resolve(defaultFileName()) : file;
     Path folder = target.toAbsolutePath().getParent();
     if (!Files.isDirectory(folder)) {
       throw new Failure(
@@ -72,7 +72,7 @@ public final class SyncExportCommand extends Subcommand {
     }
     requireWritable(folder);
     if (globals.isDryRun()) {
-      return DryRun.say(globals, "write the ledger to " + target);
+      return DryRun.print(globals, "write the ledger to " + target);
     }
     long bytesMax = volume == null ? BundleFiles.FAT_BYTES_MAX : volume.bytes();
     if (bytesMax < BundleFiles.VOLUME_BYTES_MIN) {
@@ -83,14 +83,14 @@ public final class SyncExportCommand extends Subcommand {
         LedgerOpener.read(
             globals,
             (care, line) ->
-                care.copies(line::at).export(target, globals.isYes(), bytesMax, unconfirmed));
+                care.copies(line::update).export(target, globals.isYes(), bytesMax, unconfirmed));
     Row document =
         Documents.of("sync.export")
             .with("files", written.files().stream().map(Path::toString).toList())
             .with("entries", written.entries())
             .with("bytes", written.bytes())
             .with("for", Optional.ofNullable(peer));
-    return print(document.ok(), "files", (doc, colours, now) -> SyncFormatter.exported(doc));
+    return print(document.ok(), "files", (doc, colours, now) -> SyncFormatter.formatExport(doc));
   }
 
   /**
@@ -112,7 +112,7 @@ public final class SyncExportCommand extends Subcommand {
     }
   }
 
-  private String name() {
+  private String defaultFileName() {
     try (AgentCalls agent = globals.agent()) {
       NodeStatus status = AnswerPrinter.check(agent.call("status", Map.of())).as(NodeStatus.class);
       return status.node() + (peer == null ? "" : "-for-" + peer) + SUFFIX;

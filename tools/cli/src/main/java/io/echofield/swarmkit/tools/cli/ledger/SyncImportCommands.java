@@ -36,7 +36,7 @@ public final class SyncImportCommands {
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "import the new entries in " + file);
+        return DryRun.print(globals, "import the new entries in " + file);
       }
       return FileImport.run(globals, file, true);
     }

@@ -45,14 +45,14 @@ public final class AccountCommands {
         paramLabel = "FILTER",
         arity = "1..*",
         description = "topics that the tool may subscribe to")
-    private List<String> read = new ArrayList<>();
+    private List<String> readFilters = new ArrayList<>();
 
     @Option(
         names = "--write",
         paramLabel = "FILTER",
         arity = "1..*",
         description = "topics that the tool may publish to")
-    private List<String> write = new ArrayList<>();
+    private List<String> writeFilters = new ArrayList<>();
 
     @Override
     public Integer call() {
@@ -61,20 +61,21 @@ public final class AccountCommands {
             Exit.USAGE,
             "missing account name",
             "put it first: echofield broker account add NAME --read FILTER --write FILTER");
-      } else if (read.isEmpty() && write.isEmpty()) {
+      } else if (readFilters.isEmpty() && writeFilters.isEmpty()) {
         throw new Failure(
             Exit.USAGE,
             "the account needs at least one permission",
             "for example: --read 'swarm/#' or --write 'sensors/temp'");
       } else if (globals.isDryRun()) {
-        return DryRun.say(globals, "add the account " + name);
+        return DryRun.print(globals, "add the account " + name);
       }
-      Row arguments = new Row().with("name", name).with("read", read).with("write", write);
+      Row arguments =
+          new Row().with("name", name).with("read", readFilters).with("write", writeFilters);
       try (AgentCalls agent = globals.agent()) {
         ApiAnswer answer = agent.call("broker.account.add", arguments);
         AnswerFields added = AnswerPrinter.check(answer);
         AnswerFields broker = AnswerFields.of(agent, "broker.certificate");
-        return print(answer, (doc, colours, now) -> AccountFormatter.added(added, broker));
+        return print(answer, (doc, colours, now) -> AccountFormatter.formatAdded(added, broker));
       }
     }
   }
@@ -103,7 +104,7 @@ public final class AccountCommands {
     public Integer call() {
       return request("broker.account.remove")
           .with("name", name)
-          .intent("remove the account " + name)
+          .withDryRunText("remove the account " + name)
           .print(
               (doc, colours, now) -> List.of("the account " + doc.text("name") + " was removed"));
     }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "  echofield broker certificate | ssh hall 'cat > base.pem'"
     })
 public final class BrokerCertificateCommand extends Subcommand {
-  private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
+  private static final String PEM_HEADER = "-----BEGIN CERTIFICATE-----";
 
   @Parameters(
       paramLabel = "FILE",
@@ -45,7 +45,7 @@ public final class BrokerCertificateCommand extends Subcommand {
       if (answer.isError() || file == null) {
         return print(answer, (doc, colours, now) -> doc.text("pem").strip().lines().toList());
       } else if (globals.isDryRun()) {
-        return DryRun.say(globals, "write the certificate to " + file);
+        return DryRun.print(globals, "write the certificate to " + file);
       }
       write(answer.text("pem"));
       return print(
@@ -56,7 +56,7 @@ public final class BrokerCertificateCommand extends Subcommand {
 
   private static boolean isCertificate(Path file) throws IOException {
     try {
-      return FileText.readLenient(file, PemFile.BYTES_MAX).stripLeading().startsWith(BEGIN);
+      return FileText.readLenient(file, PemFile.BYTES_MAX).stripLeading().startsWith(PEM_HEADER);
     } catch (FileText.TooLongException e) {
       return false;
     }

@@ -85,7 +85,7 @@ public final class BrokerCommands {
               .with(Flag.INSECURE, insecure ? "" : null)
               .with(Flag.SWARM, swarm);
       Settings settings = RequiredSettings.load(flags).settings();
-      OwnerProcess.enter(settings.dataDir());
+      OwnerProcess.requireOwner(settings.dataDir());
       Logging.setUp(
           globals.isVerbose() ? "debug" : settings.logLevel().word(), globals.isVerbose());
       LocalBroker broker = new ChildBroker(brokerSettings(settings));

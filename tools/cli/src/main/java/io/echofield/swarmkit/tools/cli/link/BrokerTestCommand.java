@@ -36,7 +36,7 @@ public final class BrokerTestCommand extends Subcommand {
    * Minimum timeout for the test, which sends several messages in sequence, possibly over a slow
    * link.
    */
-  private static final int MILLIS_MAX = 60_000;
+  private static final int TEST_TIMEOUT_MILLIS = 60_000;
 
   @Parameters(paramLabel = "BROKER", description = "a host, an address or a configured link")
   private String broker;
@@ -51,18 +51,18 @@ public final class BrokerTestCommand extends Subcommand {
    * differ from this process's.
    */
   private ApiAnswer test() throws InterruptedException {
-    Optional<RunningAgent> running = ActiveSettings.running(globals);
+    Optional<RunningAgent> running = ActiveSettings.findRunningAgent(globals);
     if (running.isPresent()) {
-      int millisMax = Math.max(globals.timeoutMillis(), MILLIS_MAX);
+      int millisMax = Math.max(globals.timeoutMillis(), TEST_TIMEOUT_MILLIS);
       try (AgentCalls agent = AgentChoice.calls(running.get(), millisMax)) {
         return request("broker.test")
-            .with("broker", JoinCommand.withFilesHere(broker))
-            .doing("testing the broker")
+            .with("broker", JoinCommand.resolveFileOptions(broker))
+            .withProgress("testing the broker")
             .send(agent);
       }
     }
     try {
-      Settings settings = AgentChoice.chosen(globals).settings();
+      Settings settings = AgentChoice.selectedSettings(globals).settings();
       return new ApiAnswer(Exit.OK, BrokerCheck.run(broker, settings));
     } catch (AgentException e) {
       throw new Failure(e);

@@ -65,8 +65,8 @@ public final class LinkCommands {
     public Integer call() {
       return request("link.remove")
           .with("name", name)
-          .effort(AgentRequirement.RESTART)
-          .intent("remove the link " + name)
+          .require(AgentRequirement.RESTART)
+          .withDryRunText("remove the link " + name)
           .print((doc, colours, now) -> List.of("the link " + doc.text("name") + " was removed"));
     }
   }

@@ -60,17 +60,17 @@ public final class LinkShareCommand extends Subcommand {
         request("link.share")
             .with("urls", urls)
             .with("replace", replace)
-            .effort(AgentRequirement.MANY_MACHINES)
-            .intent(stop ? "stop sharing addresses" : "share addresses with all members");
+            .require(AgentRequirement.MANY_MACHINES)
+            .withDryRunText(stop ? "stop sharing addresses" : "share addresses with all members");
     return request.print((doc, colours, now) -> lines(doc));
   }
 
   private static List<String> lines(AnswerFields doc) {
     List<String> lines = new ArrayList<>();
-    list(lines, doc, "urls", "Fallback addresses for disconnected members:");
+    addUrlList(lines, doc, "urls", "Fallback addresses for disconnected members:");
     if (doc.texts("urls").isEmpty()) {
       lines.add("No address is shared.");
-      list(
+      addUrlList(
           lines,
           doc,
           "dropped",
@@ -83,8 +83,8 @@ public final class LinkShareCommand extends Subcommand {
     if (doc.flag("replace")) {
       lines.add("Once it works, it replaces their link to the base.");
     }
-    list(lines, doc, "of_removed", "Not used, because the machine there was removed:");
-    list(lines, doc, "dropped", "No longer shared:");
+    addUrlList(lines, doc, "of_removed", "Not used, because the machine there was removed:");
+    addUrlList(lines, doc, "dropped", "No longer shared:");
     List<String> listed = doc.texts("urls").stream().map(LinkShareCommand::withoutPin).toList();
     doc.texts("dropped").stream()
         .map(LinkShareCommand::withoutPin)
@@ -94,14 +94,14 @@ public final class LinkShareCommand extends Subcommand {
                 lines.addAll(
                     Paragraph.lines(
                         url + " now expects another key. Without ?pin=KEY, that is the base's.")));
-    say(lines, doc, "applied", "Received by %s.");
-    say(
+    addNodeSentence(lines, doc, "applied", "Received by %s.");
+    addNodeSentence(
         lines,
         doc,
         "keeping_earlier",
         "An earlier address stays on %s until a listed one works there.");
-    say(lines, doc, "refused", "Refused by %s, because of `keep: [links]`.");
-    say(
+    addNodeSentence(lines, doc, "refused", "Refused by %s, because of `keep: [links]`.");
+    addNodeSentence(
         lines,
         doc,
         "waiting_for",
@@ -110,7 +110,8 @@ public final class LinkShareCommand extends Subcommand {
     return lines;
   }
 
-  private static void list(List<String> lines, AnswerFields doc, String field, String heading) {
+  private static void addUrlList(
+      List<String> lines, AnswerFields doc, String field, String heading) {
     if (!doc.texts(field).isEmpty()) {
       lines.add(heading);
       doc.texts(field).forEach(url -> lines.add("  " + withoutPin(url)));
@@ -121,7 +122,8 @@ public final class LinkShareCommand extends Subcommand {
     return url.replaceFirst("\\?.*", "");
   }
 
-  private static void say(List<String> lines, AnswerFields doc, String field, String sentence) {
+  private static void addNodeSentence(
+      List<String> lines, AnswerFields doc, String field, String sentence) {
     List<String> names = doc.docs(field).stream().map(row -> row.text("node")).toList();
     if (!names.isEmpty()) {
       lines.addAll(Paragraph.lines(sentence.replace("%s", MessageCatalog.joinNames(names))));

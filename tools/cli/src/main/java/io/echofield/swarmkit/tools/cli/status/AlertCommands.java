@@ -15,7 +15,7 @@ public final class AlertCommands {
    * Timeout for {@code notices test}. The agent waits 2 minutes for the destinations, and 1 for the
    * dead man's switch.
    */
-  private static final AgentRequirement TEST =
+  private static final AgentRequirement TEST_REQUIREMENT =
       new AgentRequirement(Duration.ofSeconds(200), false, true);
 
   private AlertCommands() {}
@@ -58,14 +58,16 @@ public final class AlertCommands {
     @Override
     public Integer call() {
       return request("notices.test")
-          .effort(TEST)
-          .intent("send a test alert to each destination")
-          .doing("sending")
-          .judgedBy(Test::judge)
-          .print("destinations", (doc, colours, now) -> AlertFormatter.tested(doc, colours));
+          .require(TEST_REQUIREMENT)
+          .withDryRunText("send a test alert to each destination")
+          .withProgress("sending")
+          .mapAnswer(Test::withExitCode)
+          .print(
+              "destinations",
+              (doc, colours, now) -> AlertFormatter.formatTestResults(doc, colours));
     }
 
-    private static ApiAnswer judge(ApiAnswer answer) {
+    private static ApiAnswer withExitCode(ApiAnswer answer) {
       return answer.exit() == Exit.OK && !AnswerFields.of(answer).flag("accepted")
           ? new ApiAnswer(Exit.FAILED, answer.document())
           : answer;

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeoutException;
 /**
  * The results of health checks that ran once in this process, without an agent.
  *
- * @param faults the error of each failed check, by check name
+ * @param errorByCheck the error of each failed check, by check name
  */
-public record ChecksOnce(Findings found, SortedMap<String, String> faults) {
+public record ChecksOnce(Findings findings, SortedMap<String, String> errorByCheck) {
   /** Extra wait for a check that ends exactly at the deadline. */
   private static final long GRACE_NANOS = 500_000_000;
 
@@ -29,22 +29,22 @@ public record ChecksOnce(Findings found, SortedMap<String, String> faults) {
     ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("check"));
     SortedMap<String, Future<Findings>> running = new TreeMap<>();
     checks.forEach((name, check) -> running.put(name, threads.submit(() -> check.look(deadline))));
-    Findings found = Findings.of(List.of());
-    SortedMap<String, String> faults = new TreeMap<>();
-    for (Map.Entry<String, Future<Findings>> look : running.entrySet()) {
+    Findings findings = Findings.of(List.of());
+    SortedMap<String, String> errorByCheck = new TreeMap<>();
+    for (Map.Entry<String, Future<Findings>> entry : running.entrySet()) {
       try {
         long left = Math.max(0, deadline + GRACE_NANOS - System.nanoTime());
-        found = found.and(look.getValue().get(left, TimeUnit.NANOSECONDS));
+        findings = findings.and(entry.getValue().get(left, TimeUnit.NANOSECONDS));
       } catch (ExecutionException e) {
-        faults.put(look.getKey(), String.valueOf(e.getCause().getMessage()));
+        errorByCheck.put(entry.getKey(), String.valueOf(e.getCause().getMessage()));
       } catch (TimeoutException e) {
-        faults.put(look.getKey(), "timed out");
+        errorByCheck.put(entry.getKey(), "timed out");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        faults.put(look.getKey(), "was interrupted");
+        errorByCheck.put(entry.getKey(), "was interrupted");
       }
     }
     threads.shutdownNow();
-    return new ChecksOnce(found, faults);
+    return new ChecksOnce(findings, errorByCheck);
   }
 }

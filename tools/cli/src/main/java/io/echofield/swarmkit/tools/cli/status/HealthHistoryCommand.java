@@ -50,28 +50,29 @@ public final class HealthHistoryCommand extends Subcommand {
       names = {"--on", "--node"},
       paramLabel = "NODE",
       description = "show the history of NODE (default: this machine)")
-  private String on;
+  private String node;
 
   @Option(names = "--fetch", description = "fetch it even over a metered link")
   private boolean fetch;
 
   @Override
   public Integer call() {
-    Duration wait = on == null ? Duration.ZERO : FETCH_WAIT;
+    Duration wait = node == null ? Duration.ZERO : FETCH_WAIT;
     return request(fetch ? "health.fetch" : "health.history")
-        .with("node", on)
+        .with("node", node)
         .withIf(fetch, "wait_s", FETCH_WAIT.toSeconds())
         .with("reading", reading)
         .with("since_s", since == null ? null : DurationArgument.seconds(since))
         .withIf(reading != null && globals.format() == Format.TABLE, "points", TERMINAL_POINTS)
-        .effort(new AgentRequirement(wait.plus(AgentRequirement.USUAL.timeout()), false))
-        .intent(fetch && on != null ? "fetch the health history of " + on : "")
+        .require(new AgentRequirement(wait.plus(AgentRequirement.DEFAULT.timeout()), false))
+        .withDryRunText(fetch && node != null ? "fetch the health history of " + node : "")
         .print(reading == null ? "periods" : "points", (doc, colours, now) -> lines(doc, colours));
   }
 
   private List<String> lines(AnswerFields answer, Colours colours) {
     if (since != null) {
-      HintPrinter.print(globals, List.of("The last " + DurationArgument.inSeconds(since) + ":"));
+      HintPrinter.print(
+          globals, List.of("The last " + DurationArgument.formatRounded(since) + ":"));
     }
     return HistoryFormatter.lines(answer, colours);
   }

@@ -37,9 +37,9 @@ public final class HealthRunCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    SettingsResult.Loaded loaded = AgentChoice.chosen(globals);
-    loaded.file().ifPresent(OwnerProcess::judge);
-    RunningAgent agent = AgentChoice.running(globals).orElse(null);
+    SettingsResult.Loaded loaded = AgentChoice.selectedSettings(globals);
+    loaded.file().ifPresent(OwnerProcess::requireServiceUser);
+    RunningAgent agent = AgentChoice.findRunning(globals).orElse(null);
     Path data = agent == null ? loaded.settings().dataDir() : agent.dataDir();
     Settings settings = SharedLayers.apply(loaded.settings(), SharedFile.read(data).texts());
     // The future data folder will be on the disk of its nearest existing parent.
@@ -47,8 +47,8 @@ public final class HealthRunCommand extends Subcommand {
     String node = agent == null ? settings.nodeId().text() : agent.node().text();
     ChecksOnce once = ChecksOnce.run(LocalChecks.all(folder, settings), globals.timeoutMillis());
     List<String> faults = new ArrayList<>();
-    once.faults().forEach((check, why) -> faults.add(check + ": " + why));
-    ApiAnswer answer = Documents.of("health.run", health(node, once.found(), faults)).ok();
+    once.errorByCheck().forEach((check, why) -> faults.add(check + ": " + why));
+    ApiAnswer answer = Documents.of("health.run", health(node, once.findings(), faults)).ok();
     return print(answer, "readings", HealthFormatter::lines);
   }
 

@@ -19,23 +19,23 @@ final class KeyReader implements AutoCloseable {
   private static final int WAIT_TENTHS = 2;
 
   private final InputStream in;
-  private final Optional<String> before;
+  private final Optional<String> savedSettings;
 
-  KeyReader(InputStream in, Optional<String> before) {
+  KeyReader(InputStream in, Optional<String> savedSettings) {
     this.in = in;
-    this.before = before;
+    this.savedSettings = savedSettings;
   }
 
   /**
-   * Switches the terminal to single-key input. If {@code typed} is false, the reader never returns
-   * a key.
+   * Switches the terminal to single-key input. If {@code isTerminal} is false, the reader never
+   * returns a key.
    */
-  static KeyReader open(InputStream in, boolean typed) {
-    Optional<String> before = typed ? Stty.run("-g") : Optional.empty();
-    before.ifPresent(
+  static KeyReader open(InputStream in, boolean isTerminal) {
+    Optional<String> savedSettings = isTerminal ? Stty.run("-g") : Optional.empty();
+    savedSettings.ifPresent(
         saved ->
             Stty.run("-icanon", "-echo", "min", "0", "time", "" + WAIT_TENTHS, "susp", "undef"));
-    return new KeyReader(in, before);
+    return new KeyReader(in, savedSettings);
   }
 
   /**
@@ -43,7 +43,7 @@ final class KeyReader implements AutoCloseable {
    * of a second.
    */
   int next() throws IOException, InterruptedException {
-    if (before.isPresent()) {
+    if (savedSettings.isPresent()) {
       // A read that times out looks like the end of input. If the terminal is gone, a signal ends
       // the process.
       return in.read();
@@ -55,6 +55,6 @@ final class KeyReader implements AutoCloseable {
   /** Restores the terminal's settings. */
   @Override
   public void close() {
-    before.ifPresent(Stty::run);
+    savedSettings.ifPresent(Stty::run);
   }
 }

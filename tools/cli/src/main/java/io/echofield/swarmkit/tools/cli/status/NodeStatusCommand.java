@@ -45,8 +45,8 @@ public final class NodeStatusCommand extends Subcommand {
     try (AgentCalls agent = globals.agent()) {
       ApiAnswer answer = request("status").send(agent);
       NodeStatus status = AnswerPrinter.check(answer).as(NodeStatus.class);
-      boolean wanted = globals.format() == Format.TABLE && status.running();
-      Optional<Overview> overview = wanted ? overview(agent) : Optional.empty();
+      boolean needsOverview = globals.format() == Format.TABLE && status.running();
+      Optional<Overview> overview = needsOverview ? overview(agent) : Optional.empty();
       boolean unlinked = needLink && status.links().stream().noneMatch(LinkRow::isUp);
       int exit =
           print(
@@ -55,7 +55,7 @@ public final class NodeStatusCommand extends Subcommand {
                   overview.isPresent()
                       ? StatusFormatter.lines(doc, overview.get(), colours, now)
                       : StatusFormatter.lines(doc, colours, now));
-      hintAtMemory(status);
+      printOutOfMemoryHint(status);
       return unlinked && exit == Exit.OK ? Exit.DEGRADED : exit;
     }
   }
@@ -68,7 +68,7 @@ public final class NodeStatusCommand extends Subcommand {
   }
 
   /** Prints a hint if the stopped agent ran out of memory, which it could not report itself. */
-  private void hintAtMemory(NodeStatus status) {
+  private void printOutOfMemoryHint(NodeStatus status) {
     if (!status.running() && !status.dataDir().isEmpty()) {
       new LastRun(Path.of(status.dataDir()))
           .diagnosis(System.currentTimeMillis())

@@ -70,11 +70,13 @@ public final class OpenCommand extends Subcommand {
     } else if (logins) {
       return request("page.logins").print("logins", LoginFormatter::list);
     } else if (logout != null) {
-      return request("page.logout").with("which", logout).print((doc, colours, now) -> ended(doc));
+      return request("page.logout")
+          .with("which", logout)
+          .print((doc, colours, now) -> formatLogout(doc));
     }
     return request("page.link")
         .with("renew", renew)
-        .judgedBy(this::openInBrowser)
+        .mapAnswer(this::openInBrowser)
         .print((doc, colours, now) -> lines(doc));
   }
 
@@ -84,13 +86,13 @@ public final class OpenCommand extends Subcommand {
    */
   private int logIn() {
     String user = System.getenv().getOrDefault("SUDO_USER", ThisUser.name());
-    boolean withCode = globals.terminal().outIsTerminal() && !print;
+    boolean withQrCode = globals.terminal().outIsTerminal() && !print;
     return request("page.login")
         .with("name", name != null ? name : user)
         .print(
             (doc, colours, now) -> {
               HintPrinter.print(globals, Paragraph.lines(explanation(doc)));
-              return LoginFormatter.link(doc, colours, withCode);
+              return LoginFormatter.link(doc, colours, withQrCode);
             });
   }
 
@@ -105,7 +107,7 @@ public final class OpenCommand extends Subcommand {
             : "");
   }
 
-  private static List<String> ended(AnswerFields answer) {
+  private static List<String> formatLogout(AnswerFields answer) {
     List<String> lines =
         answer.docs("ended").stream()
             .map(login -> "Ended the login " + login.text("id") + " of " + login.text("name") + ".")
@@ -114,8 +116,8 @@ public final class OpenCommand extends Subcommand {
   }
 
   private ApiAnswer openInBrowser(ApiAnswer answer) {
-    boolean people = globals.format() == Format.TABLE && globals.terminal().outIsTerminal();
-    if (!answer.isError() && !print && people) {
+    boolean isInteractive = globals.format() == Format.TABLE && globals.terminal().outIsTerminal();
+    if (!answer.isError() && !print && isInteractive) {
       Browser.open(answer.text("link"));
     }
     return answer;
@@ -124,11 +126,11 @@ public final class OpenCommand extends Subcommand {
   private static List<String> lines(AnswerFields answer) {
     List<String> lines = new ArrayList<>();
     lines.add(answer.text("link"));
-    List<String> elsewhere = answer.texts("elsewhere");
-    if (!elsewhere.isEmpty()) {
+    List<String> remoteLinks = answer.texts("elsewhere");
+    if (!remoteLinks.isEmpty()) {
       lines.add("");
       lines.add("On other machines (the browser asks once whether to trust this node):");
-      lines.addAll(elsewhere);
+      lines.addAll(remoteLinks);
     }
     return lines;
   }

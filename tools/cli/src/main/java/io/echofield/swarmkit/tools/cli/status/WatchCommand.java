@@ -37,37 +37,38 @@ public final class WatchCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (globals.terminal().redraws() && globals.format() == Format.TABLE) {
+    if (globals.terminal().canRedraw() && globals.format() == Format.TABLE) {
       return new WatchScreen(globals).run();
     }
     try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-      return changes(agent);
+      return printChanges(agent);
     }
   }
 
   /** Prints changes until the reader closes the output or the agent stops. */
-  private int changes(AgentCalls agent) throws InterruptedException {
+  private int printChanges(AgentCalls agent) throws InterruptedException {
     PrintStream out = globals.terminal().out();
-    boolean people = globals.format() == Format.TABLE;
+    boolean isTable = globals.format() == Format.TABLE;
     // Read the latest event ID before the headline, so that no change in between is lost.
     long last =
-        ask(agent, "log.list", Map.of("limit", 1L)).docs("events").stream()
+        callChecked(agent, "log.list", Map.of("limit", 1L)).docs("events").stream()
             .mapToLong(event -> event.number("id"))
             .findFirst()
             .orElse(0);
-    if (people) {
-      Overview.Headline headline = ask(agent, "overview", Map.of()).as(Overview.class).headline();
+    if (isTable) {
+      Overview.Headline headline =
+          callChecked(agent, "overview", Map.of()).as(Overview.class).headline();
       out.println(Table.printable((headline.needs() + " " + headline.text()).strip()));
     }
     while (!out.checkError()) {
       List<AnswerFields> events =
           new ArrayList<>(
-              ask(agent, "log.list", Map.of("after", last, "limit", (long) EVENTS_MAX))
+              callChecked(agent, "log.list", Map.of("after", last, "limit", (long) EVENTS_MAX))
                   .docs("events"));
       Collections.reverse(events);
       for (AnswerFields event : events) {
         last = Math.max(last, event.number("id"));
-        out.println(people ? line(event) : JsonText.of(event.fields()));
+        out.println(isTable ? line(event) : JsonText.of(event.fields()));
       }
       TimeUnit.SECONDS.sleep(1);
     }
@@ -81,7 +82,8 @@ public final class WatchCommand extends Subcommand {
                 TimeText.exact(event.text("time")), event.text("state"), event.text("text")));
   }
 
-  private static AnswerFields ask(AgentCalls agent, String command, Map<String, Object> arguments) {
+  private static AnswerFields callChecked(
+      AgentCalls agent, String command, Map<String, Object> arguments) {
     return AnswerPrinter.check(agent.call(command, arguments));
   }
 }

@@ -26,36 +26,36 @@ import java.util.concurrent.TimeUnit;
 
 /** The live screen of {@code watch}. Queries the agent once a second until the user quits. */
 final class WatchScreen {
-  private static final long ASK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long REFRESH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long TASKS_MAX = 100;
   private static final int CALL_MILLIS_MAX = 3_000;
 
   /**
-   * Escape sequence that switches to the alternate screen and hides the cursor. {@link #LEAVE}
-   * undoes it.
+   * Escape sequence that switches to the alternate screen and hides the cursor. {@link
+   * #LEAVE_ALTERNATE_SCREEN} undoes it.
    */
-  private static final String ENTER = "\u001b[?1049h\u001b[?25l\u001b[H";
+  private static final String ENTER_ALTERNATE_SCREEN = "\u001b[?1049h\u001b[?25l\u001b[H";
 
-  private static final String LEAVE = "\u001b[?25h\u001b[?1049l";
+  private static final String LEAVE_ALTERNATE_SCREEN = "\u001b[?25h\u001b[?1049l";
 
   // Set at construction.
   private final Globals globals;
   private final PrintStream out;
-  private final TerminalRedraw drawing;
+  private final TerminalRedraw screen;
   private final WatchFrames frames;
 
   // The state that is currently displayed.
   private View view = View.FLEET;
   private AnswerFields overview = new AnswerFields(Map.of());
   private AnswerFields tasks = new AnswerFields(Map.of());
-  private long answeredNanos = System.nanoTime();
+  private long lastAnswerNanos = System.nanoTime();
   private Optional<AgentCalls> agent = Optional.empty();
   private boolean closed;
 
   WatchScreen(Globals globals) {
     this.globals = globals;
     this.out = globals.terminal().out();
-    this.drawing = new TerminalRedraw(out, new TerminalSize());
+    this.screen = new TerminalRedraw(out, new TerminalSize());
     this.frames = new WatchFrames(globals.colours());
   }
 
@@ -64,11 +64,11 @@ final class WatchScreen {
     if (agent.isEmpty()) {
       throw AgentChoice.notRunning(globals);
     }
-    look();
+    refresh();
     KeyReader keys = KeyReader.open(globals.terminal().in(), globals.terminal().inIsTerminal());
     StopHook hook = StopHook.of(() -> close(keys));
     try {
-      out.print(ENTER);
+      out.print(ENTER_ALTERNATE_SCREEN);
       watch(keys);
     } finally {
       close(keys);
@@ -79,18 +79,18 @@ final class WatchScreen {
   }
 
   private void watch(KeyReader keys) throws IOException, InterruptedException {
-    long askedNanos = System.nanoTime();
+    long lastRefreshNanos = System.nanoTime();
     while (true) {
       draw();
       int key = keys.next();
       if (key == 'q') {
         return;
       }
-      View next = view.after(key);
-      if (next != view || System.nanoTime() - askedNanos >= ASK_EVERY_NANOS) {
+      View next = view.afterKey(key);
+      if (next != view || System.nanoTime() - lastRefreshNanos >= REFRESH_INTERVAL_NANOS) {
         view = next;
-        look();
-        askedNanos = System.nanoTime();
+        refresh();
+        lastRefreshNanos = System.nanoTime();
       }
     }
   }
@@ -103,7 +103,7 @@ final class WatchScreen {
     if (!closed) {
       closed = true;
       keys.close();
-      out.print(LEAVE);
+      out.print(LEAVE_ALTERNATE_SCREEN);
       out.flush();
     }
   }
@@ -111,12 +111,13 @@ final class WatchScreen {
   private synchronized void draw() {
     if (!closed) {
       Instant now = Instant.now();
-      drawing.draw(List.of(), size -> frames.lines(view, overview, tasks, trouble(), size, now));
+      screen.draw(
+          List.of(), size -> frames.lines(view, overview, tasks, connectionWarning(), size, now));
     }
   }
 
-  private String trouble() {
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - answeredNanos);
+  private String connectionWarning() {
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - lastAnswerNanos);
     return agent.isPresent() && seconds < 5
         ? ""
         : overview.as(Overview.class).node()
@@ -126,7 +127,7 @@ final class WatchScreen {
   }
 
   /** Queries what the view needs. Connects again if the agent was restarted. */
-  private void look() {
+  private void refresh() {
     if (agent.isEmpty()) {
       agent = connect();
     }
@@ -143,7 +144,7 @@ final class WatchScreen {
       return;
     }
     overview = AnswerFields.of(answer);
-    answeredNanos = System.nanoTime();
+    lastAnswerNanos = System.nanoTime();
     if (view == View.TASKS) {
       Map<String, Object> newest = Map.of("limit", TASKS_MAX, "hide_internal", true);
       tasks = AnswerFields.of(agent.get().call("task.list", newest));
@@ -153,7 +154,7 @@ final class WatchScreen {
   /** Connects to a running agent only: an open store would keep a stopped one from starting. */
   private Optional<AgentCalls> connect() {
     try {
-      Optional<RunningAgent> running = AgentChoice.running(globals);
+      Optional<RunningAgent> running = AgentChoice.findRunning(globals);
       return running.map(found -> AgentChoice.calls(found, CALL_MILLIS_MAX));
     } catch (Failure e) {
       if (!overview.fields().isEmpty()) {

@@ -45,14 +45,14 @@ public class WhyNodeCommand extends Subcommand {
     try (AgentCalls agent = globals.agent()) {
       // Fails if no node or several nodes have this name.
       AgentRequest show = command.request("health.show").with("node", node);
-      NodeHealth health = show.doing("asking").ask(agent).as(NodeHealth.class);
-      AnswerFields overview = command.request("overview").doing("asking").ask(agent);
+      NodeHealth health = show.withProgress("asking").sendChecked(agent).as(NodeHealth.class);
+      AnswerFields overview = command.request("overview").withProgress("asking").sendChecked(agent);
       boolean closed = overview.as(Overview.Configured.class).title().isPresent();
       String removal = (closed ? "swarm remove " : "node forget ") + ShellWord.of(node);
       boolean lost = closed && NodeRow.isGone(health.state());
       String step = lost && isOnlyAuthority(agent, health.node()) ? "swarm recover FILE" : removal;
-      String forget = "echofield " + step + AgentChoice.nodeOptions(globals);
-      WhyNode why = combine(node, health, overview.as(Overview.class).nodes(), forget);
+      String removalCommand = "echofield " + step + AgentChoice.nodeOptions(globals);
+      WhyNode why = combine(node, health, overview.as(Overview.class).nodes(), removalCommand);
       // Pass the problems through unchanged, including fields unknown to this version.
       List<Map<String, Object>> problems =
           overview.docs("problems").stream()
@@ -76,13 +76,13 @@ public class WhyNodeCommand extends Subcommand {
   /**
    * Combines a node's health with its row in the overview.
    *
-   * @param typed the node's name or key, as the user gave it
+   * @param nameOrKey the node's name or key, as the user gave it
    */
   private static WhyNode combine(
-      String typed, NodeHealth health, List<NodeRow> nodes, String forget) {
+      String nameOrKey, NodeHealth health, List<NodeRow> nodes, String removalCommand) {
     NodeRow row =
         nodes.stream()
-            .filter(one -> List.of(one.node(), one.key()).contains(typed))
+            .filter(one -> List.of(one.node(), one.key()).contains(nameOrKey))
             .findFirst()
             .orElseGet(() -> JsonRecords.read(NodeRow.class, Map.of()));
     return new WhyNode(
@@ -101,7 +101,7 @@ public class WhyNodeCommand extends Subcommand {
         row.profile().accepts(),
         row.profile().needs(),
         List.of(),
-        NodeRow.isGone(health.state()) ? Optional.of(forget) : Optional.empty());
+        NodeRow.isGone(health.state()) ? Optional.of(removalCommand) : Optional.empty());
   }
 
   /** Returns the other nodes that are reachable on a link. */

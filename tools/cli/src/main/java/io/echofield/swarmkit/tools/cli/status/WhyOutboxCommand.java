@@ -34,12 +34,13 @@ public final class WhyOutboxCommand extends Subcommand {
   public Integer call() {
     try (AgentCalls agent = globals.agent()) {
       List<LinkRow> links =
-          request("link.list").doing("asking").ask(agent).as(LinkList.class).links();
-      OutboxList outboxes = request("outbox.list").doing("asking").ask(agent).as(OutboxList.class);
+          request("link.list").withProgress("asking").sendChecked(agent).as(LinkList.class).links();
+      OutboxList outboxes =
+          request("outbox.list").withProgress("asking").sendChecked(agent).as(OutboxList.class);
       if (link != null && find(links, link).isEmpty()) {
         throw new Failure(Exit.USAGE, "no link named \"" + link + "\"", "see echofield link list");
       }
-      List<WhyFormatter.Waiting> rows = new ArrayList<>();
+      List<WhyFormatter.PendingLink> rows = new ArrayList<>();
       for (OutboxList.Outbox outbox : outboxes.links()) {
         if (outbox.owed() > 0 && (link == null || link.equals(outbox.name()))) {
           find(links, outbox.name()).ifPresent(status -> rows.add(row(agent, outbox, status)));
@@ -50,14 +51,14 @@ public final class WhyOutboxCommand extends Subcommand {
     }
   }
 
-  private WhyFormatter.Waiting row(AgentCalls agent, OutboxList.Outbox outbox, LinkRow status) {
+  private WhyFormatter.PendingLink row(AgentCalls agent, OutboxList.Outbox outbox, LinkRow status) {
     String name = outbox.name();
-    AgentRequest show = request("outbox.show").with("link", name).doing("asking");
+    AgentRequest show = request("outbox.show").with("link", name).withProgress("asking");
     String why =
         status.isUp()
-            ? show.ask(agent).as(OutboxDetails.class).reason().orElse("")
+            ? show.sendChecked(agent).as(OutboxDetails.class).reason().orElse("")
             : "the link is " + status.state() + ": " + status.reason();
-    return new WhyFormatter.Waiting(
+    return new WhyFormatter.PendingLink(
         name, status.state(), outbox.owed(), outbox.owed(), outbox.oldestS(), why, status.next());
   }
 

@@ -20,36 +20,38 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that suppress alerts by declaring a machine away or acknowledging a problem. */
 public final class AbsenceCommands {
-  private static final Duration USUAL = Duration.ofDays(7);
+  private static final Duration DEFAULT_DURATION = Duration.ofDays(7);
 
   /** Maximum length of an absence: 10 years. Anything longer is probably a mistyped year. */
-  private static final Duration LONGEST = Duration.ofDays(3_653);
+  private static final Duration DURATION_MAX = Duration.ofDays(3_653);
 
   private AbsenceCommands() {}
 
   /** Base class for commands that select machines by the parameter NODE or by options. */
-  abstract static class OfMachines extends Subcommand {
+  abstract static class MachinesCommand extends Subcommand {
     @Mixin MachineOptions machines;
 
     /**
      * Creates the request. For a single machine, uses the {@code node} argument, which all released
      * agents support.
      */
-    AgentRequest begin(String call) {
+    AgentRequest newRequest(String call) {
       return request(call).withIf(machines.isOne(), "node", machines.names());
     }
 
-    int send(AgentRequest request, String intent, String listField, AnswerFormatter page) {
+    int send(AgentRequest request, String dryRunText, String listField, AnswerFormatter formatter) {
       return machines.isOne()
-          ? request.intent(intent.replace("%s", machines.names())).print(listField, page)
-          : machines.print(globals, request, intent, listField, page);
+          ? request
+              .withDryRunText(dryRunText.replace("%s", machines.names()))
+              .print(listField, formatter)
+          : machines.print(globals, request, dryRunText, listField, formatter);
     }
 
     /**
      * Adds the parameter NODE, if not null, to the selection. Returns the name to use in suggested
      * commands.
      */
-    String named(String node) {
+    String selectMachines(String node) {
       if (node != null) {
         machines.add(node);
       } else if (!machines.isGiven()) {
@@ -63,7 +65,7 @@ public final class AbsenceCommands {
   }
 
   /** A command whose only parameter is NODE. */
-  abstract static class OfNode extends OfMachines {
+  abstract static class NodeCommand extends MachinesCommand {
     @Parameters(
         paramLabel = "NODE",
         arity = "0..1",
@@ -72,13 +74,13 @@ public final class AbsenceCommands {
   }
 
   /**
-   * Parses {@code --until}; null selects the default. {@code ending} is the advice for a time in
-   * the past.
+   * Parses {@code --until}; null selects the default. {@code undoAdvice} is the advice for a time
+   * in the past.
    */
-  private static Instant time(String text, String node, String ending) {
+  private static Instant parseUntil(String text, String node, String undoAdvice) {
     ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     if (text == null) {
-      return now.plus(USUAL).toInstant();
+      return now.plus(DEFAULT_DURATION).toInstant();
     }
     Instant found =
         PointInTime.parse(text, now)
@@ -91,8 +93,8 @@ public final class AbsenceCommands {
     String exact = ReturnTimeFormat.formatFull(found, now.getZone());
     if (!found.isAfter(now.toInstant())) {
       throw new Failure(
-          Exit.USAGE, "--until: " + exact + " is in the past", "give a later time; " + ending);
-    } else if (found.isAfter(now.toInstant().plus(LONGEST))) {
+          Exit.USAGE, "--until: " + exact + " is in the past", "give a later time; " + undoAdvice);
+    } else if (found.isAfter(now.toInstant().plus(DURATION_MAX))) {
       throw new Failure(
           Exit.USAGE,
           "--until: " + exact + " is more than 10 years away",
@@ -118,7 +120,7 @@ public final class AbsenceCommands {
         "  echofield node away van-2 --until \"fri 18:00\"   or 18:00, tomorrow, 12h, 3d",
         "  echofield node away van-2 --until 2026-12-24    or 2026-12-24T18:00"
       })
-  public static final class Away extends OfNode {
+  public static final class Away extends NodeCommand {
     @Option(
         names = "--until",
         paramLabel = "TIME",
@@ -127,13 +129,14 @@ public final class AbsenceCommands {
 
     @Override
     public Integer call() {
-      String name = named(node);
-      Instant time = time(until, name, "if " + name + " is back: echofield node back " + name);
+      String name = selectMachines(node);
+      Instant time =
+          parseUntil(until, name, "if " + name + " is back: echofield node back " + name);
       return send(
-          begin("node.away").with("until", time.toString()),
+          newRequest("node.away").with("until", time.toString()),
           "declare %s away until " + ReturnTimeFormat.formatFull(time, ZoneId.systemDefault()),
           "",
-          AlertFormatter::away);
+          AlertFormatter::formatAway);
     }
   }
 
@@ -144,15 +147,15 @@ public final class AbsenceCommands {
         "Use it when a machine is back before the time that was given to \"node away\"."
       },
       footer = "  echofield node back van-2")
-  public static final class Back extends OfNode {
+  public static final class Back extends NodeCommand {
     @Override
     public Integer call() {
-      String unused = named(node);
+      String unused = selectMachines(node);
       return send(
-          begin("node.back"),
+          newRequest("node.back"),
           "end the absence of %s",
           "",
-          (doc, colours, now) -> AlertFormatter.back(doc));
+          (doc, colours, now) -> AlertFormatter.formatBack(doc));
     }
   }
 
@@ -172,7 +175,7 @@ public final class AbsenceCommands {
         "  echofield ack --all disk_pct              one problem on all machines",
         "  echofield ack van-2 --undo                remove the acknowledgement"
       })
-  public static final class Ack extends OfMachines {
+  public static final class Ack extends MachinesCommand {
     @Parameters(
         index = "0",
         arity = "0..1",
@@ -185,7 +188,7 @@ public final class AbsenceCommands {
         arity = "0..1",
         paramLabel = "PROBLEM",
         description = "a reading, or \"about\" or \"code\" in status -o json (default: all)")
-    private String about;
+    private String problemName;
 
     @Option(
         names = "--until",
@@ -205,12 +208,12 @@ public final class AbsenceCommands {
         throw new Failure(
             Exit.USAGE, "--undo cannot be used with --until or --reason", "omit them");
       }
-      boolean onlyProblem = machines.isGiven() && about == null;
-      String problem = onlyProblem ? node : about;
-      String name = named(onlyProblem ? null : node);
-      Instant time = time(until, name, "to undo it: echofield ack " + name + " --undo");
+      boolean onlyProblem = machines.isGiven() && problemName == null;
+      String problem = onlyProblem ? node : problemName;
+      String name = selectMachines(onlyProblem ? null : node);
+      Instant time = parseUntil(until, name, "to undo it: echofield ack " + name + " --undo");
       String what = (problem == null ? "the problems" : problem) + " of %s";
-      String intent =
+      String dryRunText =
           undo
               ? "remove the acknowledgement of " + what
               : "acknowledge "
@@ -218,13 +221,16 @@ public final class AbsenceCommands {
                   + " until "
                   + ReturnTimeFormat.formatFull(time, ZoneId.systemDefault());
       AgentRequest request =
-          begin("ack")
+          newRequest("ack")
               .with("until", time.toString())
               .with("undo", undo)
               .with("about", problem)
               .with("reason", reason);
       return send(
-          request, intent, "problems", (doc, colours, now) -> AlertFormatter.known(doc, colours));
+          request,
+          dryRunText,
+          "problems",
+          (doc, colours, now) -> AlertFormatter.formatAcknowledged(doc, colours));
     }
   }
 }

@@ -88,7 +88,7 @@ public final class InviteCommands {
     public Integer call() {
       consent.check();
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "invite " + (node == null ? "a machine" : node));
+        return DryRun.print(globals, "invite " + (node == null ? "a machine" : node));
       }
       if (offline) {
         if (node == null || file == null || uses != null) {
@@ -97,9 +97,9 @@ public final class InviteCommands {
               "--offline requires NODE and --file, and cannot be used with --uses",
               "echofield swarm invite van-2 --file van-2.key --offline");
         }
-        return membership(globals, node, file, consent);
+        return writeMembership(globals, node, file, consent);
       }
-      return printed(
+      return printInvitation(
           globals, request("swarm.invite").with("node", node).with("uses", uses), file, consent);
     }
   }
@@ -117,26 +117,28 @@ public final class InviteCommands {
         paramLabel = "NODE|ID|CODE",
         arity = "0..1",
         description = "the invited node, or the invitation's ID or code")
-    private String which;
+    private String invitation;
 
     @Option(names = "--all", description = "withdraw all open invitations")
     private boolean all;
 
     @Override
     public Integer call() {
-      if ((which == null) != all) {
+      if ((invitation == null) != all) {
         throw new Failure(
             Exit.USAGE,
             "specify either one invitation or --all",
             "echofield swarm members lists them; then echofield swarm withdraw ID, or --all");
       }
       return request("swarm.withdraw")
-          .with("which", all ? null : SecretText.bare(which))
-          .intent(all ? "withdraw all open invitations" : "withdraw the invitation " + which)
-          .effort(AgentRequirement.RESTART)
+          .with("which", all ? null : SecretText.extractCode(invitation))
+          .withDryRunText(
+              all ? "withdraw all open invitations" : "withdraw the invitation " + invitation)
+          .require(AgentRequirement.RESTART)
           .print(
               "invitations",
-              (doc, colours, now) -> SwarmFormatter.withdrawn(doc.as(InvitationsWithdrawn.class)));
+              (doc, colours, now) ->
+                  SwarmFormatter.formatWithdrawn(doc.as(InvitationsWithdrawn.class)));
     }
   }
 
@@ -160,10 +162,10 @@ public final class InviteCommands {
         index = "0",
         paramLabel = "OLD",
         description = "the machine to remove, by its name or key")
-    private String old;
+    private String oldNode;
 
     @Parameters(index = "1", paramLabel = "NEW", description = "the name of the new machine")
-    private String next;
+    private String newNode;
 
     @Option(
         names = "--file",
@@ -177,35 +179,41 @@ public final class InviteCommands {
     public Integer call() {
       consent.check();
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "remove " + old + " and invite " + next);
+        return DryRun.print(globals, "remove " + oldNode + " and invite " + newNode);
       }
-      RemovalPrompt.confirm(globals, request("swarm.members"), old);
+      RemovalPrompt.confirm(globals, request("swarm.members"), oldNode);
 
-      return printed(
-          globals, request("swarm.replace").with("old", old).with("new", next), file, consent);
+      return printInvitation(
+          globals,
+          request("swarm.replace").with("old", oldNode).with("new", newNode),
+          file,
+          consent);
     }
   }
 
   /** Writes a membership file, with which a machine joins without any connection. */
-  private static int membership(Globals globals, String node, Path file, ConsentOptions consent) {
+  private static int writeMembership(
+      Globals globals, String node, Path file, ConsentOptions consent) {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART);
-        NewFile target = NewFile.at(file, SecretText.MEMBERSHIP_BYTES_MAX)) {
+        NewFile target = NewFile.createReserved(file, SecretText.MEMBERSHIP_BYTES_MAX)) {
       ApiAnswer answer = agent.call("swarm.invite", Map.of("node", node, "offline", true));
       Invited.Offline invited = AnswerPrinter.check(answer).as(Invited.Offline.class);
       try {
         target.write(invited.membership());
       } catch (Failure e) {
         String undo = "then undo it: echofield swarm remove " + node;
-        throw new Failure(e.exit(), e.what(), e.next() + "; " + undo, e);
+        throw new Failure(e.exit(), e.message(), e.next() + "; " + undo, e);
       }
       ApiAnswer shown =
-          with(consent, written(RosterPages.write(agent, answer, target), "membership", file));
+          withConsentOptions(
+              consent,
+              replaceSecretWithFile(RosterPages.write(agent, answer, target), "membership", file));
       return AnswerPrinter.print(
           globals,
           shown,
           "",
           (doc, colours, now) ->
-              SwarmFormatter.membershipWritten(
+              SwarmFormatter.formatMembershipFile(
                   invited, doc.as(RosterCopy.class), file, doc.as(Invited.class).command()));
     }
   }
@@ -214,11 +222,12 @@ public final class InviteCommands {
    * Requests an invitation and prints it. If {@code file} is not null, writes the code there
    * instead.
    */
-  private static int printed(
+  private static int printInvitation(
       Globals globals, AgentRequest request, Path file, ConsentOptions consent) {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       if (file == null) {
-        ApiAnswer answer = with(consent, request.doing("inviting").send(agent));
+        ApiAnswer answer =
+            withConsentOptions(consent, request.withProgress("inviting").send(agent));
         int exit =
             AnswerPrinter.print(
                 globals,
@@ -227,31 +236,34 @@ public final class InviteCommands {
                 (doc, colours, now) -> List.of(doc.as(Invited.class).command()));
         HintPrinter.print(
             globals,
-            SwarmFormatter.invited(AnswerFields.of(answer).as(Invited.class), Instant.now()));
+            SwarmFormatter.formatInvitation(
+                AnswerFields.of(answer).as(Invited.class), Instant.now()));
         return exit;
       }
-      try (NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
-        ApiAnswer answer = request.doing("inviting").send(agent);
+      try (NewFile target = NewFile.createReserved(file, SecretText.BYTES_MAX)) {
+        ApiAnswer answer = request.withProgress("inviting").send(agent);
         target.write(AnswerPrinter.check(answer).as(Invited.class).code() + "\n");
-        ApiAnswer shown = with(consent, written(answer, "code", file));
+        ApiAnswer shown = withConsentOptions(consent, replaceSecretWithFile(answer, "code", file));
         return AnswerPrinter.print(
             globals,
             shown,
             "",
-            (doc, colours, now) -> SwarmFormatter.invitedByFile(doc.as(Invited.class), file, now));
+            (doc, colours, now) ->
+                SwarmFormatter.formatInvitationFile(doc.as(Invited.class), file, now));
       }
     }
   }
 
-  private static ApiAnswer with(ConsentOptions consent, ApiAnswer answer) {
+  private static ApiAnswer withConsentOptions(ConsentOptions consent, ApiAnswer answer) {
     Map<String, Object> document = new LinkedHashMap<>(answer.document());
     document.computeIfPresent("command", (field, command) -> consent.addTo(command.toString()));
     return new ApiAnswer(answer.exit(), document);
   }
 
   /** Replaces a secret by the name of its file, so that it does not appear on a screen too. */
-  private static ApiAnswer written(ApiAnswer answer, String secretField, Path file) {
+  private static ApiAnswer replaceSecretWithFile(ApiAnswer answer, String secretField, Path file) {
     String command = "echofield join " + ShellWord.of(file.getFileName());
-    return Answers.written(Answers.with(answer, "command", command), secretField, file);
+    return Answers.replaceSecretWithFile(
+        Answers.with(answer, "command", command), secretField, file);
   }
 }

@@ -63,9 +63,10 @@ public final class JoinCommand extends Subcommand {
   /**
    * Timeout for joining. The agent times out sooner, even on a slow link, and reports the reason.
    */
-  private static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofMinutes(10), true);
+  private static final AgentRequirement REQUIREMENT =
+      new AgentRequirement(Duration.ofMinutes(10), true);
 
-  private static final String FOLDER = "file:";
+  private static final String FILE_SCHEME = "file:";
 
   /**
    * Matches the relative path of a file in a link. Group 2 is present if it starts in the home
@@ -110,7 +111,7 @@ public final class JoinCommand extends Subcommand {
   public Integer call() {
     consent.check();
     if (globals.isDryRun()) {
-      return DryRun.say(globals, "join the swarm of the invitation");
+      return DryRun.print(globals, "join the swarm of the invitation");
     }
     if (recordFolder != null && code == null) {
       new JoinOptions(globals, recordFolder).apply(consent, links());
@@ -123,13 +124,13 @@ public final class JoinCommand extends Subcommand {
     }
 
     StoredConsent stored = new StoredConsent(globals);
-    return stored.afterJoin(consent.over(stored.before()), this::join);
+    return stored.storeAfterJoin(consent.applyTo(stored.original()), this::join);
   }
 
   private int join(Runnable storeConsent) {
-    try (AgentCalls agent = globals.agent(EFFORT);
+    try (AgentCalls agent = globals.agent(REQUIREMENT);
         SecretText.Secret secret =
-            SecretText.code(globals, Optional.ofNullable(code), !consent.isEmpty())) {
+            SecretText.readCode(globals, Optional.ofNullable(code), !consent.isEmpty())) {
       boolean isFile = MembershipText.isMembership(secret.text());
       ApiAnswer answer =
           request("join")
@@ -138,18 +139,18 @@ public final class JoinCommand extends Subcommand {
               .withIf(!consent.isEmpty(), "reload_follows", true)
               .withIf(leave, "leave", true)
               .withIf(isFile && globals.isYes(), "rename", true)
-              .doing(new Tried(agent)::text)
+              .withProgress(new Tried(agent)::text)
               .send(agent);
       if (!answer.isError() && !consent.isEmpty()) {
         storeConsent.run();
         Consent before = Consent.parse(AnswerFields.of(answer).as(SwarmJoined.class).accepts());
-        answer.document().put("accepts", before.plus(consent.alone().consent()).words());
+        answer.document().put("accepts", before.plus(consent.toContent().consent()).words());
       }
       try (ProgressLine progress = ProgressDisplay.line(globals)) {
         answer = RosterPages.read(agent, answer, secret.rest(), progress);
       }
       Optional<String> start = AgentChoice.startCommand(agent);
-      return print(answer, (doc, colours, now) -> SwarmFormatter.joined(doc, colours, start));
+      return print(answer, (doc, colours, now) -> SwarmFormatter.formatJoined(doc, colours, start));
     }
   }
 
@@ -157,28 +158,28 @@ public final class JoinCommand extends Subcommand {
    * Returns the links with absolute paths, since the agent may run in another folder than this
    * command.
    */
-  static List<String> absolute(List<String> links) {
+  static List<String> withAbsolutePaths(List<String> links) {
     List<String> all = new ArrayList<>();
     for (String link : links) {
-      String path = link.startsWith(FOLDER) ? link.substring(FOLDER.length()) : "";
+      String path = link.startsWith(FILE_SCHEME) ? link.substring(FILE_SCHEME.length()) : "";
       all.add(
           path.isEmpty() || path.startsWith("/")
-              ? withFilesHere(link)
-              : folder(PathArgument.parse(path)));
+              ? resolveFileOptions(link)
+              : folderLink(PathArgument.parse(path)));
     }
     return all;
   }
 
   private List<String> links() {
-    List<String> all = absolute(links);
+    List<String> all = withAbsolutePaths(links);
     if (folder != null) {
-      all.add(folder(folder));
+      all.add(folderLink(folder));
     }
     return all;
   }
 
   /** Makes the file names in a link's options absolute. */
-  public static String withFilesHere(String link) {
+  public static String resolveFileOptions(String link) {
     Surroundings user = Surroundings.ofThisProcess();
     return RELATIVE_FILE
         .matcher(link)
@@ -190,8 +191,8 @@ public final class JoinCommand extends Subcommand {
             });
   }
 
-  private static String folder(Path path) {
-    return FOLDER + path.toAbsolutePath().normalize();
+  private static String folderLink(Path path) {
+    return FILE_SCHEME + path.toAbsolutePath().normalize();
   }
 
   /** Provides the progress text while joining, cycling through the links being tried. */
@@ -200,8 +201,8 @@ public final class JoinCommand extends Subcommand {
     private static final long LINK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final AgentCalls agent;
-    private final long begin = System.nanoTime();
-    private long shown = -1;
+    private final long startNanos = System.nanoTime();
+    private long shownTurn = -1;
     private String text = "joining";
 
     Tried(AgentCalls agent) {
@@ -210,17 +211,17 @@ public final class JoinCommand extends Subcommand {
 
     /** Returns the current progress text. Not thread-safe. */
     String text() {
-      long turn = (System.nanoTime() - begin) / LINK_NANOS;
-      if (turn != shown) {
-        shown = turn;
+      long turn = (System.nanoTime() - startNanos) / LINK_NANOS;
+      if (turn != shownTurn) {
+        shownTurn = turn;
         ApiAnswer answer = agent.call("join.progress", Map.of());
         List<JoinProgress.Attempt> links = AnswerFields.of(answer).as(JoinProgress.class).links();
-        text = links.isEmpty() ? "joining" : of(links.get((int) (turn % links.size())));
+        text = links.isEmpty() ? "joining" : describe(links.get((int) (turn % links.size())));
       }
       return text;
     }
 
-    private static String of(JoinProgress.Attempt link) {
+    private static String describe(JoinProgress.Attempt link) {
       String state =
           switch (link.state()) {
             case "up" -> "waiting for the inviting node at %s";

@@ -32,16 +32,16 @@ import java.util.stream.Stream;
  */
 final class JoinOptions {
   private final Globals globals;
-  private final Path earlier;
+  private final Path recordFolder;
 
   /**
    * Creates an instance.
    *
-   * @param earlier the folder that records the options of the previous join command
+   * @param recordFolder the folder that records the options of the previous join command
    */
-  JoinOptions(Globals globals, Path earlier) {
+  JoinOptions(Globals globals, Path recordFolder) {
     this.globals = globals;
-    this.earlier = earlier;
+    this.recordFolder = recordFolder;
   }
 
   /**
@@ -52,7 +52,7 @@ final class JoinOptions {
       applyConsent(consent);
       applyLinks(links);
     } catch (IOException e) {
-      throw Failure.cannotWrite(earlier, e, "");
+      throw Failure.cannotWrite(recordFolder, e, "");
     } catch (AgentException e) {
       throw new Failure(e);
     }
@@ -61,29 +61,29 @@ final class JoinOptions {
   /** Records the options with which the node joins. */
   void record(ConsentOptions consent, List<String> links) {
     try {
-      ConsentFile.inDataDir(earlier).write(consent.alone());
+      ConsentFile.inDataDir(recordFolder).write(consent.toContent());
       write("links", links);
     } catch (IOException e) {
-      throw Failure.cannotWrite(earlier, e, "");
+      throw Failure.cannotWrite(recordFolder, e, "");
     }
   }
 
   private void applyConsent(ConsentOptions options) throws IOException {
-    ConsentFile.Content old = ConsentFile.inDataDir(earlier).read(new ArrayList<>());
-    ConsentFile.Content wanted = options.alone();
+    ConsentFile.Content old = ConsentFile.inDataDir(recordFolder).read(new ArrayList<>());
+    ConsentFile.Content wanted = options.toContent();
     StoredConsent stored = new StoredConsent(globals);
-    Consent consent = stored.before().consent();
+    Consent consent = stored.original().consent();
     if (!old.consent().equals(wanted.consent())) {
       consent = wanted.consent(); // As in a join, --accept replaces all earlier consent.
     }
-    SortedMap<String, String> labels = new TreeMap<>(stored.before().labels());
+    SortedMap<String, String> labels = new TreeMap<>(stored.original().labels());
     if (!old.labels().equals(wanted.labels())) {
       labels.keySet().removeAll(old.labels().keySet());
       labels.putAll(wanted.labels());
     }
     stored.store(new ConsentFile.Content(consent, labels));
-    ConsentFile.inDataDir(earlier).write(wanted);
-    say("Accepted: " + consent.words() + "; labels: " + labels);
+    ConsentFile.inDataDir(recordFolder).write(wanted);
+    printHint("Accepted: " + consent.words() + "; labels: " + labels);
   }
 
   private void applyLinks(List<String> wanted) throws IOException, AgentException {
@@ -97,15 +97,15 @@ final class JoinOptions {
     List<String> links = new ArrayList<>(stored.links());
     Stream.concat(old.stream(), wanted.stream())
         .filter(text -> old.contains(text) != wanted.contains(text))
-        .forEach(text -> links.removeIf(link -> place(link).equals(place(text))));
+        .forEach(text -> links.removeIf(link -> addressOf(link).equals(addressOf(text))));
     for (String text : wanted) {
       if (!old.contains(text)) {
         LinkDraft unused = StoredSettings.parseLink(text, Origin.flag("--link"), folders.root());
-        links.add(completed(text, known));
+        links.add(completeLink(text, known));
       }
     }
     if (links.isEmpty() && configured.links().isEmpty() && !stored.links().isEmpty()) {
-      say("The removed links were kept, because the node has no others.");
+      printHint("The removed links were kept, because the node has no others.");
       return;
     }
     StoredSettings changed = stored.withOnlyLinks(links);
@@ -113,19 +113,19 @@ final class JoinOptions {
     write("known", known);
     changed.write(folders);
     write("links", wanted);
-    say("Links: " + links.stream().map(JoinOptions::place).toList());
+    printHint("Links: " + links.stream().map(JoinOptions::addressOf).toList());
   }
 
   /**
    * Completes a link with the key and name of the known link to the same address. A new address
    * without an account is assumed to belong to the swarm's own broker or hub.
    */
-  private static String completed(String text, List<String> known) {
+  private static String completeLink(String text, List<String> known) {
     StoredLink link = new StoredLink(text);
     boolean hasAccount = text.matches(".*(@|[?&](username|client_cert)=).*");
     StoredLink moved = link;
     for (StoredLink other : known.stream().map(StoredLink::new).toList()) {
-      if (place(other.text()).equals(place(text))) {
+      if (addressOf(other.text()).equals(addressOf(text))) {
         StoredLink same = link.withKeyOf(other);
         return link.name()
             .or(other::name)
@@ -144,20 +144,20 @@ final class JoinOptions {
    * Returns a link's address without its options and user, because files that an earlier command
    * named may be gone.
    */
-  private static String place(String link) {
+  private static String addressOf(String link) {
     return new StoredLink(link.replaceFirst("://(?:[^/?]*@)?([^?]*).*", "://$1")).address();
   }
 
   private List<String> read(String name) throws IOException {
-    Path file = earlier.resolve(name);
+    Path file = recordFolder.resolve(name);
     return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 
   private void write(String name, List<String> lines) throws IOException {
-    PrivateText.write(earlier.resolve(name), String.join("\n", lines));
+    PrivateText.write(recordFolder.resolve(name), String.join("\n", lines));
   }
 
-  private void say(String line) {
+  private void printHint(String line) {
     HintPrinter.print(globals, List.of(line));
   }
 }

@@ -37,7 +37,7 @@ public final class KeysInitCommand extends Subcommand {
       arguments.put("no_authority", true);
       command.append(" --no-authority");
     }
-    try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
+    try (AgentCalls agent = globals.agent(SwarmClosing.REQUIREMENT)) {
       if (swarm == null) {
         AnswerFields status = AnswerFields.of(agent, "status");
         arguments.put("title", status.as(NodeStatus.class).swarm().name());
@@ -47,7 +47,7 @@ public final class KeysInitCommand extends Subcommand {
         command.append(" --swarm ").append(swarm);
       }
       return new SwarmClosing(globals, agent, command.toString())
-          .make(arguments, "echofield.keys.init/1");
+          .run(arguments, "echofield.keys.init/1");
     }
   }
 }

@@ -43,10 +43,10 @@ public final class NodeCommands {
     @Override
     public Integer call() {
       AnswerFormatter table = readings || sort != null ? Lists::readings : Lists::nodes;
-      return request("node.list").judgedBy(this::sorted).print("nodes", table);
+      return request("node.list").mapAnswer(this::sortNodes).print("nodes", table);
     }
 
-    private ApiAnswer sorted(ApiAnswer answer) {
+    private ApiAnswer sortNodes(ApiAnswer answer) {
       if (sort != null && !answer.isError()) {
         Comparator<Map<String, Object>> order = Comparator.comparingDouble(sort::rank);
         answer.document().put("nodes", answer.rows("nodes").stream().sorted(order).toList());
@@ -72,7 +72,7 @@ public final class NodeCommands {
       String removed = " was removed from the lists; it reappears if it sends messages again";
       return request("node.forget")
           .with("node", node)
-          .intent("forget " + node)
+          .withDryRunText("forget " + node)
           .print((doc, colours, now) -> List.of(doc.text("node") + removed));
     }
   }

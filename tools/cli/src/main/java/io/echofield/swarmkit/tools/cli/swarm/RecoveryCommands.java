@@ -45,17 +45,17 @@ public final class RecoveryCommands {
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "write the recovery file to " + file);
+        return DryRun.print(globals, "write the recovery file to " + file);
       }
       try (AgentCalls agent = globals.agent();
-          NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
+          NewFile target = NewFile.createReserved(file, SecretText.BYTES_MAX)) {
         ApiAnswer answer = agent.call("swarm.backup", Map.of());
         SwarmBackup backup = AnswerPrinter.check(answer).as(SwarmBackup.class);
         target.write(backup.text().orElseThrow());
         AnswerPrinter.check(agent.call("swarm.backup", Map.of("written", true)));
         return print(
-            Answers.written(answer, "text", file),
-            (doc, colours, now) -> SwarmFormatter.backedUp(backup, file));
+            Answers.replaceSecretWithFile(answer, "text", file),
+            (doc, colours, now) -> SwarmFormatter.formatBackup(backup, file));
       }
     }
   }
@@ -89,20 +89,21 @@ public final class RecoveryCommands {
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "take over the swarm with " + file);
+        return DryRun.print(globals, "take over the swarm with " + file);
       }
-      try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
-        String text = SecretText.file(globals, file, "recovery file");
+      try (AgentCalls agent = globals.agent(SwarmClosing.REQUIREMENT)) {
+        String text = SecretText.readFile(globals, file, "recovery file");
         ApiAnswer answer =
             request("swarm.recover")
                 .with("text", text)
-                .withIf(!links.isEmpty(), "links", JoinCommand.absolute(links))
-                .doing("recovering")
+                .withIf(!links.isEmpty(), "links", JoinCommand.withAbsolutePaths(links))
+                .withProgress("recovering")
                 .send(agent);
         Optional<String> start = AgentChoice.startCommand(agent);
         return print(
             answer,
-            (doc, colours, now) -> SwarmFormatter.recovered(doc.as(SwarmRecovered.class), start));
+            (doc, colours, now) ->
+                SwarmFormatter.formatRecovered(doc.as(SwarmRecovered.class), start));
       }
     }
   }

@@ -19,16 +19,17 @@ final class RemovalPrompt {
   /**
    * Ends the command if the user declines.
    *
-   * @param members the request that lists the members
+   * @param membersRequest the request that lists the members
    * @param node a node name or key prefix
    */
-  static void confirm(Globals globals, AgentRequest members, String node) {
+  static void confirm(Globals globals, AgentRequest membersRequest, String node) {
     if (!Prompt.isPossible(globals) || globals.isYes() || globals.isDryRun()) {
       return;
     }
-    for (MemberRow member : members.ask().as(MemberList.class).members()) {
-      if (matches(member, node.toLowerCase(Locale.ROOT)) && isInContact(member)) {
-        Prompt.confirm(globals, SwarmFormatter.removing(member), "Remove " + member.node() + "?");
+    for (MemberRow member : membersRequest.sendChecked().as(MemberList.class).members()) {
+      if (matches(member, node.toLowerCase(Locale.ROOT)) && isReachablePeer(member)) {
+        Prompt.confirm(
+            globals, SwarmFormatter.removalWarning(member), "Remove " + member.node() + "?");
       }
     }
   }
@@ -38,7 +39,7 @@ final class RemovalPrompt {
         || (typed.length() >= KEY_DIGITS_MIN && member.key().startsWith(typed));
   }
 
-  private static boolean isInContact(MemberRow member) {
+  private static boolean isReachablePeer(MemberRow member) {
     return !member.self()
         && Stream.of(PeerState.values())
             .anyMatch(state -> state.isThere() && state.word().equals(member.state()));

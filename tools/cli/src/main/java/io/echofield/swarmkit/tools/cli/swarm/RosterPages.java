@@ -21,9 +21,9 @@ import java.util.Map;
  * in the answer, with the reason in {@code roster_problem}.
  */
 final class RosterPages {
-  private static final String MARK = SecretText.ROSTER_MARK;
-  private static final String COMPLETE = "roster_complete";
-  private static final String PROBLEM = "roster_problem";
+  private static final String PAGE_PREFIX = SecretText.ROSTER_PREFIX;
+  private static final String COMPLETE_FIELD = "roster_complete";
+  private static final String PROBLEM_FIELD = "roster_problem";
 
   private RosterPages() {}
 
@@ -35,15 +35,15 @@ final class RosterPages {
     try {
       RosterPage read = readPage(agent, Map.of());
       while (read.page().isPresent()) {
-        file.append(MARK + read.page().get() + "\n");
+        file.append(PAGE_PREFIX + read.page().get() + "\n");
         read = readPage(agent, Map.of("after", read.last().orElseThrow()));
       }
-      file.keepAppended();
-      return Answers.with(invited, COMPLETE, true);
+      file.syncAppended();
+      return Answers.with(invited, COMPLETE_FIELD, true);
     } catch (IOException e) {
       // Discard a partial roster: it could list members that were removed later.
       file.dropAppended();
-      return Answers.with(invited, PROBLEM, e.getMessage());
+      return Answers.with(invited, PROBLEM_FIELD, e.getMessage());
     }
   }
 
@@ -54,17 +54,19 @@ final class RosterPages {
       return joined;
     }
     try {
-      ApiAnswer taken = joined;
-      long begin = System.nanoTime();
-      for (String line = line(pages); line.startsWith(MARK); line = line(pages)) {
-        progress.waiting("reading the roster", (System.nanoTime() - begin) / 1_000_000_000L);
-        taken = call(agent, "roster.take", Map.of("page", line.substring(MARK.length())));
+      ApiAnswer lastAnswer = joined;
+      long startNanos = System.nanoTime();
+      for (String line = readLine(pages); line.startsWith(PAGE_PREFIX); line = readLine(pages)) {
+        progress.showElapsed(
+            "reading the roster", (System.nanoTime() - startNanos) / 1_000_000_000L);
+        lastAnswer =
+            call(agent, "roster.take", Map.of("page", line.substring(PAGE_PREFIX.length())));
       }
-      return lacksRoster(taken)
-          ? Answers.with(joined, PROBLEM, "the file is incomplete")
-          : Answers.with(joined, COMPLETE, true);
+      return lacksRoster(lastAnswer)
+          ? Answers.with(joined, PROBLEM_FIELD, "the file is incomplete")
+          : Answers.with(joined, COMPLETE_FIELD, true);
     } catch (IOException e) {
-      return Answers.with(joined, PROBLEM, e.getMessage());
+      return Answers.with(joined, PROBLEM_FIELD, e.getMessage());
     }
   }
 
@@ -89,7 +91,7 @@ final class RosterPages {
   /**
    * Reads the next line; empty at the end of input. Truncates a line that is longer than any page.
    */
-  private static String line(InputStream in) throws IOException {
+  private static String readLine(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     int next = in.read();
     while (next >= 0 && next != '\n' && line.length() < SecretText.MEMBERSHIP_BYTES_MAX) {

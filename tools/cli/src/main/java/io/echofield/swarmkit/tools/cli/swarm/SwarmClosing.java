@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 /** Turns an open swarm into a closed one, after showing which nodes this disconnects. */
 final class SwarmClosing {
   /** Timeout for creating or recovering a swarm. The agent waits up to 30 s for its broker. */
-  static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofSeconds(45), true);
+  static final AgentRequirement REQUIREMENT = new AgentRequirement(Duration.ofSeconds(45), true);
 
   private static final String CALL = "swarm.create";
-  private static final long USUAL_KEEP = 100_000;
+  private static final long DEFAULT_KEEP_TASKS = 100_000;
   private static final String SCHEMA = "schema";
 
   private final Globals globals;
@@ -53,25 +53,25 @@ final class SwarmClosing {
    * @param schema the JSON schema name to put in the answer
    * @return the exit code
    */
-  int make(Map<String, Object> arguments, String schema) {
+  int run(Map<String, Object> arguments, String schema) {
     Map<String, Object> dry = new LinkedHashMap<>(arguments);
     dry.put("dry_run", true);
     ApiAnswer plan = agent.call(CALL, dry);
-    List<CutOff> cutOff = AnswerPrinter.check(plan).as(SwarmCreated.Plan.class).cutOff();
+    List<CutOff> disconnected = AnswerPrinter.check(plan).as(SwarmCreated.Plan.class).cutOff();
     if (globals.isDryRun()) {
       return AnswerPrinter.print(
           globals,
-          named(plan, schema),
+          withSchema(plan, schema),
           "",
-          (doc, colours, now) -> SwarmFormatter.planned(doc.as(SwarmCreated.Plan.class)));
+          (doc, colours, now) -> SwarmFormatter.formatPlan(doc.as(SwarmCreated.Plan.class)));
     }
 
-    if (!cutOff.isEmpty()) {
-      confirm(cutOff);
+    if (!disconnected.isEmpty()) {
+      confirm(disconnected);
     }
     Map<String, Object> chosen = new LinkedHashMap<>(arguments);
     if (!chosen.containsKey("encrypt")
-        && isWanted(
+        && askUser(
             "Encrypt the swarm?",
             "With encryption, brokers, shared folders and USB drives cannot read tasks.",
             "It is recommended, unless machines of an earlier version must join.")) {
@@ -79,52 +79,54 @@ final class SwarmClosing {
     }
     if (!chosen.containsKey("keep")
         && !chosen.containsKey("no_authority")
-        && isWanted(
+        && askUser(
             "Keep only the newest 100,000 finished tasks?",
             "Each machine stores all finished tasks, unless the swarm forgets old ones; this",
             "machine then archives them. Recommended, unless earlier versions must join.")) {
-      chosen.put("keep", USUAL_KEEP);
+      chosen.put("keep", DEFAULT_KEEP_TASKS);
     }
-    ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, chosen, () -> "closing the swarm");
+    ApiAnswer result =
+        ProgressDisplay.call(globals, agent, CALL, chosen, () -> "closing the swarm");
     Optional<String> start = AgentChoice.startCommand(agent);
     return AnswerPrinter.print(
         globals,
-        named(made, schema),
+        withSchema(result, schema),
         "",
-        (doc, colours, now) -> SwarmFormatter.created(doc.as(SwarmCreated.class), colours, start));
+        (doc, colours, now) ->
+            SwarmFormatter.formatCreated(doc.as(SwarmCreated.class), colours, start));
   }
 
   /** Explains a choice and asks for it; false if the command may not ask. */
-  private boolean isWanted(String question, String... explanation) {
+  private boolean askUser(String question, String... explanation) {
     if (globals.isYes() || !Prompt.isPossible(globals)) {
       return false;
     }
     HintPrinter.print(globals, List.of(explanation));
-    return Prompt.yes(globals, question);
+    return Prompt.askYesNo(globals, question);
   }
 
-  private static ApiAnswer named(ApiAnswer answer, String schema) {
+  private static ApiAnswer withSchema(ApiAnswer answer, String schema) {
     return answer.isError() ? answer : Answers.with(answer, SCHEMA, schema);
   }
 
   /** Asks before nodes are disconnected: the user may have meant to change only this machine. */
-  private void confirm(List<CutOff> cutOff) {
-    HintPrinter.print(globals, SwarmFormatter.cutOff(cutOff));
+  private void confirm(List<CutOff> disconnected) {
+    HintPrinter.print(globals, SwarmFormatter.formatDisconnected(disconnected));
     if (globals.isYes()) {
       return;
     }
     if (Prompt.isPossible(globals)) {
-      Prompt.require(globals, "Close the swarm?");
+      Prompt.requireYes(globals, "Close the swarm?");
       return;
     }
-    String names = cutOff.stream().map(CutOff::node).collect(Collectors.joining(", "));
+    String names = disconnected.stream().map(CutOff::node).collect(Collectors.joining(", "));
     throw new Failure(
         Exit.USAGE,
         "this disconnects " + names + " until they join; nothing was changed",
-        "to continue, run: " + again() + " --yes");
+        "to continue, run: " + retryCommand() + " --yes");
   }
 
-  private String again() {
+  private String retryCommand() {
     String node = globals.nodeId().map(name -> " -n " + ShellWord.of(name)).orElse("");
     String folder = globals.dataDir().map(dir -> " --data-dir " + ShellWord.of(dir)).orElse("");
     return command + node + folder;

@@ -50,9 +50,11 @@ public final class SwarmCommands {
     public Integer call() {
       return request("swarm.operator")
           .with("node", node)
-          .effort(AgentRequirement.RESTART)
-          .intent("make " + node + " an operator")
-          .print((doc, colours, now) -> SwarmFormatter.appointed(doc.as(OperatorAppointed.class)));
+          .require(AgentRequirement.RESTART)
+          .withDryRunText("make " + node + " an operator")
+          .print(
+              (doc, colours, now) ->
+                  SwarmFormatter.formatNewOperator(doc.as(OperatorAppointed.class)));
     }
   }
 
@@ -86,10 +88,10 @@ public final class SwarmCommands {
       return request("swarm.remove")
           .with("node", node)
           .withIf(stolen, "stolen", true)
-          .effort(AgentRequirement.RESTART)
-          .doing("removing " + node)
-          .intent("remove " + node + " and change the swarm's key")
-          .print((doc, colours, now) -> SwarmFormatter.removed(doc.as(MemberRemoved.class)));
+          .require(AgentRequirement.RESTART)
+          .withProgress("removing " + node)
+          .withDryRunText("remove " + node + " and change the swarm's key")
+          .print((doc, colours, now) -> SwarmFormatter.formatRemoved(doc.as(MemberRemoved.class)));
     }
   }
 
@@ -107,8 +109,8 @@ public final class SwarmCommands {
     public Integer call() {
       String done = "the swarm has a new key; its members receive it automatically";
       return request("swarm.rotate")
-          .effort(AgentRequirement.RESTART)
-          .intent("change the swarm's key")
+          .require(AgentRequirement.RESTART)
+          .withDryRunText("change the swarm's key")
           .print((doc, colours, now) -> List.of(done));
     }
   }

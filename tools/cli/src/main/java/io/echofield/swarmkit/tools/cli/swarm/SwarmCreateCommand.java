@@ -93,19 +93,19 @@ public final class SwarmCreateCommand extends Subcommand {
       command.append(" --keep ").append(keep);
     }
     consent.check();
-    String typed = consent.addTo(command.toString());
+    String commandLine = consent.addTo(command.toString());
     if (consent.isEmpty() || globals.isDryRun()) {
-      return create(arguments, typed, () -> {});
+      return create(arguments, commandLine, () -> {});
     }
     StoredConsent stored = new StoredConsent(globals);
-    return stored.afterJoin(
-        consent.over(stored.before()), store -> create(arguments, typed, store));
+    return stored.storeAfterJoin(
+        consent.applyTo(stored.original()), store -> create(arguments, commandLine, store));
   }
 
-  private int create(Map<String, Object> arguments, String typed, Runnable storeConsent) {
-    try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
+  private int create(Map<String, Object> arguments, String commandLine, Runnable storeConsent) {
+    try (AgentCalls agent = globals.agent(SwarmClosing.REQUIREMENT)) {
       int exit =
-          new SwarmClosing(globals, agent, typed).make(arguments, "echofield.swarm.create/1");
+          new SwarmClosing(globals, agent, commandLine).run(arguments, "echofield.swarm.create/1");
       if (exit == Exit.OK) {
         storeConsent.run();
       }

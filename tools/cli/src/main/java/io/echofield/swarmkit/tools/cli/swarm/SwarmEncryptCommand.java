@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
 public final class SwarmEncryptCommand extends Subcommand {
   private static final String CALL = "swarm.encrypt";
   private static final long WAIT_SECONDS = 30;
-  private static final long LOOK_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
   private static final String WARNING =
       "Afterwards, machines with an earlier version cannot join, and members cannot";
 
@@ -42,7 +42,7 @@ public final class SwarmEncryptCommand extends Subcommand {
       ApiAnswer answer = agent.call(CALL, Map.of("check", true));
       if (!state(answer).encrypted()) {
         if (globals.isDryRun()) {
-          return DryRun.say(globals, "encrypt the swarm once all members can read it");
+          return DryRun.print(globals, "encrypt the swarm once all members can read it");
         }
         Prompt.confirm(
             globals,
@@ -63,13 +63,13 @@ public final class SwarmEncryptCommand extends Subcommand {
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       while (true) {
         ApiAnswer answer = agent.call(CALL, Map.of());
-        List<String> awaited = SwarmFormatter.unanswered(state(answer).waitingFor(), true);
+        List<String> awaited = SwarmFormatter.unansweredMembers(state(answer).waitingFor(), true);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
         if (awaited.isEmpty() || seconds >= WAIT_SECONDS) {
           return answer;
         }
-        line.waiting("waiting for " + MessageCatalog.joinNames(awaited), seconds);
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        line.showElapsed("waiting for " + MessageCatalog.joinNames(awaited), seconds);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
     }
   }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
 public final class SwarmKeepCommand extends Subcommand {
   private static final String CALL = "swarm.keep";
   private static final long WAIT_MILLIS = 10_000;
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   @Parameters(
       paramLabel = "N",
@@ -57,14 +57,14 @@ public final class SwarmKeepCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       RetentionState before = state(agent.call(CALL, Map.of("tasks", number, "check", true)));
       if (globals.isDryRun()) {
-        return DryRun.say(globals, "keep " + tasks + " finished tasks");
+        return DryRun.print(globals, "keep " + tasks + " finished tasks");
       }
       if (number > 0 && number < before.keep().orElse(Long.MAX_VALUE)) {
         confirm(number);
       }
       ApiAnswer answer = agent.call(CALL, Map.of("tasks", number));
-      for (long waited = 0; waited < WAIT_MILLIS && awaitsAnswers(answer); waited += LOOK_MILLIS) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      for (long waited = 0; waited < WAIT_MILLIS && awaitsAnswers(answer); waited += POLL_MILLIS) {
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         answer = agent.call(CALL, Map.of());
       }
       return print(
@@ -89,7 +89,7 @@ public final class SwarmKeepCommand extends Subcommand {
   }
 
   private static boolean awaitsAnswers(ApiAnswer answer) {
-    return !SwarmFormatter.unanswered(state(answer).waitingFor(), true).isEmpty();
+    return !SwarmFormatter.unansweredMembers(state(answer).waitingFor(), true).isEmpty();
   }
 
   private void confirm(long number) {

@@ -32,18 +32,20 @@ public final class SwarmLeaveCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       ApiAnswer plan = agent.call(CALL, Map.of("dry_run", true));
       if (plan.isError() || globals.isDryRun()) {
-        return print(plan, (doc, colours, now) -> SwarmFormatter.leaving(doc.as(SwarmLeft.class)));
+        return print(
+            plan, (doc, colours, now) -> SwarmFormatter.formatLeavePlan(doc.as(SwarmLeft.class)));
       }
       if (!globals.isYes()) {
         confirm(AnswerFields.of(plan).as(SwarmLeft.class));
       }
-      ApiAnswer answer = request(CALL).doing("leaving the swarm").send(agent);
-      return print(answer, (doc, colours, now) -> SwarmFormatter.left(doc.as(SwarmLeft.class)));
+      ApiAnswer answer = request(CALL).withProgress("leaving the swarm").send(agent);
+      return print(
+          answer, (doc, colours, now) -> SwarmFormatter.formatLeft(doc.as(SwarmLeft.class)));
     }
   }
 
   private void confirm(SwarmLeft plan) {
-    List<String> lines = SwarmFormatter.leaving(plan);
+    List<String> lines = SwarmFormatter.formatLeavePlan(plan);
     if (!Prompt.isPossible(globals)) {
       throw new Failure(
           Exit.USAGE,
@@ -51,6 +53,6 @@ public final class SwarmLeaveCommand extends Subcommand {
           "to continue, run: echofield swarm leave --yes");
     }
     HintPrinter.print(globals, lines);
-    Prompt.require(globals, "Leave the swarm?");
+    Prompt.requireYes(globals, "Leave the swarm?");
   }
 }

@@ -48,7 +48,7 @@ abstract class AddingCommand extends Subcommand {
       paramLabel = "ID",
       description =
           "start it only when that task is done; after a group, each machine waits for its own task")
-  private String after;
+  private String prerequisiteId;
 
   @Option(
       names = "--unchecked",
@@ -77,7 +77,7 @@ abstract class AddingCommand extends Subcommand {
   }
 
   /** Returns the call that adds or checks the task. */
-  final AgentRequest task(
+  final AgentRequest taskRequest(
       String call, String action, Map<String, String> parameters, boolean exclusive) {
     return request(call)
         .with("action", action)
@@ -88,40 +88,41 @@ abstract class AddingCommand extends Subcommand {
         .with("params", parameters)
         .with("priority", priority)
         .with("expires_s", expires == null ? null : DurationArgument.seconds(expires))
-        .with("after", after)
+        .with("after", prerequisiteId)
         .withIf(exclusive, "exclusive", true)
         .withIf(exclusive && globals.isYes(), "risked", true)
         .with(unchecked ? "unchecked" : "check", true);
   }
 
-  final AgentRequirement effort(boolean onlyRunning) {
-    AgentRequirement usual =
-        machines.isSeveral() ? AgentRequirement.MANY_MACHINES : AgentRequirement.USUAL;
-    return new AgentRequirement(usual.timeout(), false, onlyRunning);
+  final AgentRequirement requirement(boolean mustBeRunning) {
+    AgentRequirement base =
+        machines.isSeveral() ? AgentRequirement.MANY_MACHINES : AgentRequirement.DEFAULT;
+    return new AgentRequirement(base.timeout(), false, mustBeRunning);
   }
 
   /** Implements {@code --dry-run}: the agent validates the task without adding it. */
-  final int check(AgentRequest check, String what) {
-    AnswerFields checked = check.effort(effort(false)).ask();
-    notice(checked);
+  final int dryRun(AgentRequest check, String what) {
+    AnswerFields checked = check.require(requirement(false)).sendChecked();
+    printNotices(checked);
     TaskAdded.OfGroup group = checked.as(TaskAdded.OfGroup.class);
     List<String> names = group.nodes();
     String where;
     if (machines.isSeveral()) {
       where =
           "each of "
-              + DryRun.counted(names)
+              + DryRun.formatCount(names)
               + group.batch().map(size -> ", " + size + " at a time").orElse("");
     } else if (machines.hasNames()) {
       where = machines.names();
     } else {
       where = any || machines.isGiven() ? "any node" : "this node";
     }
-    String end = expires == null ? "" : " that expires in " + DurationArgument.inSeconds(expires);
-    return DryRun.say(globals, what + " " + where + end, names);
+    String end =
+        expires == null ? "" : " that expires in " + DurationArgument.formatRounded(expires);
+    return DryRun.print(globals, what + " " + where + end, names);
   }
 
-  final void notice(AnswerFields answer) {
+  final void printNotices(AnswerFields answer) {
     HintPrinter.notice(globals, answer);
     if (!any && !machines.hasNames() && machines.isGiven()) {
       HintPrinter.print(

@@ -31,19 +31,19 @@ import java.util.stream.Stream;
  * ones. On a terminal, active machines are shown live below these lines.
  */
 final class GroupProgress {
-  private static final List<ReportedStatus> OPEN =
+  private static final List<ReportedStatus> OPEN_STATUSES =
       List.of(ReportedStatus.WAITING, ReportedStatus.RUNNING);
 
   private final Globals globals;
   private final Optional<TerminalRedraw> screen;
   private final SilenceReport silence;
-  private final Set<String> printed = new HashSet<>();
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> printedStates = new HashSet<>();
+  private final Set<String> printedHints = new HashSet<>();
 
   GroupProgress(Globals globals) {
     this.globals = globals;
     boolean live =
-        globals.format() == Format.TABLE && globals.terminal().redraws() && !globals.isQuiet();
+        globals.format() == Format.TABLE && globals.terminal().canRedraw() && !globals.isQuiet();
     this.screen =
         live
             ? Optional.of(new TerminalRedraw(globals.terminal().out(), new TerminalSize()))
@@ -56,9 +56,9 @@ final class GroupProgress {
   /**
    * Shows an answer of {@code task.show} while the group runs.
    *
-   * @param explains whether to print why machines are waiting, if there is no live display
+   * @param explainWaits whether to print why machines are waiting, if there is no live display
    */
-  void show(TaskShow answer, boolean explains) {
+  void show(TaskShow answer, boolean explainWaits) {
     silence.update(answer.allMachines());
     if (globals.format() != Format.TABLE) {
       return;
@@ -68,7 +68,7 @@ final class GroupProgress {
         answer,
         answer.allMachines().stream().filter(one -> !isOpen(one)).toList(),
         size -> frame(answer, open, size));
-    if (explains && screen.isEmpty()) {
+    if (explainWaits && screen.isEmpty()) {
       Stream<String> reasons =
           open.stream()
               .filter(one -> one.id().or(one::transfer).isPresent() && !one.text().isEmpty())
@@ -79,7 +79,7 @@ final class GroupProgress {
       HintPrinter.print(
           globals,
           Stream.concat(reasons, approval)
-              .filter(line -> !line.isEmpty() && told.add(line))
+              .filter(line -> !line.isEmpty() && printedHints.add(line))
               .toList());
     }
   }
@@ -88,14 +88,14 @@ final class GroupProgress {
    * Prints the remaining machines and the summary. Returns 0 if all are done, 2 if some are pending
    * and none failed, and otherwise 1.
    */
-  int end(ApiAnswer last) {
+  int finish(ApiAnswer last) {
     TaskShow answer = AnswerFields.of(last).as(TaskShow.class);
     silence.update(answer.allMachines());
     if (globals.format() == Format.TABLE) {
       print(answer, answer.allMachines(), size -> List.of());
     }
     Map<ReportedStatus, Integer> counts = answer.row().counts().orElse(Map.of());
-    long open = OPEN.stream().mapToLong(status -> counts.getOrDefault(status, 0)).sum();
+    long open = OPEN_STATUSES.stream().mapToLong(status -> counts.getOrDefault(status, 0)).sum();
     boolean failed =
         answer.row().roll().filter(TaskRow.Roll::stopped).isPresent()
             || counts.getOrDefault(ReportedStatus.DONE, 0) + open < answer.allMachines().size();
@@ -113,18 +113,20 @@ final class GroupProgress {
   }
 
   static boolean isOpen(Machine machine) {
-    return OPEN.contains(machine.status()) || machine.isCancelling();
+    return OPEN_STATUSES.contains(machine.status()) || machine.isCancelling();
   }
 
   private void print(
       TaskShow answer, List<Machine> machines, Function<ScreenSize, List<String>> frame) {
     List<Machine> fresh =
-        machines.stream().filter(one -> printed.add(one.node() + " " + one.status())).toList();
+        machines.stream()
+            .filter(one -> printedStates.add(one.node() + " " + one.status()))
+            .toList();
     if (screen.isPresent()) {
       FittedText lines =
           columns ->
               GroupFormatter.machines(
-                  answer, fresh, false, new Colours(globals.colours().on(), columns));
+                  answer, fresh, false, new Colours(globals.colours().enabled(), columns));
       screen.get().draw(fresh.isEmpty() ? List.of() : List.of(lines), frame);
     } else {
       GroupFormatter.machines(answer, fresh, false, globals.colours())
@@ -134,7 +136,7 @@ final class GroupProgress {
   }
 
   private List<String> frame(TaskShow answer, List<Machine> open, ScreenSize size) {
-    Colours colours = new Colours(globals.colours().on(), size.textColumns());
+    Colours colours = new Colours(globals.colours().enabled(), size.textColumns());
     List<String> summary = GroupFormatter.summary(answer, true, colours);
     List<Machine> first =
         open.stream()

@@ -15,27 +15,29 @@ final class LiveStream {
   private static final int OVERLAP_CHARS = 1_024;
 
   private final RemoteStream target;
-  private Bytes arrived = Bytes.EMPTY;
+  private Bytes receivedBytes = Bytes.EMPTY;
 
   LiveStream(RemoteStream target) {
     this.target = target;
   }
 
   void print(Bytes bytes) {
-    int printed = RemoteStream.wholeCharacters(arrived);
-    arrived = arrived.concat(bytes);
-    target.print(arrived.slice(printed, RemoteStream.wholeCharacters(arrived)));
+    int printed = RemoteStream.completeUtf8Length(receivedBytes);
+    receivedBytes = receivedBytes.concat(bytes);
+    target.print(receivedBytes.slice(printed, RemoteStream.completeUtf8Length(receivedBytes)));
   }
 
   /** Prints what the final output adds; returns false if it does not begin with the live output. */
-  boolean finish(Bytes all) {
-    Bytes printed = arrived.slice(0, RemoteStream.wholeCharacters(arrived));
+  boolean finish(Bytes finalOutput) {
+    Bytes printed = receivedBytes.slice(0, RemoteStream.completeUtf8Length(receivedBytes));
     try (target) {
-      if (all.startsWith(printed)) {
-        target.print(all.slice(printed.size(), all.size()));
+      if (finalOutput.startsWith(printed)) {
+        target.print(finalOutput.slice(printed.size(), finalOutput.size()));
         return true;
       }
-      target.print(Bytes.copyOf(rest(text(printed), text(all)).getBytes(StandardCharsets.UTF_8)));
+      target.print(
+          Bytes.copyOf(
+              remainingText(text(printed), text(finalOutput)).getBytes(StandardCharsets.UTF_8)));
       return false;
     }
   }
@@ -44,14 +46,14 @@ final class LiveStream {
    * Returns the part of the final output not yet printed. Compares text, because standard error and
    * truncated output are stored without invalid UTF-8 bytes.
    */
-  private static String rest(String printed, String all) {
-    int gap = all.indexOf(CommandOutput.GAP);
-    if (all.startsWith(printed)) {
-      return all.substring(printed.length());
+  private static String remainingText(String printed, String finalOutput) {
+    int gap = finalOutput.indexOf(CommandOutput.GAP);
+    if (finalOutput.startsWith(printed)) {
+      return finalOutput.substring(printed.length());
     } else if (gap < 0) {
-      return all.isEmpty() || printed.endsWith("\n") ? all : "\n" + all;
+      return finalOutput.isEmpty() || printed.endsWith("\n") ? finalOutput : "\n" + finalOutput;
     }
-    String end = all.substring(gap + CommandOutput.GAP.length());
+    String end = finalOutput.substring(gap + CommandOutput.GAP.length());
     String last = printed.substring(Math.max(0, printed.length() - OVERLAP_CHARS));
     int overlap = end.indexOf(last);
     return CommandOutput.GAP + (overlap < 0 ? end : end.substring(overlap + last.length()));

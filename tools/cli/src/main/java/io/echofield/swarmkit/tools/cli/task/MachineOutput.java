@@ -15,25 +15,25 @@ import java.util.UUID;
 
 /** Prints the output of one machine's command or script, while it runs and when it has ended. */
 public final class MachineOutput {
-  private static final long PAUSE_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   /** Number of times that {@link #printSoFar} polls for more output. */
-  private static final int LOOKS_MAX = 8;
+  private static final int POLLS_MAX = 8;
 
   private final Globals globals;
-  private final TaskWait calls;
+  private final TaskWait taskWait;
   private final String prefix;
   private final LiveStream out;
   private final LiveStream errors;
-  private final String watcher = UUID.randomUUID().toString();
+  private final String watcherId = UUID.randomUUID().toString();
   private String attempt = "";
   private long offset;
   private boolean isLimited;
 
   /** Creates a printer that starts each line with {@code prefix}, which may be empty. */
-  MachineOutput(Globals globals, TaskWait calls, String prefix) {
+  MachineOutput(Globals globals, TaskWait taskWait, String prefix) {
     this.globals = globals;
-    this.calls = calls;
+    this.taskWait = taskWait;
     this.prefix = prefix;
     this.out = new LiveStream(RemoteStream.toOut(globals.terminal(), prefix));
     this.errors = new LiveStream(RemoteStream.toErr(globals.terminal(), prefix));
@@ -43,8 +43,8 @@ public final class MachineOutput {
   public static void printSoFar(Globals globals, AgentCalls agent, String task) {
     MachineOutput output = new MachineOutput(globals, new TaskWait(globals, agent, task), "");
     output.printNew(task);
-    for (int looks = 0; looks < LOOKS_MAX; looks++) {
-      output.calls.sleep(PAUSE_MILLIS);
+    for (int polls = 0; polls < POLLS_MAX; polls++) {
+      output.taskWait.sleep(POLL_MILLIS);
       output.printNew(task);
     }
   }
@@ -52,8 +52,8 @@ public final class MachineOutput {
   /** Prints what has arrived since the last call. */
   void printNew(String task) {
     if (!isLimited) {
-      calls
-          .live(task, watcher, offset)
+      taskWait
+          .liveOutput(task, watcherId, offset)
           .filter(live -> offset == 0 || live.attempt().equals(attempt))
           .ifPresent(this::print);
     }

@@ -58,14 +58,14 @@ import picocli.CommandLine.Spec;
       "  echofield run --all --batch 5 -- sh -c 'du -s /data/* | sort -n | tail -3'"
     })
 public final class RunCommand extends AddingCommand {
-  private static final Duration EXPIRES_USUAL = Duration.ofHours(1);
+  private static final Duration DEFAULT_EXPIRY = Duration.ofHours(1);
   private static final String EXAMPLE = "run --all --batch 10 -- uptime";
 
   /** The character that Java substitutes for invalid UTF-8 in an argument. */
-  private static final char UNDECODED = 0xFFFD;
+  private static final char REPLACEMENT_CHARACTER = 0xFFFD;
 
   @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "a program and its arguments")
-  private List<String> words;
+  private List<String> commandWords;
 
   @Option(
       names = "--max-time",
@@ -84,7 +84,7 @@ public final class RunCommand extends AddingCommand {
    * on.
    */
   @Spec
-  void leaveArgumentsToTheCommand(CommandSpec spec) {
+  void stopParsingAtCommand(CommandSpec spec) {
     spec.parser().stopAtPositional(true);
   }
 
@@ -98,9 +98,9 @@ public final class RunCommand extends AddingCommand {
     }
     checkMachines(EXAMPLE);
     if (expires == null && WallTime.isPossible(System.currentTimeMillis())) {
-      expires = EXPIRES_USUAL;
+      expires = DEFAULT_EXPIRY;
     }
-    Map<String, String> parameters = new TreeMap<>(Map.of(RemoteCommands.COMMAND, line()));
+    Map<String, String> parameters = new TreeMap<>(Map.of(RemoteCommands.COMMAND, commandLine()));
     if (maxTime != null) {
       parameters.put(
           RemoteCommands.MAX_TIME, Spans.text(1_000 * DurationArgument.seconds(maxTime)));
@@ -110,23 +110,24 @@ public final class RunCommand extends AddingCommand {
         passesInput
             ? Optional.of(RunInput.read(globals)).filter(one -> !one.isEmpty())
             : Optional.empty();
-    input.ifPresent(one -> parameters.put(CommandInput.PARAMETER, one.forCheck()));
+    input.ifPresent(one -> parameters.put(CommandInput.PARAMETER, one.placeholderParameter()));
     if (globals.isDryRun()) {
-      return check(
-          task("task.check", action, parameters, false),
-          "add a task that runs " + Table.printable(line()) + " for");
+      return dryRun(
+          taskRequest("task.check", action, parameters, false),
+          "add a task that runs " + Table.printable(commandLine()) + " for");
     }
-    try (AgentCalls agent = globals.agent(effort(!detached || passesInput))) {
+    try (AgentCalls agent = globals.agent(requirement(!detached || passesInput))) {
       input.ifPresent(
-          one -> parameters.put(CommandInput.PARAMETER, one.upload(agent, metered(agent))));
+          one -> parameters.put(CommandInput.PARAMETER, one.upload(agent, meteredMachines(agent))));
       boolean isInputSettled = passesInput || RunInput.warnIfIgnored(globals);
-      ApiAnswer answer = task("task.add", action, parameters, false).send(agent);
+      ApiAnswer answer = taskRequest("task.add", action, parameters, false).send(agent);
       AnswerFields added = AnswerPrinter.check(answer);
-      notice(added);
+      printNotices(added);
       int exit =
           detached
-              ? print(answer, (doc, colours, now) -> TaskFormatter.added(doc.as(TaskAdded.class)))
-              : new RunReport(globals, agent, added.as(TaskAdded.class).id().orElse("")).untilEnd();
+              ? print(
+                  answer, (doc, colours, now) -> TaskFormatter.formatAdded(doc.as(TaskAdded.class)))
+              : new RunReport(globals, agent, added.as(TaskAdded.class).id().orElse("")).awaitEnd();
       if (!isInputSettled) {
         // Check again: a slow program may have written input in the meantime.
         boolean unused = RunInput.warnIfIgnored(globals);
@@ -138,7 +139,7 @@ public final class RunCommand extends AddingCommand {
   /**
    * Returns the chosen machines behind a metered link. Errors are left to the check of the task.
    */
-  private List<String> metered(AgentCalls agent) {
+  private List<String> meteredMachines(AgentCalls agent) {
     AgentRequest check = request("file.check").with("action", RemoteCommands.ACTION.text());
     return machines.hasNames()
         ? AnswerFields.of(machines.addTo(check).send(agent))
@@ -147,16 +148,16 @@ public final class RunCommand extends AddingCommand {
         : List.of();
   }
 
-  private String line() {
-    if (words.get(0).matches("(?s)[^/].*\\s.*")) {
+  private String commandLine() {
+    if (commandWords.get(0).matches("(?s)[^/].*\\s.*")) {
       throw new Failure(
           Exit.USAGE,
           "the command is not run by a shell",
-          "remove the quotes, or use: -- sh -c " + ShellWord.of(words.get(0)));
+          "remove the quotes, or use: -- sh -c " + ShellWord.of(commandWords.get(0)));
     }
-    String line = words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+    String line = commandWords.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     if (line.getBytes(StandardCharsets.UTF_8).length > Body.TEXT_BYTES_MAX
-        || line.indexOf(UNDECODED) >= 0) {
+        || line.indexOf(REPLACEMENT_CHARACTER) >= 0) {
       throw new Failure(
           Exit.USAGE,
           "the command must be valid UTF-8 of at most " + Body.TEXT_BYTES_MAX + " bytes",

@@ -68,7 +68,7 @@ final class RunInput {
   }
 
   /** Returns a placeholder input parameter, for validating the task before the upload. */
-  String forCheck() {
+  String placeholderParameter() {
     return new CommandInput(Bytes.ofHex("0".repeat(64)), bytes.size(), false).text();
   }
 
@@ -77,9 +77,9 @@ final class RunInput {
    * metered} lists the targets on metered links.
    */
   String upload(AgentCalls agent, List<String> metered) {
-    boolean paid =
+    boolean costAccepted =
         bytes.size() > Transfer.UNASKED_BYTES_MAX
-            && FilePutCommand.acceptsCost(globals, metered, bytes.size());
+            && FilePutCommand.confirmCost(globals, metered, bytes.size());
     try {
       FileUpload stored =
           Uploader.upload(
@@ -88,7 +88,8 @@ final class RunInput {
         throw new Failure(
             Exit.USAGE, "this node runs an earlier release without --stdin", "upgrade it first");
       }
-      return new CommandInput(Bytes.ofHex(stored.file().orElseThrow()), bytes.size(), paid).text();
+      return new CommandInput(Bytes.ofHex(stored.file().orElseThrow()), bytes.size(), costAccepted)
+          .text();
     } catch (IOException e) {
       throw new UncheckedIOException(e); // reading an array cannot fail
     }

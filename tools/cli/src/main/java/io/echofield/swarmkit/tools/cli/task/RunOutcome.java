@@ -26,11 +26,11 @@ record RunOutcome(
     return status == ReportedStatus.WAITING || status == ReportedStatus.RUNNING;
   }
 
-  boolean isGood() {
+  boolean isSuccess() {
     return exitCode.equals(Optional.of(0)) && output.complete();
   }
 
-  Row json() {
+  Row toJson() {
     return new Row()
         .with("node", node)
         .with("id", id)

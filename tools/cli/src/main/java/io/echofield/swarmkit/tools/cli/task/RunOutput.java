@@ -29,70 +29,72 @@ import java.util.concurrent.TimeUnit;
  * otherwise by a transfer.
  */
 final class RunOutput {
-  private static final long PAUSE_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
 
   /** Maximum number of polls for a task's result, which may arrive after its final status. */
-  private static final int RESULT_LOOKS_MAX = 50;
+  private static final int RESULT_POLLS_MAX = 50;
 
   /**
    * Maximum wait for a machine that appears offline. After a restart, its result may arrive before
    * its first beacon.
    */
-  private static final long RETURN_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
+  private static final long RECONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
 
   private final long startNanos = System.nanoTime();
-  private final TaskWait calls;
+  private final TaskWait taskWait;
   private final TaskRow task;
   private final SilenceReport silence;
-  private TaskOutput known;
-  private Optional<String> transfer = Optional.empty();
+  private TaskOutput latestOutput;
+  private Optional<String> transferId = Optional.empty();
 
   /** Whether the machine seemed away when its output was requested. */
   private boolean wasAway;
 
   /** The reason why the output cannot be transferred, if any. */
-  private Obstacle obstacle = Obstacle.UNKNOWN;
+  private Obstacle blockReason = Obstacle.UNKNOWN;
 
   /** Asks the machine for the output of a task that has ended, if that is needed. */
-  RunOutput(Globals globals, TaskWait calls, TaskRow task) {
+  RunOutput(Globals globals, TaskWait taskWait, TaskRow task) {
     this.silence = new SilenceReport(globals, () -> {});
-    this.calls = calls;
+    this.taskWait = taskWait;
     this.task = task;
-    known = output(task.id());
-    for (int looks = 0; lacksResult() && looks < RESULT_LOOKS_MAX; looks++) {
-      calls.sleep(PAUSE_MILLIS);
-      known = output(task.id());
+    latestOutput = queryOutput(task.id());
+    for (int polls = 0; lacksResult() && polls < RESULT_POLLS_MAX; polls++) {
+      taskWait.sleep(POLL_MILLIS);
+      latestOutput = queryOutput(task.id());
     }
-    if (!known.stored() && known.text().startsWith(OneLine.CUT)) {
-      ask(globals.isYes());
+    if (!latestOutput.stored() && latestOutput.text().startsWith(OneLine.CUT)) {
+      requestTransfer(globals.isYes());
     }
   }
 
   private boolean lacksResult() {
-    return exitCode().isPresent() && known.text().isEmpty();
+    return exitCode().isPresent() && latestOutput.text().isEmpty();
   }
 
-  private void ask(boolean paid) {
+  private void requestTransfer(boolean costAccepted) {
     Row fetch =
         new Row()
             .with("action", TransferKind.OUTPUT.action().text())
-            .with("on", known.node().orElse(""))
+            .with("on", latestOutput.node().orElse(""))
             .with(
                 "params",
                 new Row()
                     .with(Transfer.TASK, task.id())
-                    .withNonEmpty(Transfer.PAID, paid ? "true" : ""));
-    TransferRoute way = calls.ask("file.check", fetch).as(FileCheck.class).machines().get(0).way();
+                    .withNonEmpty(Transfer.PAID, costAccepted ? "true" : ""));
+    TransferRoute way =
+        taskWait.query("file.check", fetch).as(FileCheck.class).machines().get(0).way();
     wasAway = way == TransferRoute.AWAY;
     if (way == TransferRoute.NARROW) {
-      obstacle = Obstacle.NARROW;
+      blockReason = Obstacle.NARROW;
     } else {
-      transfer = calls.ask("task.add", fetch.with("unchecked", true)).as(TaskAdded.class).id();
+      transferId =
+          taskWait.query("task.add", fetch.with("unchecked", true)).as(TaskAdded.class).id();
     }
   }
 
-  private TaskOutput output(String id) {
-    return calls.ask("task.output", Map.of("id", id)).as(TaskOutput.class);
+  private TaskOutput queryOutput(String id) {
+    return taskWait.query("task.output", Map.of("id", id)).as(TaskOutput.class);
   }
 
   private Optional<Integer> exitCode() {
@@ -103,40 +105,40 @@ final class RunOutput {
 
   /** Whether {@link #result} would not have to wait. */
   boolean isReady() {
-    return transfer.map(this::output).filter(this::moves).isEmpty();
+    return transferId.map(this::queryOutput).filter(this::checkProgress).isEmpty();
   }
 
-  private boolean moves(TaskOutput fetched) {
-    Optional<Obstacle> waits = fetched.transfer().flatMap(TransferRow::waits);
-    boolean isAway = waits.equals(Optional.of(Obstacle.AWAY));
-    boolean mayReturn = isAway && System.nanoTime() - startNanos < RETURN_NANOS_MAX;
-    boolean moves = fetched.isOpenTransfer() && (waits.isEmpty() || mayReturn);
+  private boolean checkProgress(TaskOutput fetched) {
+    Optional<Obstacle> waitReason = fetched.transfer().flatMap(TransferRow::waits);
+    boolean isAway = waitReason.equals(Optional.of(Obstacle.AWAY));
+    boolean mayReturn = isAway && System.nanoTime() - startNanos < RECONNECT_NANOS_MAX;
+    boolean isProgressing = fetched.isOpenTransfer() && (waitReason.isEmpty() || mayReturn);
     // Report no change for a machine that seemed offline at first: its return was already
     // announced.
-    if (!wasAway && (moves || fetched.stored())) {
-      silence.update(known.node().orElse(""), !isAway);
+    if (!wasAway && (isProgressing || fetched.stored())) {
+      silence.update(latestOutput.node().orElse(""), !isAway);
     }
-    return moves;
+    return isProgressing;
   }
 
   /** Waits for the transfer while it can make progress, and cancels it otherwise. */
   private void await(String id) {
-    TaskOutput fetched = output(id);
-    while (moves(fetched)) {
-      calls.sleep(PAUSE_MILLIS);
-      fetched = output(id);
+    TaskOutput fetched = queryOutput(id);
+    while (checkProgress(fetched)) {
+      taskWait.sleep(POLL_MILLIS);
+      fetched = queryOutput(id);
     }
-    obstacle = fetched.transfer().flatMap(TransferRow::waits).orElse(Obstacle.UNKNOWN);
+    blockReason = fetched.transfer().flatMap(TransferRow::waits).orElse(Obstacle.UNKNOWN);
     if (fetched.stored() && !TransferTexts.isNotKept(fetched.text())) {
-      known = fetched;
+      latestOutput = fetched;
     } else if (fetched.isOpenTransfer()) {
       AnswerFields unused =
-          calls.ask("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
+          taskWait.query("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
     }
   }
 
   RunOutcome result() {
-    transfer.ifPresent(this::await);
+    transferId.ifPresent(this::await);
     CommandOutput output = collected();
     Optional<String> error = Optional.empty();
     if (exitCode().isEmpty()) {
@@ -154,10 +156,12 @@ final class RunOutput {
   }
 
   private CommandOutput collected() {
-    if (known.stored()) {
-      return CommandOutput.read(known.text());
+    if (latestOutput.stored()) {
+      return CommandOutput.read(latestOutput.text());
     }
-    return lacksResult() ? CommandOutput.plain("", false) : CommandOrder.ofResult(known.text());
+    return lacksResult()
+        ? CommandOutput.plain("", false)
+        : CommandOrder.ofResult(latestOutput.text());
   }
 
   private String whyNoExitCode() {
@@ -169,10 +173,10 @@ final class RunOutput {
 
   private String whyIncomplete() {
     String fetch = "echofield task output " + Lists.shortId(task.id());
-    return known.stored()
+    return latestOutput.stored()
         ? "it exceeds 1 MB, so the middle was omitted; write it to a file, and use echofield"
             + " file get"
-        : switch (obstacle) {
+        : switch (blockReason) {
           case NARROW ->
               "a radio, folder or USB drive carries only its end; over a broker or HTTP link: "
                   + fetch;

@@ -46,45 +46,46 @@ public final class RunReport {
   private static final long LIVE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
   /** Maximum wait for the exit code after the output pipe was closed. */
-  private static final long UNREAD_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+  private static final long BROKEN_PIPE_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
   private final Globals globals;
   private final String id;
-  private final TaskWait wait;
-  private final SortedMap<String, RunOutcome> results = new TreeMap<>(NaturalOrder.NAMES);
+  private final TaskWait taskWait;
+  private final SortedMap<String, RunOutcome> resultByNode = new TreeMap<>(NaturalOrder.NAMES);
 
   // Both maps are keyed by a machine's line prefix.
-  private final Map<String, MachineOutput> outputs = new HashMap<>();
+  private final Map<String, MachineOutput> outputByPrefix = new HashMap<>();
   private final Map<String, Long> runningSinceNanos = new HashMap<>();
 
   /** The machines of a group whose output is being fetched, in the order in which they ended. */
-  private final Map<String, RunOutput> ended = new LinkedHashMap<>();
+  private final Map<String, RunOutput> pendingOutputByNode = new LinkedHashMap<>();
 
-  private long readNanos = System.nanoTime();
+  private long pipeLastOpenNanos = System.nanoTime();
 
   RunReport(Globals globals, AgentCalls agent, String id) {
     this.globals = globals;
     this.id = id;
-    this.wait = new TaskWait(globals, agent, id);
+    this.taskWait = new TaskWait(globals, agent, id);
   }
 
   /** Reports on a task or group that was added earlier; empty unless it runs a command. */
-  public static Optional<Integer> ofEarlier(Globals globals, AgentCalls agent, String typed) {
-    return Optional.of(agent.call("task.show", Map.of("id", typed)))
+  public static Optional<Integer> reportExisting(
+      Globals globals, AgentCalls agent, String idPrefix) {
+    return Optional.of(agent.call("task.show", Map.of("id", idPrefix)))
         .filter(answer -> !answer.isError())
         .map(answer -> AnswerFields.of(answer).as(TaskShow.class).row())
         .filter(task -> RemoteCommands.is(new ActionName(task.action()), task.parameters()))
-        .map(task -> new RunReport(globals, agent, task.id()).untilEnd());
+        .map(task -> new RunReport(globals, agent, task.id()).awaitEnd());
   }
 
   /** Prints output until the command ends, and returns the exit code. */
-  int untilEnd() {
+  int awaitEnd() {
     String stop =
         "This ends only the wait. To stop the command: echofield task cancel " + Lists.shortId(id);
     StopHook hook = StopHook.of(() -> HintPrinter.print(globals, List.of("", stop)));
     TaskShow last;
     try {
-      last = wait.follow(this::printNews);
+      last = taskWait.follow(this::printUpdates);
     } finally {
       hook.close();
     }
@@ -92,20 +93,20 @@ public final class RunReport {
       HintPrinter.print(
           globals,
           List.of("The command continues. To stop it: echofield task cancel " + Lists.shortId(id)));
-      return results.values().stream().allMatch(this::isGood) ? Exit.OK : Exit.FAILED;
+      return resultByNode.values().stream().allMatch(this::isSuccess) ? Exit.OK : Exit.FAILED;
     }
-    int exit = last.machines().isPresent() ? endOfGroup(last) : endOfOne(last.row());
+    int exit = last.machines().isPresent() ? finishGroup(last) : finishTask(last.row());
     if (globals.terminal().hasLostOutput()) {
       throw new Failure(Exit.FAILED, "cannot write the output: the disk may be full", "");
     }
-    List<Row> machines = results.values().stream().map(RunOutcome::json).toList();
+    List<Row> machines = resultByNode.values().stream().map(RunOutcome::toJson).toList();
     Row document = Documents.of("run").with("id", id).with("machines", machines);
     return AnswerPrinter.print(
         globals, new ApiAnswer(exit, document), "machines", (doc, colours, now) -> List.of());
   }
 
   /** Prints new output. Returns false once the output pipe has been closed for too long. */
-  private boolean printNews(TaskShow task) {
+  private boolean printUpdates(TaskShow task) {
     if (task.machines().isEmpty() && task.row().status() == ReportedStatus.RUNNING) {
       printLive("", id);
     }
@@ -115,10 +116,10 @@ public final class RunReport {
       }
     }
     printEnded(task);
-    if (!globals.terminal().readerHasLeft()) {
-      readNanos = System.nanoTime();
+    if (!globals.terminal().isPipeBroken()) {
+      pipeLastOpenNanos = System.nanoTime();
     }
-    return System.nanoTime() - readNanos < UNREAD_NANOS_MAX;
+    return System.nanoTime() - pipeLastOpenNanos < BROKEN_PIPE_NANOS_MAX;
   }
 
   private void printLive(String prefix, String task) {
@@ -131,12 +132,13 @@ public final class RunReport {
   }
 
   private MachineOutput output(String prefix) {
-    return outputs.computeIfAbsent(prefix, any -> new MachineOutput(globals, wait, prefix));
+    return outputByPrefix.computeIfAbsent(
+        prefix, any -> new MachineOutput(globals, taskWait, prefix));
   }
 
   private RunOutcome printRest(String prefix, RunOutcome result) {
     RunOutcome printed = globals.format() == Format.TABLE ? output(prefix).finish(result) : result;
-    outputs.remove(prefix);
+    outputByPrefix.remove(prefix);
     return printed;
   }
 
@@ -144,24 +146,24 @@ public final class RunReport {
    * Whether the command succeeded. Incomplete output is not a failure if the reader closed the
    * pipe.
    */
-  private boolean isGood(RunOutcome result) {
-    return result.isGood()
-        || (result.exitCode().equals(Optional.of(0)) && globals.terminal().readerHasLeft());
+  private boolean isSuccess(RunOutcome result) {
+    return result.isSuccess()
+        || (result.exitCode().equals(Optional.of(0)) && globals.terminal().isPipeBroken());
   }
 
-  private int endOfOne(TaskRow task) {
-    RunOutcome result = printRest("", new RunOutput(globals, wait, task).result());
-    results.put(result.node(), result);
-    if (globals.format() == Format.TABLE && !isGood(result)) {
+  private int finishTask(TaskRow task) {
+    RunOutcome result = printRest("", new RunOutput(globals, taskWait, task).result());
+    resultByNode.put(result.node(), result);
+    if (globals.format() == Format.TABLE && !isSuccess(result)) {
       result
           .error()
           .ifPresent(
               error -> globals.terminal().err().println("echofield: " + Table.printable(error)));
       if (result.exitCode().isEmpty()) {
-        wait.printNext();
+        taskWait.printNextStep();
       }
     }
-    return isGood(result)
+    return isSuccess(result)
         ? Exit.OK
         : result.exitCode().filter(code -> code != 0).orElse(Exit.FAILED);
   }
@@ -169,25 +171,26 @@ public final class RunReport {
   private void printEnded(TaskShow group) {
     // All transfers begin before the first is awaited.
     for (Machine one : group.allMachines()) {
-      if (!results.containsKey(one.node())
-          && !ended.containsKey(one.node())
+      if (!resultByNode.containsKey(one.node())
+          && !pendingOutputByNode.containsKey(one.node())
           && one.id().isPresent()
           && !GroupProgress.isOpen(one)) {
-        TaskRow task = wait.ask("task.show", Map.of("id", one.id().get())).as(TaskShow.class).row();
-        ended.put(one.node(), new RunOutput(globals, wait, task));
+        TaskRow task =
+            taskWait.query("task.show", Map.of("id", one.id().get())).as(TaskShow.class).row();
+        pendingOutputByNode.put(one.node(), new RunOutput(globals, taskWait, task));
       }
     }
-    for (String node : List.copyOf(ended.keySet())) {
-      if (!TaskWait.hasEnded(group) && !ended.get(node).isReady()) {
+    for (String node : List.copyOf(pendingOutputByNode.keySet())) {
+      if (!TaskWait.hasEnded(group) && !pendingOutputByNode.get(node).isReady()) {
         break;
       }
-      print(group, node, ended.remove(node).result());
+      print(group, node, pendingOutputByNode.remove(node).result());
     }
   }
 
-  private int endOfGroup(TaskShow group) {
+  private int finishGroup(TaskShow group) {
     for (Machine one : group.allMachines()) {
-      if (!results.containsKey(one.node())) {
+      if (!resultByNode.containsKey(one.node())) {
         Optional<String> why = Optional.of(one.text().isEmpty() ? one.status().word() : one.text());
         print(
             group,
@@ -202,10 +205,10 @@ public final class RunReport {
       }
     }
     HintPrinter.print(globals, GroupFormatter.summary(group, true, new Colours(false)));
-    if (results.values().stream().allMatch(this::isGood)) {
+    if (resultByNode.values().stream().allMatch(this::isSuccess)) {
       return Exit.OK;
     }
-    return results.values().stream().allMatch(one -> isGood(one) || one.isOpen())
+    return resultByNode.values().stream().allMatch(one -> isSuccess(one) || one.isOpen())
         ? Exit.DEGRADED
         : Exit.FAILED;
   }
@@ -221,8 +224,8 @@ public final class RunReport {
   private void print(TaskShow group, String node, RunOutcome outcome) {
     String prefix = prefix(group, node);
     RunOutcome result = printRest(prefix, outcome);
-    results.put(node, result);
-    if (globals.format() == Format.TABLE && !isGood(result)) {
+    resultByNode.put(node, result);
+    if (globals.format() == Format.TABLE && !isSuccess(result)) {
       Stream.concat(
               result.exitCode().filter(code -> code != 0).map(code -> "exit code " + code).stream(),
               result.error().stream())

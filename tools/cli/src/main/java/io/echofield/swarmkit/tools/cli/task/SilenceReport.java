@@ -12,8 +12,8 @@ import java.util.Set;
 public final class SilenceReport {
   private final Globals globals;
   private final Runnable clearProgress;
-  private final Set<String> seen = new HashSet<>();
-  private final Set<String> silent = new HashSet<>();
+  private final Set<String> seenNodes = new HashSet<>();
+  private final Set<String> silentNodes = new HashSet<>();
 
   /** Creates a report that runs {@code clearProgress} before printing each line. */
   public SilenceReport(Globals globals, Runnable clearProgress) {
@@ -23,7 +23,7 @@ public final class SilenceReport {
 
   /** Prints a line if the node's reachability has changed. */
   public void update(String node, boolean reachable) {
-    if (reachable ? silent.remove(node) : silent.add(node)) {
+    if (reachable ? silentNodes.remove(node) : silentNodes.add(node)) {
       clearProgress.run();
       HintPrinter.warn(globals, node + (reachable ? " is back" : " is silent; waiting for it"));
     }
@@ -37,16 +37,16 @@ public final class SilenceReport {
     for (Machine one : machines) {
       // The end of a task may arrive before its machine's beacon.
       if (one.reachable() || one.status().isDoneOrFailed()) {
-        seen.add(one.node());
+        seenNodes.add(one.node());
         update(one.node(), true);
       } else if (GroupProgress.isOpen(one)
-          && (seen.contains(one.node()) || one.status() != ReportedStatus.WAITING)) {
+          && (seenNodes.contains(one.node()) || one.status() != ReportedStatus.WAITING)) {
         update(one.node(), false);
       }
     }
   }
 
   boolean isSilent(String node) {
-    return silent.contains(node);
+    return silentNodes.contains(node);
   }
 }

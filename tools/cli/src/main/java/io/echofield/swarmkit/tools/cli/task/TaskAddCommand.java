@@ -86,12 +86,12 @@ public final class TaskAddCommand extends AddingCommand {
           Exit.USAGE, "--idempotent and --exclusive are mutually exclusive", "use one of them");
     }
     if (globals.isDryRun()) {
-      return check(task("task.check"), "add a task \"" + action + "\" for");
+      return dryRun(newTaskRequest("task.check"), "add a task \"" + action + "\" for");
     }
-    AgentRequest add = task("task.add").withIf(confirmsReboots(), "risked", true);
+    AgentRequest add = newTaskRequest("task.add").withIf(confirmsReboots(), "risked", true);
     return waits
         ? addAndWait(add)
-        : add.effort(effort(false)).print((doc, colours, now) -> lines(doc, now));
+        : add.require(requirement(false)).print((doc, colours, now) -> lines(doc, now));
   }
 
   /**
@@ -104,39 +104,43 @@ public final class TaskAddCommand extends AddingCommand {
       return globals.isYes();
     }
     List<String> names =
-        task("task.check").effort(effort(true)).ask().as(TaskAdded.OfGroup.class).nodes();
+        newTaskRequest("task.check")
+            .require(requirement(true))
+            .sendChecked()
+            .as(TaskAdded.OfGroup.class)
+            .nodes();
     if (names.size() > 1) {
       Paragraph.lines(
               "This reboots "
                   + Table.printable(MessageCatalog.joinNames(names))
                   + ", one at a time.")
           .forEach(globals.terminal().err()::println);
-      Prompt.require(globals, "Reboot " + DryRun.counted(names) + "?");
+      Prompt.requireYes(globals, "Reboot " + DryRun.formatCount(names) + "?");
     }
     return names.size() > 1;
   }
 
   private int addAndWait(AgentRequest add) {
-    try (AgentCalls agent = globals.agent(effort(true))) {
-      AnswerFields added = add.ask(agent);
+    try (AgentCalls agent = globals.agent(requirement(true))) {
+      AnswerFields added = add.sendChecked(agent);
       HintPrinter.print(globals, lines(added, Instant.now()));
-      return new TaskWait(globals, agent, added.as(TaskAdded.class).id().orElse("")).untilEnd();
+      return new TaskWait(globals, agent, added.as(TaskAdded.class).id().orElse("")).awaitEnd();
     }
   }
 
-  private AgentRequest task(String call) {
+  private AgentRequest newTaskRequest(String call) {
     // Users often type the script's file name, which may contain underscores.
-    return task(call, action.replace('_', '-'), parameters, exclusive);
+    return taskRequest(call, action.replace('_', '-'), parameters, exclusive);
   }
 
   private List<String> lines(AnswerFields answer, Instant now) {
-    notice(answer);
+    printNotices(answer);
     TaskAdded task = answer.as(TaskAdded.class);
-    HintPrinter.print(globals, TaskFormatter.addedBefore(task, answer.text("unanswered_at"), now));
+    HintPrinter.print(globals, TaskFormatter.explainRetry(task, answer.text("unanswered_at"), now));
     if (expires != null && !task.addedBefore().orElse(false)) {
-      String span = DurationArgument.inSeconds(expires);
+      String span = DurationArgument.formatRounded(expires);
       HintPrinter.print(globals, List.of("It expires unless it starts within " + span + "."));
     }
-    return TaskFormatter.added(task);
+    return TaskFormatter.formatAdded(task);
   }
 }

@@ -89,7 +89,7 @@ public final class TaskCommands {
      * IDs of listed tasks that were not finished. Such a task may change and appear on a later page
      * again.
      */
-    private final Set<String> unsettled = new HashSet<>();
+    private final Set<String> unfinishedIds = new HashSet<>();
 
     /** Values that a shell completes for {@code --status}. */
     static final class Statuses implements Iterable<String> {
@@ -109,7 +109,7 @@ public final class TaskCommands {
               .with("search", search)
               .withIf(archived, "archived", true)
               .withIf(hidesInternal(), "hide_internal", true);
-      return printPages(request.judgedBy(this::judge), "tasks", this::lines);
+      return printPages(request.mapAnswer(this::requireFilterSupport), "tasks", this::lines);
     }
 
     /**
@@ -122,7 +122,7 @@ public final class TaskCommands {
     /**
      * Refuses a list that was not filtered: an agent of the first release ignores these options.
      */
-    private ApiAnswer judge(ApiAnswer answer) {
+    private ApiAnswer requireFilterSupport(ApiAnswer answer) {
       boolean filtered = node != null || action != null || search != null;
       return filtered
               && !archived
@@ -157,16 +157,18 @@ public final class TaskCommands {
     }
 
     private boolean isNew(TaskRow task) {
-      boolean over = task.status().isDoneOrCancelled();
+      boolean isFinished = task.status().isDoneOrCancelled();
       // The tasks of a group may be on several pages.
-      return (over && !task.isGroup()) ? !unsettled.contains(task.id()) : unsettled.add(task.id());
+      return (isFinished && !task.isGroup())
+          ? !unfinishedIds.contains(task.id())
+          : unfinishedIds.add(task.id());
     }
 
     private List<String> lines(AnswerFields answer, Colours colours, Instant now) {
       TaskList list = answer.as(TaskList.class);
       boolean filtered = status != null || node != null || action != null || search != null;
       if (archived && list.tasks().isEmpty()) {
-        return TaskFormatter.noneArchived(list);
+        return TaskFormatter.formatEmptyArchive(list);
       }
       return list.tasks().isEmpty() && filtered
           ? List.of("no matching tasks; to see all: echofield task list --all")
@@ -196,19 +198,19 @@ public final class TaskCommands {
   }
 
   /** A command about one task. */
-  private abstract static class OneTask extends Subcommand {
+  private abstract static class SingleTaskCommand extends Subcommand {
     @Parameters(paramLabel = "ID", description = "the task ID, or at least its first 4 digits")
     private String id;
 
     /** Waits for the end of the task or group, and returns the exit code. */
-    final int untilEnd() {
+    final int awaitEnd() {
       try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-        TaskShow found = ofTask("task.show").ask(agent).as(TaskShow.class);
-        return new TaskWait(globals, agent, found.row().id()).untilEnd();
+        TaskShow found = taskRequest("task.show").sendChecked(agent).as(TaskShow.class);
+        return new TaskWait(globals, agent, found.row().id()).awaitEnd();
       }
     }
 
-    final AgentRequest ofTask(String call) {
+    final AgentRequest taskRequest(String call) {
       return request(call).with("id", id);
     }
 
@@ -216,12 +218,14 @@ public final class TaskCommands {
      * Changes the task.
      *
      * @param change the verb for {@code --dry-run}, such as {@code cancel}
-     * @param done text for the result, which precedes the ID
+     * @param resultText text for the result, which precedes the ID
      */
-    final int change(AgentRequest request, String change, String done) {
+    final int change(AgentRequest request, String change, String resultText) {
       return request
-          .intent(change + " task " + id)
-          .print((doc, colours, now) -> TaskFormatter.changed(done, doc.as(TaskChanged.class), id));
+          .withDryRunText(change + " task " + id)
+          .print(
+              (doc, colours, now) ->
+                  TaskFormatter.formatChanged(resultText, doc.as(TaskChanged.class), id));
     }
   }
 
@@ -229,15 +233,15 @@ public final class TaskCommands {
       customSynopsis = "echofield task show ID [--wait] [-o json]",
       description = "Shows everything about one task, or each machine of a group.",
       footer = "  echofield task show 3f2a")
-  public static final class Show extends OneTask {
+  public static final class Show extends SingleTaskCommand {
     @Option(names = "--wait", description = "wait until it finishes, as task add --wait does")
     private boolean waits;
 
     @Override
     public Integer call() {
       return waits
-          ? untilEnd()
-          : ofTask("task.show")
+          ? awaitEnd()
+          : taskRequest("task.show")
               .print(
                   "machines",
                   (doc, colours, now) -> TaskFormatter.show(doc.as(TaskShow.class), colours, now));
@@ -261,7 +265,7 @@ public final class TaskCommands {
     }
 
     @Override
-    protected Object place(String typed) {
+    protected Object parseCursor(String typed) {
       try {
         return Long.valueOf(typed);
       } catch (NumberFormatException e) {
@@ -279,7 +283,7 @@ public final class TaskCommands {
         "first. The task shows as \"cancelling\" until its machine confirms the end."
       },
       footer = "  echofield task cancel 3f2a --reason \"typed twice\"")
-  public static final class Cancel extends OneTask {
+  public static final class Cancel extends SingleTaskCommand {
     @Option(names = "--reason", paramLabel = "TEXT", description = "stored in the task's history")
     private String reason;
 
@@ -288,28 +292,29 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      AgentRequest request = ofTask("task.cancel").with("reason", reason);
+      AgentRequest request = taskRequest("task.cancel").with("reason", reason);
       if (!waits || globals.isDryRun()) {
         return request
-            .intent("cancel task " + super.id)
+            .withDryRunText("cancel task " + super.id)
             .print((doc, colours, now) -> lines(doc.as(TaskChanged.class)));
       }
       try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-        String task = request.ask(agent).as(TaskChanged.class).id();
+        String task = request.sendChecked(agent).as(TaskChanged.class).id();
         return print(
-            new TaskWait(globals, agent, task).untilStopped(),
+            new TaskWait(globals, agent, task).awaitStopped(),
             (doc, colours, now) ->
                 List.of(doc.as(TaskShow.class).row().status().word() + " " + task));
       }
     }
 
     private List<String> lines(TaskChanged answer) {
-      boolean runs = answer.cancelling().orElse(false);
+      boolean isStillRunning = answer.cancelling().orElse(false);
       Optional<Object> unaware = answer.state().map(state -> state.fields().get("unaware"));
       List<String> lines =
           new ArrayList<>(
-              TaskFormatter.changed(runs ? "cancelling" : "cancelled", answer, super.id));
-      if (runs) {
+              TaskFormatter.formatChanged(
+                  isStillRunning ? "cancelling" : "cancelled", answer, super.id));
+      if (isStillRunning) {
         lines.addAll(Paragraph.lines(answer.why().orElse("")));
         lines.add(
             "To wait until it stops: echofield task show "
@@ -334,10 +339,10 @@ public final class TaskCommands {
         "reopened task needs approval again. For a group, this also approves its later batches."
       },
       footer = "  echofield task approve 3f2a")
-  public static final class Approve extends OneTask {
+  public static final class Approve extends SingleTaskCommand {
     @Override
     public Integer call() {
-      return change(ofTask("task.approve"), "approve", "approved");
+      return change(taskRequest("task.approve"), "approve", "approved");
     }
   }
 
@@ -349,17 +354,17 @@ public final class TaskCommands {
             + " cancelled."
       },
       footer = "  echofield task retry 3f2a")
-  public static final class Retry extends OneTask {
+  public static final class Retry extends SingleTaskCommand {
     @Option(names = "--wait", description = "wait until it finishes, as task add --wait does")
     private boolean waits;
 
     @Override
     public Integer call() {
       if (!waits || globals.isDryRun()) {
-        return change(ofTask("task.retry"), "retry", "one more attempt for");
+        return change(taskRequest("task.retry"), "retry", "one more attempt for");
       }
-      ofTask("task.retry").effort(AgentRequirement.RUNNING).ask();
-      return untilEnd();
+      taskRequest("task.retry").require(AgentRequirement.RUNNING).sendChecked();
+      return awaitEnd();
     }
   }
 
@@ -370,10 +375,10 @@ public final class TaskCommands {
         "Its history stays."
       },
       footer = "  echofield task reopen 3f2a")
-  public static final class Reopen extends OneTask {
+  public static final class Reopen extends SingleTaskCommand {
     @Override
     public Integer call() {
-      return change(ofTask("task.reopen"), "reopen", "reopened");
+      return change(taskRequest("task.reopen"), "reopen", "reopened");
     }
   }
 }

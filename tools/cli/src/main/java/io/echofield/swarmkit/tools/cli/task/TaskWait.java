@@ -37,29 +37,29 @@ import java.util.function.Predicate;
  * waiting to standard error. The task continues if this command exits.
  */
 public final class TaskWait {
-  private static final long PAUSE_MILLIS_MIN = 100;
-  private static final long PAUSE_MILLIS_MAX = 1_000;
+  private static final long POLL_MILLIS_MIN = 100;
+  private static final long POLL_MILLIS_MAX = 1_000;
 
   /** Polling interval while live output may arrive. */
-  private static final long LIVE_PAUSE_MILLIS = 250;
+  private static final long LIVE_POLL_MILLIS = 250;
 
   private final Globals globals;
   private final String id;
-  private final Duration restart;
+  private final Duration restartTimeout;
   private final SilenceReport silence;
   private AgentCalls agent;
-  private long presenceNanos = System.nanoTime();
+  private long lastPresenceCheckNanos = System.nanoTime();
 
   public TaskWait(Globals globals, AgentCalls agent, String id) {
     this(globals, agent, id, Duration.ofMinutes(2));
   }
 
   /**
-   * Creates a waiter that allows a stopped agent {@code restart} to come back, since the task may
-   * be its upgrade.
+   * Creates a waiter that allows a stopped agent {@code restartTimeout} to come back, since the
+   * task may be its upgrade.
    */
-  public TaskWait(Globals globals, AgentCalls agent, String id, Duration restart) {
-    this.restart = restart;
+  public TaskWait(Globals globals, AgentCalls agent, String id, Duration restartTimeout) {
+    this.restartTimeout = restartTimeout;
     this.agent = agent;
     this.globals = globals;
     this.id = id;
@@ -70,44 +70,44 @@ public final class TaskWait {
    * Waits for the task or group to end and prints its result. Returns the exit code: 0 only if the
    * task, or every task of the group, is done.
    */
-  public int untilEnd() {
-    ApiAnswer first = ask("task.show");
+  public int awaitEnd() {
+    ApiAnswer first = query("task.show");
     return read(first).machines().isPresent()
-        ? untilGroupEnds(first, (any, answer) -> answer)
+        ? awaitGroupEnd(first, (any, answer) -> answer)
         : print(
-            until(
-                task -> isOver(task.row()),
+            pollUntil(
+                task -> isFinished(task.row()),
                 first,
                 task -> List.of(task.row().why()),
-                PAUSE_MILLIS_MAX));
+                POLL_MILLIS_MAX));
   }
 
   /** Waits until no machine runs a cancelled task or group any more, and returns its last state. */
-  ApiAnswer untilStopped() {
-    return until(
+  ApiAnswer awaitStopped() {
+    return pollUntil(
         this::hasStopped,
-        ask("task.show"),
+        query("task.show"),
         task -> Paragraph.lines(task.row().why()),
-        PAUSE_MILLIS_MAX);
+        POLL_MILLIS_MAX);
   }
 
   /**
-   * Waits as long as {@link #untilEnd}, but leaves it to the caller to print each state.
+   * Waits as long as {@link #awaitEnd}, but leaves it to the caller to print each state.
    *
-   * @param shown receives each state, and returns false to end the wait early
+   * @param listener receives each state, and returns false to end the wait early
    */
-  TaskShow follow(Predicate<TaskShow> shown) {
-    Predicate<TaskShow> ends = task -> !shown.test(task) || hasEnded(task);
-    return read(until(ends, ask("task.show"), TaskWait::holdUps, LIVE_PAUSE_MILLIS));
+  TaskShow follow(Predicate<TaskShow> listener) {
+    Predicate<TaskShow> isDone = task -> !listener.test(task) || hasEnded(task);
+    return read(pollUntil(isDone, query("task.show"), TaskWait::waitReasons, LIVE_POLL_MILLIS));
   }
 
   /** Whether there is nothing more to wait for. */
   static boolean hasEnded(TaskShow task) {
-    return task.machines().isPresent() ? !isUnderWay(task) : isOver(task.row());
+    return task.machines().isPresent() ? !isUnderWay(task) : isFinished(task.row());
   }
 
   /** Returns what keeps a task, or the machines of a group, from starting. */
-  private static List<String> holdUps(TaskShow task) {
+  private static List<String> waitReasons(TaskShow task) {
     return task.machines().isEmpty() && task.row().status() != ReportedStatus.RUNNING
         ? Paragraph.lines(task.row().why())
         : task.allMachines().stream()
@@ -136,26 +136,27 @@ public final class TaskWait {
   }
 
   /**
-   * Like {@link #untilEnd}, for a group. {@code shown} may extend each answer using the current
+   * Like {@link #awaitEnd}, for a group. {@code decorator} may extend each answer using the current
    * agent connection.
    */
-  public int untilGroupEnds(BiFunction<AgentCalls, ApiAnswer, ApiAnswer> shown) {
-    return untilGroupEnds(ask("task.show"), shown);
+  public int awaitGroupEnd(BiFunction<AgentCalls, ApiAnswer, ApiAnswer> decorator) {
+    return awaitGroupEnd(query("task.show"), decorator);
   }
 
-  private int untilGroupEnds(ApiAnswer first, BiFunction<AgentCalls, ApiAnswer, ApiAnswer> shown) {
+  private int awaitGroupEnd(
+      ApiAnswer first, BiFunction<AgentCalls, ApiAnswer, ApiAnswer> decorator) {
     GroupProgress progress = new GroupProgress(globals);
     ApiAnswer answer = first;
-    for (long pause = PAUSE_MILLIS_MIN;
+    for (long pause = POLL_MILLIS_MIN;
         isUnderWay(read(answer));
-        pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      TaskShow group = read(shown.apply(agent, answer));
-      progress.show(group, pause == PAUSE_MILLIS_MAX);
+        pause = Math.min(2 * pause, POLL_MILLIS_MAX)) {
+      TaskShow group = read(decorator.apply(agent, answer));
+      progress.show(group, pause == POLL_MILLIS_MAX);
       // Poll large groups less often: the agent reads every task for each answer.
       sleep(pause + group.allMachines().size());
-      answer = ask("task.show");
+      answer = query("task.show");
     }
-    return progress.end(shown.apply(agent, answer));
+    return progress.finish(decorator.apply(agent, answer));
   }
 
   private static boolean isUnderWay(TaskShow group) {
@@ -164,29 +165,29 @@ public final class TaskWait {
   }
 
   /** Returns the first answer that ends the wait, and meanwhile prints each new reason. */
-  private ApiAnswer until(
-      Predicate<TaskShow> ends,
+  private ApiAnswer pollUntil(
+      Predicate<TaskShow> isDone,
       ApiAnswer first,
       Function<TaskShow, List<String>> reasons,
       long runningPauseMillis) {
     ApiAnswer answer = first;
-    List<String> told = List.of();
-    for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+    List<String> printedReasons = List.of();
+    for (long pause = POLL_MILLIS_MIN; ; pause = Math.min(2 * pause, POLL_MILLIS_MAX)) {
       TaskShow task = read(answer);
       reportSilence(task);
-      if (ends.test(task)) {
+      if (isDone.test(task)) {
         return answer;
       }
       // Print reasons only after about a second, so that quick tasks stay quiet.
-      if (pause == PAUSE_MILLIS_MAX
+      if (pause == POLL_MILLIS_MAX
           && !task.row().code().equals(TaskCode.HOLDER_ABSENT.word())
-          && !reasons.apply(task).equals(told)) {
-        told = reasons.apply(task);
-        HintPrinter.print(globals, told);
+          && !reasons.apply(task).equals(printedReasons)) {
+        printedReasons = reasons.apply(task);
+        HintPrinter.print(globals, printedReasons);
       }
       boolean runs = task.row().status() == ReportedStatus.RUNNING;
       sleep((runs ? Math.min(pause, runningPauseMillis) : pause) + task.allMachines().size());
-      answer = ask("task.show");
+      answer = query("task.show");
     }
   }
 
@@ -195,16 +196,16 @@ public final class TaskWait {
     String node = row.holder().orElse(row.target());
     if (task.machines().isPresent()) {
       silence.update(task.allMachines());
-    } else if (isOver(row)) {
+    } else if (isFinished(row)) {
       if (silence.isSilent(node)) {
         silence.update(node, row.status().isDoneOrFailed() || !isSilent(node));
       }
     } else if (row.status() == ReportedStatus.RUNNING) {
       silence.update(node, !row.code().equals(TaskCode.HOLDER_ABSENT.word()));
-    } else if (System.nanoTime() - presenceNanos
-        >= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS_MAX)) {
+    } else if (System.nanoTime() - lastPresenceCheckNanos
+        >= TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS_MAX)) {
       // Query reachability separately: a waiting task's code reports only the first reason.
-      presenceNanos = System.nanoTime();
+      lastPresenceCheckNanos = System.nanoTime();
       silence.update(node, !isSilent(node));
     }
   }
@@ -219,14 +220,14 @@ public final class TaskWait {
   }
 
   /** Returns what a running task has printed from an offset on; empty if the agent cannot tell. */
-  Optional<TaskLive> live(String task, String watcher, long offset) {
+  Optional<TaskLive> liveOutput(String task, String watcher, long offset) {
     return Optional.of(
             agent.call("task.live", Map.of("id", task, "watcher", watcher, "offset", offset)))
         .filter(answer -> !answer.isError())
         .map(answer -> AnswerFields.of(answer).as(TaskLive.class));
   }
 
-  private static boolean isOver(TaskRow task) {
+  private static boolean isFinished(TaskRow task) {
     return switch (task.status()) {
       case DONE, CANCELLED -> !task.isCancelling();
       case FAILED -> !task.code().equals(TaskCode.TASK_RETRIES.word());
@@ -235,8 +236,8 @@ public final class TaskWait {
   }
 
   /** Returns the task or group as it is now. */
-  public TaskShow show() {
-    return read(ask("task.show"));
+  public TaskShow currentState() {
+    return read(query("task.show"));
   }
 
   private static TaskShow read(ApiAnswer shown) {
@@ -244,12 +245,12 @@ public final class TaskWait {
   }
 
   /** Makes a call about the task, and waits for an agent that restarts. */
-  public ApiAnswer ask(String call) {
+  public ApiAnswer query(String call) {
     return call(call, Map.of("id", id));
   }
 
-  /** Like {@link #ask(String)}, with arbitrary arguments. */
-  AnswerFields ask(String call, Map<String, Object> arguments) {
+  /** Like {@link #query(String)}, with arbitrary arguments. */
+  AnswerFields query(String call, Map<String, Object> arguments) {
     return AnswerFields.of(call(call, arguments));
   }
 
@@ -258,22 +259,22 @@ public final class TaskWait {
     if (answer.exit() == Exit.UNAVAILABLE) {
       HintPrinter.print(globals, List.of("The agent does not answer; waiting for it."));
     }
-    long end = System.nanoTime() + restart.toNanos();
+    long end = System.nanoTime() + restartTimeout.toNanos();
     while (answer.exit() == Exit.UNAVAILABLE && System.nanoTime() - end < 0) {
-      sleep(PAUSE_MILLIS_MAX);
-      Optional<RunningAgent> next = AgentChoice.running(globals);
+      sleep(POLL_MILLIS_MAX);
+      Optional<RunningAgent> next = AgentChoice.findRunning(globals);
       if (next.isPresent()) {
         agent = AgentChoice.calls(next.get(), globals.timeoutMillis());
         answer = agent.call(call, arguments);
       }
     }
     if (answer.isError()) {
-      throw stopped(answer.exit(), answer.text("error"));
+      throw waitFailure(answer.exit(), answer.text("error"));
     }
     return answer;
   }
 
-  private Failure stopped(int exit, String why) {
+  private Failure waitFailure(int exit, String why) {
     return new Failure(exit, why, "the task still exists: echofield task show " + id);
   }
 
@@ -289,13 +290,13 @@ public final class TaskWait {
     }
     if (!done) {
       globals.terminal().err().println("echofield: " + Table.printable(task.why()));
-      printNext();
+      printNextStep();
     }
     return exit;
   }
 
-  void printNext() {
-    TaskWhy why = AnswerFields.of(ask("why.task")).as(TaskWhy.class);
+  void printNextStep() {
+    TaskWhy why = AnswerFields.of(query("why.task")).as(TaskWhy.class);
     if (!why.nothingToDo()) {
       HintPrinter.print(globals, Paragraph.lines("Next: " + why.next() + "."));
     }
@@ -316,7 +317,7 @@ public final class TaskWait {
       Thread.sleep(millis);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw stopped(Exit.FAILED, "interrupted");
+      throw waitFailure(Exit.FAILED, "interrupted");
     }
   }
 }

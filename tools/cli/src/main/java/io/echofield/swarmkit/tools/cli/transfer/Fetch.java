@@ -47,20 +47,20 @@ import java.util.TreeMap;
  */
 final class Fetch implements AutoCloseable {
 
-  private static final long PAUSE_MILLIS_MIN = 100;
-  private static final long PAUSE_MILLIS_MAX = 1_000;
-  private static final int READ_ID_DIGITS = 8;
+  private static final long POLL_MILLIS_MIN = 100;
+  private static final long POLL_MILLIS_MAX = 1_000;
+  private static final int SHORT_ID_DIGITS = 8;
 
   /** Number of polls after which a hint says that the wait can safely be interrupted. */
-  private static final int HINT_LOOKS = 12;
+  private static final int POLLS_BEFORE_HINT = 12;
 
   private final Globals globals;
   private final TransferOptions options;
   final AgentCalls agent;
 
   /** Handles the {@code task.output} answer of a completed transfer, and returns the exit code. */
-  interface Arrival {
-    int take(TaskOutput output);
+  interface ResultHandler {
+    int handle(TaskOutput output);
   }
 
   /** The local path for the fetched file, as shown in hints. */
@@ -70,7 +70,7 @@ final class Fetch implements AutoCloseable {
    * Whether listings are only a step towards fetching files, so that collecting one later would
    * fetch no files.
    */
-  boolean listsForFiles;
+  boolean isTreeFetch;
 
   private boolean foundFolder;
 
@@ -81,7 +81,7 @@ final class Fetch implements AutoCloseable {
   }
 
   /** Normalises a remote path by removing repeated slashes, "." segments and a trailing slash. */
-  static String plainPath(String typed) {
+  static String normalisePath(String typed) {
     return typed.replaceAll("/(\\.?/)+", "/").replaceFirst("(?<=.)/\\.?$", "");
   }
 
@@ -90,7 +90,7 @@ final class Fetch implements AutoCloseable {
   }
 
   /** Adds the transfer task, or reuses an identical open one, and waits for it. */
-  int run(TransferKind kind, String node, Map<String, String> given, Arrival arrival) {
+  int run(TransferKind kind, String node, Map<String, String> given, ResultHandler handler) {
     if (MachineChoice.isSeveral(node)) {
       throw new Failure(
           Exit.USAGE, "this command works on one machine at a time", "specify a single name");
@@ -100,12 +100,12 @@ final class Fetch implements AutoCloseable {
     if (given.containsKey(Transfer.FOLDER) && machine.earlierRelease().orElse(false)) {
       throw cannotList(node);
     } else if (globals.isDryRun()) {
-      return DryRun.say(globals, "add a task \"" + kind.action() + "\" for " + machine.node());
+      return DryRun.print(globals, "add a task \"" + kind.action() + "\" for " + machine.node());
     } else if (machine.way() == TransferRoute.METERED && !globals.isYes()) {
       String most = Texts.size(Transfer.UNASKED_BYTES_MAX);
       hint("The link to " + node + " is metered; without --yes this costs at most " + most + ".");
     }
-    return await(add(kind, node, given, checked), true, arrival);
+    return await(add(kind, node, given, checked), true, handler);
   }
 
   /** Returns the answer of {@code file.check}. */
@@ -118,9 +118,9 @@ final class Fetch implements AutoCloseable {
 
   /** Returns the ID of a new task, or of the equal open one that {@link #check} has found. */
   String add(TransferKind kind, String node, Map<String, String> given, FileCheck checked) {
-    return checked.same().isPresent() && options.isPlain()
+    return checked.same().isPresent() && options.allowsReuse()
         ? checked.same().get()
-        : call("task.add", options.task(kind, node, parameters(given)))
+        : call("task.add", options.taskArguments(kind, node, parameters(given)))
             .as(TaskAdded.class)
             .id()
             .orElse("");
@@ -138,23 +138,23 @@ final class Fetch implements AutoCloseable {
    * Deletes the node's copy of a saved file, but only if the task is done: an open task would fetch
    * it again.
    */
-  void forget(TaskOutput output) {
+  void deleteNodeCopy(TaskOutput output) {
     if (output.status() == ReportedStatus.DONE) {
       AnswerFields unused = call("file.forget", Map.of("id", output.id()));
     }
   }
 
   /**
-   * Waits for a transfer and returns the exit code. If {@code own} is set, this command requested
-   * it and may cancel it.
+   * Waits for a transfer and returns the exit code. If {@code ownsTask} is set, this command
+   * requested it and may cancel it.
    */
-  int await(String id, boolean own, Arrival arrival) {
+  int await(String id, boolean ownsTask, ResultHandler handler) {
     TaskOutput output = follow(id);
-    if (own) {
+    if (ownsTask) {
       foundFolder = cancelIfFolder(output);
     }
-    return hasArrived(output, own)
-        ? arrival.take(output)
+    return hasArrived(output, ownsTask)
+        ? handler.handle(output)
         : AnswerPrinter.print(
             globals,
             new ApiAnswer(Exit.DEGRADED, Documents.of("task.output", output)),
@@ -170,21 +170,21 @@ final class Fetch implements AutoCloseable {
   /** Waits while a transfer is under way, and returns the last answer of {@code task.output}. */
   TaskOutput follow(String id) {
     TaskWait task = new TaskWait(globals, agent, id);
-    TaskOutput output = AnswerFields.of(task.ask("task.output")).as(TaskOutput.class);
+    TaskOutput output = AnswerFields.of(task.query("task.output")).as(TaskOutput.class);
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       SilenceReport silence = new SilenceReport(globals, line::close);
-      for (int looks = 1;
-          output.transfer().filter(this::isUnderWay).isPresent() && !isHere(output);
-          looks++) {
+      for (int polls = 1;
+          output.transfer().filter(this::isUnderWay).isPresent() && !hasAllData(output);
+          polls++) {
         TransferRow transfer = output.transfer().get();
         silence.update(transfer.node(), !transfer.isHeldBy(Obstacle.AWAY));
-        if (looks == HINT_LOOKS && transfer.bytes().orElse(0L) == 0) {
+        if (polls == POLLS_BEFORE_HINT && transfer.bytes().orElse(0L) == 0) {
           explain(task, transfer, line);
         }
-        line.at(
+        line.update(
             transfer.node(), transfer.bytes().orElse(0L), Math.max(1, transfer.size().orElse(0L)));
-        task.sleep(Math.min(PAUSE_MILLIS_MAX, looks * PAUSE_MILLIS_MIN));
-        output = AnswerFields.of(task.ask("task.output")).as(TaskOutput.class);
+        task.sleep(Math.min(POLL_MILLIS_MAX, polls * POLL_MILLIS_MIN));
+        output = AnswerFields.of(task.query("task.output")).as(TaskOutput.class);
       }
       output
           .transfer()
@@ -219,8 +219,8 @@ final class Fetch implements AutoCloseable {
    * Whether the transfer is complete. Prints a hint if it is still waiting, and throws if it
    * failed.
    */
-  boolean hasArrived(TaskOutput output, boolean own) {
-    if (isHere(output)) {
+  boolean hasArrived(TaskOutput output, boolean ownsTask) {
+    if (hasAllData(output)) {
       return true;
     }
     TransferRow transfer =
@@ -228,7 +228,7 @@ final class Fetch implements AutoCloseable {
             .transfer()
             .orElseThrow(() -> new Failure(Exit.FAILED, "the task is not a transfer", ""));
     if (transfer.status().isUnfinished()) {
-      explainWait(transfer, own);
+      explainWait(transfer, ownsTask);
       return false;
     } else if (transfer.status() != ReportedStatus.DONE) {
       throw failure(transfer);
@@ -240,7 +240,7 @@ final class Fetch implements AutoCloseable {
    * Whether all data has arrived, although the machine disconnected before it could finish the
    * task.
    */
-  private static boolean isHere(TaskOutput output) {
+  private static boolean hasAllData(TaskOutput output) {
     return (output.hasFile() || output.stored())
         && output.transfer().map(Fetch::hasStalled).orElse(true);
   }
@@ -253,8 +253,8 @@ final class Fetch implements AutoCloseable {
 
   private void explain(TaskWait task, TransferRow transfer, ProgressLine line) {
     line.close();
-    hint(task.show().row().why());
-    hint("The task continues if you press Ctrl-C. Later: " + later(transfer));
+    hint(task.currentState().row().why());
+    hint("The task continues if you press Ctrl-C. Later: " + collectCommand(transfer));
   }
 
   /**
@@ -267,14 +267,14 @@ final class Fetch implements AutoCloseable {
     }
     return switch (transfer.waits().get()) {
       case METERED -> false;
-      case BUDGET -> options.waits();
-      case AWAY, NARROW, GONE, UNKNOWN -> options.waits() || transfer.bytes().isPresent();
+      case BUDGET -> options.shouldWait();
+      case AWAY, NARROW, GONE, UNKNOWN -> options.shouldWait() || transfer.bytes().isPresent();
     };
   }
 
-  private void explainWait(TransferRow transfer, boolean own) {
+  private void explainWait(TransferRow transfer, boolean ownsTask) {
     String node = transfer.node();
-    if (transfer.isHeldBy(Obstacle.METERED) && own) {
+    if (transfer.isHeldBy(Obstacle.METERED) && ownsTask) {
       AnswerFields unused =
           call("task.cancel", Map.of("id", transfer.id(), "reason", "the link is metered"));
       throw new Failure(
@@ -282,7 +282,7 @@ final class Fetch implements AutoCloseable {
           "this costs " + Texts.size(transfer.size().orElse(0L)) + " on a metered link",
           "to fetch it anyway, add --yes");
     }
-    if (listsForFiles && !transfer.fetchesFile()) {
+    if (isTreeFetch && !transfer.fetchesFile()) {
       hint(node + " has not listed " + transfer.subject() + " yet.");
       return;
     }
@@ -295,15 +295,15 @@ final class Fetch implements AutoCloseable {
                   + " or files. The task waits for a broker or HTTP link.";
           default -> "The transfer " + transfer.text() + ".";
         });
-    hint("Later: " + later(transfer));
-    if (own && transfer.fetchesFile() && transfer.size().orElse(0L) == 0) {
+    hint("Later: " + collectCommand(transfer));
+    if (ownsTask && transfer.fetchesFile() && transfer.size().orElse(0L) == 0) {
       hint("If it is a folder, repeat this command instead, or add --wait.");
     }
   }
 
-  private String later(TransferRow transfer) {
+  private String collectCommand(TransferRow transfer) {
     return "echofield task output "
-        + transfer.id().substring(0, READ_ID_DIGITS)
+        + transfer.id().substring(0, SHORT_ID_DIGITS)
         + (transfer.fetchesFile()
             ? " --to "
                 + ShellWord.of(

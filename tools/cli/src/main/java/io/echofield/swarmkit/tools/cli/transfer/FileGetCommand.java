@@ -54,48 +54,53 @@ public final class FileGetCommand extends Subcommand {
       paramLabel = "FILE",
       description =
           "file or folder to write, or - for standard output (default: the current folder)")
-  private String to = "";
+  private String destination = "";
 
   @Mixin private TransferOptions options;
 
   @Override
   public Integer call() {
-    String plain = Fetch.plainPath(path);
-    if (!AcceptedFolders.isPlain(plain)) {
+    String remotePath = Fetch.normalisePath(path);
+    if (!AcceptedFolders.isPlain(remotePath)) {
       throw new Failure(
           Exit.USAGE,
           "PATH must be an absolute path without . or ..",
           "for example: /data/rover.csv");
     }
     try (Fetch fetch = new Fetch(globals, options)) {
-      TreeFetch tree = new TreeFetch(globals, fetch, to);
+      TreeFetch tree = new TreeFetch(globals, fetch, destination);
       boolean isFolder = path.matches(".*/\\.?");
       boolean hasCopy =
-          !LocalFile.isOutput(to)
-              && Files.isDirectory(LocalFile.path(to).resolve(AcceptedFolders.nameOf(plain)));
+          !LocalFile.isStdout(destination)
+              && Files.isDirectory(
+                  LocalFile.parsePath(destination).resolve(AcceptedFolders.nameOf(remotePath)));
       if (isFolder
           || hasCopy
           || MachineChoice.isSeveral(node)
-          || (TreeFetch.isPattern(plain) && !LocalFile.isOutput(to))) {
-        return tree.run(node, plain, isFolder);
+          || (TreeFetch.isPattern(remotePath) && !LocalFile.isStdout(destination))) {
+        return tree.run(node, remotePath, isFolder);
       }
-      LocalFile file = LocalFile.of(globals, to, AcceptedFolders.nameOf(plain));
-      fetch.destination = to.isEmpty() ? Optional.empty() : Optional.of(file.file().toString());
+      LocalFile file = LocalFile.of(globals, destination, AcceptedFolders.nameOf(remotePath));
+      fetch.destination =
+          destination.isEmpty() ? Optional.empty() : Optional.of(file.file().toString());
       try {
         return fetch.run(
-            TransferKind.GET, node, Map.of(Transfer.PATH, plain), done -> save(fetch, done, file));
+            TransferKind.GET,
+            node,
+            Map.of(Transfer.PATH, remotePath),
+            done -> save(fetch, done, file));
       } catch (Failure e) {
         if (!fetch.foundFolder()) {
           throw e;
         }
-        return tree.run(node, plain, true);
+        return tree.run(node, remotePath, true);
       }
     }
   }
 
   private static int save(Fetch fetch, TaskOutput output, LocalFile file) {
     int exit = file.save(fetch, output);
-    fetch.forget(output);
+    fetch.deleteNodeCopy(output);
     return exit;
   }
 }

@@ -60,7 +60,7 @@ public final class FileListCommand extends Subcommand {
   /** Maximum number of machines named for a file. Above it, machines are counted by state. */
   private static final int NAMES_MAX = 8;
 
-  private static final DateTimeFormatter MODIFIED =
+  private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "NODE", description = "the machine")
@@ -83,7 +83,7 @@ public final class FileListCommand extends Subcommand {
               "transfers,sources",
               (doc, colours, now) -> lines(doc.as(FileList.class), colours, now));
     }
-    String folder = Fetch.plainPath(path);
+    String folder = Fetch.normalisePath(path);
     if (!folder.equals("/") && !AcceptedFolders.isPlain(folder + "/-")) {
       throw new Failure(
           Exit.USAGE, "PATH must be an absolute path without ..", "for example: /data");
@@ -99,14 +99,14 @@ public final class FileListCommand extends Subcommand {
 
   /** Prints the listing in an answer of {@code task.output}. */
   static int printFolder(Globals globals, TaskOutput output) {
-    FolderContents listing = listing(output);
+    FolderContents listing = parseListing(output);
     Row document = Documents.of("file.folder").with("node", output.node()).with(listing);
     return AnswerPrinter.print(
-        globals, document.ok(), "entries", (doc, colours, now) -> folder(listing, colours));
+        globals, document.ok(), "entries", (doc, colours, now) -> folderLines(listing, colours));
   }
 
   /** Reads the listing in an answer of {@code task.output}. */
-  static FolderContents listing(TaskOutput output) {
+  static FolderContents parseListing(TaskOutput output) {
     try {
       return JsonRecords.read(FolderContents.class, JSON.std.mapFrom(output.text()));
     } catch (IOException e) {
@@ -114,12 +114,12 @@ public final class FileListCommand extends Subcommand {
     }
   }
 
-  private static List<String> folder(FolderContents listing, Colours colours) {
+  private static List<String> folderLines(FolderContents listing, Colours colours) {
     Table table = new Table(colours, "MODIFIED", ">SIZE", "NAME");
     for (FolderContents.Item one : listing.entries()) {
       table.row(
           one.modified()
-              .map(time -> MODIFIED.format(Instant.parse(time).atZone(ZoneId.systemDefault())))
+              .map(time -> TIME_FORMAT.format(Instant.parse(time).atZone(ZoneId.systemDefault())))
               .orElse("-"),
           one.size().map(Texts::size).orElse("-"),
           one.name() + (one.size().isPresent() ? "" : "/"));
@@ -176,17 +176,17 @@ public final class FileListCommand extends Subcommand {
                   name,
                   first.size().map(Texts::size).orElse("-"),
                   first.file().isPresent() ? "to" : "from",
-                  states(tasks));
+                  formatStates(tasks));
               tasks.stream()
                   .filter(one -> one.status() == ReportedStatus.FAILED)
                   .limit(1)
-                  .forEach(one -> failures.addAll(failure(name, one)));
+                  .forEach(one -> failures.addAll(failureLines(name, one)));
             });
     List<String> rows = table.linesOr("no files; to send one, see: echofield file put --help");
     return Stream.concat(rows.stream(), failures.stream()).toList();
   }
 
-  private static List<String> failure(String name, TransferRow task) {
+  private static List<String> failureLines(String name, TransferRow task) {
     String line =
         "%s on %s (%s): %s"
             .formatted(name, task.node(), task.id().substring(0, 8), task.reason().orElse(""));
@@ -197,7 +197,7 @@ public final class FileListCommand extends Subcommand {
     return transfer.status().isUnfinished();
   }
 
-  private static String states(Collection<TransferRow> tasks) {
+  private static String formatStates(Collection<TransferRow> tasks) {
     if (tasks.size() <= NAMES_MAX) {
       return tasks.stream()
           .map(one -> one.node() + " " + one.text())

@@ -81,7 +81,7 @@ import picocli.CommandLine.Parameters;
       "  echofield file put app.conf.new --on van-2 --to /srv/app --as app.conf"
     })
 public final class FilePutCommand extends Subcommand {
-  public static final AgentRequirement EFFORT =
+  public static final AgentRequirement REQUIREMENT =
       new AgentRequirement(Duration.ofMinutes(2), false, true);
 
   /** The JSON that the command prints without {@code --wait}. */
@@ -90,7 +90,7 @@ public final class FilePutCommand extends Subcommand {
   private record Put(String id, String path) {}
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a file on this machine")
-  private List<String> typedFiles;
+  private List<String> fileArguments;
 
   @Option(
       names = "--to",
@@ -122,23 +122,25 @@ public final class FilePutCommand extends Subcommand {
           "the destination contains " + invisible.get(),
           "type it again, or add --yes if this is intended");
     }
-    files = typedFiles.stream().map(LocalFile::path).distinct().toList();
+    files = fileArguments.stream().map(LocalFile::parsePath).distinct().toList();
     long bytes = files.stream().mapToLong(this::checkedSize).sum();
-    if (files.stream().map(this::pathOf).distinct().count() < files.size()) {
+    if (files.stream().map(this::remotePathOf).distinct().count() < files.size()) {
       throw new Failure(Exit.USAGE, "two files would get the same name", "put them one by one");
     }
-    try (AgentCalls agent = globals.agent(EFFORT)) {
+    try (AgentCalls agent = globals.agent(REQUIREMENT)) {
       FileCheck checked =
-          check(globals, agent, machines.addTo(request("file.check")), pathOf(files.get(0)));
+          check(globals, agent, machines.addTo(request("file.check")), remotePathOf(files.get(0)));
       List<String> names = checked.names();
       warnOfEarlierReleases(checked);
       warnOfMissingConsent(checked);
       explainTarget(checked);
       if (globals.isDryRun()) {
-        return DryRun.say(
-            globals, "send " + Texts.size(bytes) + " to each of " + DryRun.counted(names), names);
+        return DryRun.print(
+            globals,
+            "send " + Texts.size(bytes) + " to each of " + DryRun.formatCount(names),
+            names);
       }
-      boolean paid = acceptsCost(globals, checked.names(TransferRoute.METERED), bytes);
+      boolean costAccepted = confirmCost(globals, checked.names(TransferRoute.METERED), bytes);
       List<String> narrow = checked.names(TransferRoute.NARROW);
       if (!narrow.isEmpty()) {
         hint(
@@ -146,15 +148,16 @@ public final class FilePutCommand extends Subcommand {
                     + " file waits for a broker or HTTP link.")
                 .formatted(MessageCatalog.joinNames(narrow)));
       }
-      List<Put> added = files.stream().map(file -> add(agent, checked, file, paid)).toList();
-      return options.waits() ? await(agent, added) : print(added, names);
+      List<Put> added =
+          files.stream().map(file -> add(agent, checked, file, costAccepted)).toList();
+      return options.shouldWait() ? await(agent, added) : print(added, names);
     }
   }
 
   /** Checks a put, and returns its target machines with the route to each. */
   public static FileCheck check(Globals globals, AgentCalls agent, AgentRequest call, String path) {
     AgentRequest put = call.with("action", TransferKind.PUT.action().text());
-    AnswerFields checked = put.with("params", Map.of(Transfer.PATH, path)).ask(agent);
+    AnswerFields checked = put.with("params", Map.of(Transfer.PATH, path)).sendChecked(agent);
     HintPrinter.notice(globals, checked);
     return checked.as(FileCheck.class);
   }
@@ -164,7 +167,7 @@ public final class FilePutCommand extends Subcommand {
       String next =
           Files.isDirectory(file) ? "pack it with tar first" : "check its name and permissions";
       throw new Failure(Exit.USAGE, file + " is not a readable file", next);
-    } else if (!AcceptedFolders.isPlain(pathOf(file))) {
+    } else if (!AcceptedFolders.isPlain(remotePathOf(file))) {
       throw new Failure(
           Exit.USAGE,
           ("--to and the file's name must form an absolute path of at most %s bytes, without"
@@ -176,7 +179,7 @@ public final class FilePutCommand extends Subcommand {
           Exit.USAGE,
           "the name of " + file + " is not UTF-8",
           "choose another name with --as NAME");
-    } else if (AcceptedFolders.nameOf(pathOf(file)).startsWith(".")) {
+    } else if (AcceptedFolders.nameOf(remotePathOf(file)).startsWith(".")) {
       throw new Failure(
           Exit.USAGE, "hidden files are not transferred", "choose another name with --as NAME");
     }
@@ -195,13 +198,13 @@ public final class FilePutCommand extends Subcommand {
    * Returns the destination path. A receiver may still treat --to as the file itself; see {@link
    * #mayNameFile}.
    */
-  private String pathOf(Path file) {
+  private String remotePathOf(Path file) {
     String own = String.valueOf(file.getFileName());
     int dot = own.lastIndexOf('.');
     boolean isFile =
         name == null && files.size() == 1 && dot > 0 && folder.endsWith(own.substring(dot));
     String remoteName = name == null ? own : name;
-    return Fetch.plainPath(isFile ? folder : folder + "/" + remoteName);
+    return Fetch.normalisePath(isFile ? folder : folder + "/" + remoteName);
   }
 
   /** Whether only the receiver can tell if --to is a folder or the file. */
@@ -209,7 +212,7 @@ public final class FilePutCommand extends Subcommand {
     return name == null
         && files.size() == 1
         && !folder.matches(".*/\\.?")
-        && !pathOf(files.get(0)).equals(Fetch.plainPath(folder));
+        && !remotePathOf(files.get(0)).equals(Fetch.normalisePath(folder));
   }
 
   /** Prints how --to will be interpreted, if it looks like a file name. */
@@ -228,7 +231,7 @@ public final class FilePutCommand extends Subcommand {
       hint(
           "On %s, --to is a folder: versions up to 0.2.0 need --as NAME to name the file."
               .formatted(MessageCatalog.joinNames(earlier)));
-    } else if (!options.waits()) {
+    } else if (!options.shouldWait()) {
       hint(
           "It is stored as "
               + folder
@@ -284,7 +287,7 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Returns whether the transfer may use metered links; throws if it needs them and may not. */
-  public static boolean acceptsCost(Globals globals, List<String> metered, long bytes) {
+  public static boolean confirmCost(Globals globals, List<String> metered, long bytes) {
     if (metered.isEmpty()) {
       return globals.isYes();
     }
@@ -298,38 +301,40 @@ public final class FilePutCommand extends Subcommand {
       HintPrinter.print(globals, Paragraph.lines("This costs " + cost + "."));
       return globals.isYes();
     } else if (Prompt.isPossible(globals)
-        && Prompt.yes(globals, "This costs " + cost + ". Send it?")) {
+        && Prompt.askYesNo(globals, "This costs " + cost + ". Send it?")) {
       return true;
     }
     throw new Failure(Exit.DENIED, "this costs " + cost, "to send it anyway, add --yes");
   }
 
-  private Put add(AgentCalls agent, FileCheck checked, Path file, boolean paid) {
-    Map<String, String> parameters = upload(globals, agent, file, pathOf(file), paid);
+  private Put add(AgentCalls agent, FileCheck checked, Path file, boolean costAccepted) {
+    Map<String, String> parameters = upload(globals, agent, file, remotePathOf(file), costAccepted);
     parameters.put(Transfer.MODIFIED, Long.toString(file.toFile().lastModified()));
     if (mayNameFile()) {
       parameters.put(Transfer.OR_FILE, "true");
     }
     String on = machines.names() + checked.leavesOutSelf().map(",!"::concat).orElse("");
-    Map<String, Object> task = new LinkedHashMap<>(options.task(TransferKind.PUT, on, parameters));
+    Map<String, Object> task =
+        new LinkedHashMap<>(options.taskArguments(TransferKind.PUT, on, parameters));
     if (machines.isSeveral() && !machines.labels().isEmpty()) {
       task.put("labels", machines.labels());
     }
     TaskAdded added = AnswerPrinter.check(agent.call("task.add", task)).as(TaskAdded.class);
-    return new Put(added.id().orElseThrow(), pathOf(file));
+    return new Put(added.id().orElseThrow(), remotePathOf(file));
   }
 
   /** Uploads a file to the local agent, and returns the task parameters. */
   public static Map<String, String> upload(
-      Globals globals, AgentCalls agent, Path file, String path, boolean paid) {
+      Globals globals, AgentCalls agent, Path file, String path, boolean costAccepted) {
     try (FileChannel channel = FileChannel.open(file);
         ProgressLine line = ProgressDisplay.line(globals)) {
       InputStream in = Channels.newInputStream(channel);
       long size = channel.size();
       String mode = Texts.format("%03o", modeOf(file));
       FileUpload stored =
-          Uploader.upload(agent, in, size, offset -> line.at("copying", offset, size));
-      Map<String, String> put = new TreeMap<>(paid ? Map.of(Transfer.PAID, "true") : Map.of());
+          Uploader.upload(agent, in, size, offset -> line.update("copying", offset, size));
+      Map<String, String> put =
+          new TreeMap<>(costAccepted ? Map.of(Transfer.PAID, "true") : Map.of());
       put.putAll(Map.of(Transfer.PATH, path, Transfer.FILE, stored.file().orElseThrow()));
       put.putAll(Map.of(Transfer.MODE, mode, Transfer.SIZE, "" + size));
       return put;
@@ -346,9 +351,9 @@ public final class FilePutCommand extends Subcommand {
   /** Waits for one put. Acknowledges the failures that it prints, so that they raise no alert. */
   private int await(AgentCalls agent, String id) {
     TaskWait task = new TaskWait(globals, agent, id);
-    int exit = task.untilEnd();
+    int exit = task.awaitEnd();
     if (exit == Exit.FAILED) {
-      TaskShow shown = task.show();
+      TaskShow shown = task.currentState();
       if (shown.machines().isEmpty() && shown.row().status() == ReportedStatus.FAILED) {
         acknowledge(agent, shown.row().target(), shown.row().id());
       }

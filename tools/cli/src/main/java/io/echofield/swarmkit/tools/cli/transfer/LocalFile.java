@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 
 /** The local destination of a fetched file. Paths are interpreted as by cp. */
 public final class LocalFile {
-  static final Path OUTPUT = Path.of("-");
+  static final Path STDOUT = Path.of("-");
 
-  private static final int UNDECODED = 0xFFFD;
+  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
   private final Globals globals;
   private final Path file;
@@ -49,17 +49,17 @@ public final class LocalFile {
   }
 
   /** Parses a path literally, expanding only a leading ~ and no variables. */
-  public static Path path(String typed) {
+  public static Path parsePath(String typed) {
     boolean isHome = (typed + "/").startsWith("~/") && !new File(typed).exists();
     Path path = isHome ? Path.of(PathArgument.parse("~") + typed.substring(1)) : Path.of(typed);
-    return typed.indexOf(UNDECODED) < 0 ? path : withItsBytes(path);
+    return typed.indexOf(REPLACEMENT_CHARACTER) < 0 ? path : recoverRawName(path);
   }
 
   /**
    * Recovers a file name with invalid UTF-8 from its directory entry, since Java replaces such
    * bytes in arguments.
    */
-  private static Path withItsBytes(Path path) {
+  private static Path recoverRawName(Path path) {
     String name = String.valueOf(path.getFileName());
     try (Stream<Path> all = Files.list(path.toAbsolutePath().getParent())) {
       List<Path> alike = all.filter(one -> one.getFileName().toString().equals(name)).toList();
@@ -72,25 +72,27 @@ public final class LocalFile {
   /**
    * Resolves and validates the destination before anything is fetched.
    *
-   * @param name the file name to use if {@code to} is a folder
+   * @param name the file name to use if {@code destination} is a folder
    */
-  static LocalFile of(Globals globals, String to, String name) {
-    if (isOutput(to)) {
+  static LocalFile of(Globals globals, String destination, String name) {
+    if (isStdout(destination)) {
       if (globals.format() != Format.TABLE) {
         throw new Failure(
             Exit.USAGE,
             "cannot write both the file and JSON to standard output",
             "choose a file with --to");
       }
-      return new LocalFile(globals, OUTPUT);
+      return new LocalFile(globals, STDOUT);
     }
-    Path place = path(to);
-    return at(globals, to.endsWith("/") || Files.isDirectory(place) ? place.resolve(name) : place);
+    Path target = parsePath(destination);
+    return ofExactPath(
+        globals,
+        destination.endsWith("/") || Files.isDirectory(target) ? target.resolve(name) : target);
   }
 
   /** Validates a destination that names the file itself. */
-  static LocalFile at(Globals globals, Path named) {
-    Path file = named.equals(OUTPUT) ? Path.of("./-") : named;
+  static LocalFile ofExactPath(Globals globals, Path named) {
+    Path file = named.equals(STDOUT) ? Path.of("./-") : named;
     Path folder = file.toAbsolutePath().getParent();
     if (!Files.isDirectory(folder)) {
       throw new Failure(
@@ -110,8 +112,8 @@ public final class LocalFile {
     return new LocalFile(globals, file);
   }
 
-  static boolean isOutput(String to) {
-    return to.equals("-") || to.equals("/dev/stdout");
+  static boolean isStdout(String destination) {
+    return destination.equals("-") || destination.equals("/dev/stdout");
   }
 
   /**
@@ -130,17 +132,17 @@ public final class LocalFile {
   /** Saves the file of an answer of {@code task.output}, and returns the exit code. */
   int save(Fetch fetch, TaskOutput output) {
     Saved saved = store(fetch, output, output.modified().orElse(""));
-    if (file.equals(OUTPUT)) {
+    if (file.equals(STDOUT)) {
       return Exit.OK;
     }
     Row document = Documents.of("file.get", saved);
     return AnswerPrinter.print(
-        globals, document.ok(), "", (doc, colours, now) -> List.of(saved.line()));
+        globals, document.ok(), "", (doc, colours, now) -> List.of(saved.describeSaved()));
   }
 
   /** A saved file, and the ID of the task that fetched it. */
   record Saved(String id, String file, long size, Optional<String> notice) implements Inlined {
-    String line() {
+    String describeSaved() {
       String remark = notice.map("; "::concat).orElse("");
       return Table.printable("Saved " + file + " (" + Texts.size(size) + ")" + remark + ".");
     }
@@ -156,7 +158,7 @@ public final class LocalFile {
     String remark;
     try {
       remark = write(output, out -> size[0] = fetch.copy(id, out));
-      if (!file.equals(OUTPUT) && !isDevice(file)) {
+      if (!file.equals(STDOUT) && !isDevice(file)) {
         if (!modified.isEmpty()) {
           FileAccess.setModified(
               Files.getFileAttributeView(file, BasicFileAttributeView.class),
@@ -176,7 +178,7 @@ public final class LocalFile {
   }
 
   private String write(TaskOutput output, FileAccess.Writer content) throws IOException {
-    if (file.equals(OUTPUT)) {
+    if (file.equals(STDOUT)) {
       try (OutputStream out = RemoteStream.toOut(globals.terminal(), "")) {
         content.to(out);
       }

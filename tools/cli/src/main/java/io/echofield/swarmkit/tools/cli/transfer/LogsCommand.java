@@ -56,7 +56,7 @@ public final class LogsCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    log = Fetch.plainPath(log);
+    log = Fetch.normalisePath(log);
     if (!Services.isLegalName(log) && !AcceptedFolders.isPlain(log)) {
       throw new Failure(
           Exit.USAGE, "expected a service name or an absolute path", "for example: nginx");

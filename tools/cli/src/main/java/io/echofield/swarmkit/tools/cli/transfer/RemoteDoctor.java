@@ -50,20 +50,23 @@ public final class RemoteDoctor {
     Map<String, AnswerFields> answers = new TreeMap<>();
     report.fields().keySet().forEach(call -> answers.put(call, report.doc(call)));
     Instant asked = TimeText.parse(output.transfer().map(TransferRow::created).orElse(""));
-    long askedMillis = asked == null ? 0 : asked.toEpochMilli();
-    List<Diagnosis> exams =
-        RootCauses.first(
+    long requestMillis = asked == null ? 0 : asked.toEpochMilli();
+    List<Diagnosis> diagnoses =
+        RootCauses.demoteConsequences(
             AgentDiagnoses.of(answers, report.number("time")).stream()
                 .map(
-                    exam ->
-                        compared(
-                            exam, report.number("time"), askedMillis, System.currentTimeMillis()))
+                    diagnosis ->
+                        checkClock(
+                            diagnosis,
+                            report.number("time"),
+                            requestMillis,
+                            System.currentTimeMillis()))
                 .toList());
     Row document = Documents.of("doctor").with("node", node).with("running", true);
-    if (exams.stream().anyMatch(exam -> !exam.command().isEmpty())) {
+    if (diagnoses.stream().anyMatch(diagnosis -> !diagnosis.command().isEmpty())) {
       HintPrinter.print(globals, List.of("The commands below are for " + node + "."));
     }
-    ApiAnswer answer = Diagnosis.answer(document, exams);
+    ApiAnswer answer = Diagnosis.answer(document, diagnoses);
     return AnswerPrinter.print(globals, answer, "exams", DoctorFormatter::lines);
   }
 
@@ -71,16 +74,17 @@ public final class RemoteDoctor {
    * Corrects the clock diagnosis using the report's timestamp. A machine with only one peer cannot
    * detect that its clock is off.
    */
-  static Diagnosis compared(Diagnosis exam, long reportMillis, long askedMillis, long nowMillis) {
-    long aheadMillis = reportMillis - Math.min(nowMillis, Math.max(askedMillis, reportMillis));
-    return exam.what().equals("clock")
-            && exam.verdict() == Diagnosis.Verdict.OK
+  static Diagnosis checkClock(
+      Diagnosis diagnosis, long reportMillis, long requestMillis, long nowMillis) {
+    long aheadMillis = reportMillis - Math.min(nowMillis, Math.max(requestMillis, reportMillis));
+    return diagnosis.what().equals("clock")
+            && diagnosis.verdict() == Diagnosis.Verdict.OK
             && Math.abs(aheadMillis) > HybridClock.AHEAD_MAX_MILLIS
         ? Diagnosis.fix(
-            exam.what(),
+            diagnosis.what(),
             "is " + ReadingText.clockOffset(aheadMillis) + ", compared with this machine",
             "correct whichever clock is wrong",
             "sudo timedatectl set-ntp true")
-        : exam;
+        : diagnosis;
   }
 }

@@ -39,30 +39,30 @@ public final class TaskOutputCommand extends Subcommand {
       names = "--to",
       paramLabel = "FILE",
       description = "save a fetched file, as file get does")
-  private String to;
+  private String destination;
 
   @Mixin private TransferOptions options;
 
   @Override
   public Integer call() {
     try (Fetch fetch = new Fetch(globals, options)) {
-      Optional<Integer> ofCommand =
-          to == null && globals.format() == Format.TABLE && !globals.isDryRun()
-              ? RunReport.ofEarlier(globals, fetch.agent, id)
+      Optional<Integer> commandExit =
+          destination == null && globals.format() == Format.TABLE && !globals.isDryRun()
+              ? RunReport.reportExisting(globals, fetch.agent, id)
               : Optional.empty();
-      if (ofCommand.isPresent()) {
-        return ofCommand.get();
+      if (commandExit.isPresent()) {
+        return commandExit.get();
       }
       TaskOutput output = fetch.call("task.output", Map.of("id", id)).as(TaskOutput.class);
       boolean isForgottenFile = output.hasFile() && output.transfer().isEmpty();
       if (isForgottenFile || output.transfer().filter(TransferRow::fetchesFile).isPresent()) {
-        Fetch.Arrival save = done -> place(done).save(fetch, done);
-        return isForgottenFile ? save.take(output) : fetch.await(output.id(), false, save);
-      } else if (to != null) {
+        Fetch.ResultHandler save = done -> localFile(done).save(fetch, done);
+        return isForgottenFile ? save.handle(output) : fetch.await(output.id(), false, save);
+      } else if (destination != null) {
         throw new Failure(Exit.USAGE, "this task did not fetch a file", "omit --to");
       } else if (output.transfer().isPresent() && !output.transfer().get().is(TransferKind.PUT)) {
         return fetch.await(
-            output.id(), false, done -> collect(fetch, output.transfer().get(), done));
+            output.id(), false, done -> printFetched(fetch, output.transfer().get(), done));
       } else if (output.moreThere()) {
         Map<String, String> parameters = Map.of(Transfer.TASK, output.id());
         return fetch.run(TransferKind.OUTPUT, output.node().orElse(""), parameters, fetch::print);
@@ -82,7 +82,7 @@ public final class TaskOutputCommand extends Subcommand {
     }
   }
 
-  private int collect(Fetch fetch, TransferRow transfer, TaskOutput output) {
+  private int printFetched(Fetch fetch, TransferRow transfer, TaskOutput output) {
     if (transfer.is(TransferKind.DOCTOR) && output.stored()) {
       return RemoteDoctor.print(globals, output);
     }
@@ -91,14 +91,16 @@ public final class TaskOutputCommand extends Subcommand {
         : fetch.print(output);
   }
 
-  private LocalFile place(TaskOutput output) {
-    if (to == null && (globals.terminal().outIsTerminal() || globals.format() != Format.TABLE)) {
+  private LocalFile localFile(TaskOutput output) {
+    if (destination == null
+        && (globals.terminal().outIsTerminal() || globals.format() != Format.TABLE)) {
       throw new Failure(
           Exit.USAGE,
           "this task has fetched a file",
           "save it: echofield task output " + id + " --to FILE");
     }
     String name = AcceptedFolders.nameOf(output.transfer().map(TransferRow::subject).orElse(""));
-    return LocalFile.of(globals, to == null ? "-" : to, name.isEmpty() ? id : name);
+    return LocalFile.of(
+        globals, destination == null ? "-" : destination, name.isEmpty() ? id : name);
   }
 }

@@ -15,7 +15,7 @@ public final class TransferOptions {
    * Default expiry of file transfers: how long a machine may be offline before copies and partial
    * files are deleted.
    */
-  private static final Duration FILES_EXPIRE = Duration.ofDays(30);
+  private static final Duration DEFAULT_FILE_EXPIRY = Duration.ofDays(30);
 
   @Option(
       names = "--expires",
@@ -28,35 +28,35 @@ public final class TransferOptions {
       paramLabel = "ID",
       description =
           "start it only when that task is done; after a group, each machine waits for its own task")
-  private String after;
+  private String prerequisiteId;
 
   @Option(
       names = "--wait",
       description = "wait until it finishes; a single transfer also waits for an offline machine")
   private boolean waits;
 
-  boolean waits() {
+  boolean shouldWait() {
     return waits;
   }
 
   /** Whether an open transfer with the same parameters can be reused. */
-  boolean isPlain() {
-    return expires == null && after == null;
+  boolean allowsReuse() {
+    return expires == null && prerequisiteId == null;
   }
 
   /** Returns the arguments for {@code task.add}. */
-  public Row task(TransferKind kind, String on, Map<String, String> parameters) {
+  public Row taskArguments(TransferKind kind, String targets, Map<String, String> parameters) {
     boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
-    Optional<Duration> span = Optional.ofNullable(expires);
-    if (span.isEmpty() && isFile && WallTime.isPossible(System.currentTimeMillis())) {
-      span = Optional.of(FILES_EXPIRE);
+    Optional<Duration> expiry = Optional.ofNullable(expires);
+    if (expiry.isEmpty() && isFile && WallTime.isPossible(System.currentTimeMillis())) {
+      expiry = Optional.of(DEFAULT_FILE_EXPIRY);
     }
     return new Row()
         .with("action", kind.action().text())
-        .with("on", on)
+        .with("on", targets)
         .with("params", parameters)
-        .with("expires_s", span.map(DurationArgument::seconds))
-        .with("after", Optional.ofNullable(after))
+        .with("expires_s", expiry.map(DurationArgument::seconds))
+        .with("after", Optional.ofNullable(prerequisiteId))
         .with("unchecked", true);
   }
 }

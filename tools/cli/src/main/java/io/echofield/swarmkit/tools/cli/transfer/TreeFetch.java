@@ -40,9 +40,9 @@ import java.util.regex.PatternSyntaxException;
  */
 final class TreeFetch {
   /** Maximum number of transfer tasks in progress at once. */
-  private static final int STARTED_MAX = 16;
+  private static final int ACTIVE_TRANSFERS_MAX = 16;
 
-  private static final List<String> EVERYTHING = List.of();
+  private static final List<String> MATCH_ALL = List.of();
 
   /**
    * A file to fetch, or a folder to list.
@@ -58,7 +58,7 @@ final class TreeFetch {
     }
   }
 
-  private record Started(Item item, String task) {}
+  private record ActiveTransfer(Item item, String task) {}
 
   /** The JSON that the command prints. */
   private record Report(
@@ -76,29 +76,29 @@ final class TreeFetch {
 
   private final Globals globals;
   private final Fetch fetch;
-  private final String to;
-  private final Deque<Item> wanted = new ArrayDeque<>();
-  private final Deque<Started> started = new ArrayDeque<>();
+  private final String destination;
+  private final Deque<Item> queuedItems = new ArrayDeque<>();
+  private final Deque<ActiveTransfer> activeTransfers = new ArrayDeque<>();
 
   /** The bytes requested so far from each machine behind a metered link. */
-  private final Map<String, Long> meteredBytes = new HashMap<>();
+  private final Map<String, Long> meteredBytesByNode = new HashMap<>();
 
   /** The machines on which the pattern has not matched yet. */
-  private final List<String> unmatched = new ArrayList<>();
+  private final List<String> unmatchedNodes = new ArrayList<>();
 
-  private final List<Fetched> saved = new ArrayList<>();
+  private final List<Fetched> savedFiles = new ArrayList<>();
   private final List<Failed> errors = new ArrayList<>();
-  private final List<Waiting> waiting = new ArrayList<>();
-  private int unchanged;
-  private long skipped;
+  private final List<Waiting> waitingFiles = new ArrayList<>();
+  private int unchangedCount;
+  private long skippedCount;
 
   /** The path to use when repeating the command to fetch the rest; empty if it is the same. */
   private Optional<String> pathToContinue = Optional.empty();
 
-  TreeFetch(Globals globals, Fetch fetch, String to) {
+  TreeFetch(Globals globals, Fetch fetch, String destination) {
     this.globals = globals;
     this.fetch = fetch;
-    this.to = to;
+    this.destination = destination;
   }
 
   static boolean isPattern(String path) {
@@ -110,49 +110,50 @@ final class TreeFetch {
    * known to be a folder.
    */
   int run(String nodes, String path, boolean isFolder) {
-    if (LocalFile.isOutput(to)) {
+    if (LocalFile.isStdout(destination)) {
       throw new Failure(
           Exit.USAGE,
           "only one file can be written to standard output",
           "choose a folder with --to");
     }
-    fetch.listsForFiles = true;
+    fetch.isTreeFetch = true;
     // The check skips this machine unless it accepts the path. Check a child, since the path may be
     // the accepted folder itself.
     FileCheck checked = fetch.check(TransferKind.GET, nodes, Map.of(Transfer.PATH, path + "/-"));
     List<String> names = checked.names();
     if (globals.isDryRun()) {
-      return DryRun.say(globals, "fetch " + path + " from " + DryRun.counted(names), names);
+      return DryRun.print(globals, "fetch " + path + " from " + DryRun.formatCount(names), names);
     }
-    checked.names(TransferRoute.METERED).forEach(node -> meteredBytes.put(node, 0L));
-    names.forEach(node -> wanted.add(first(node, path, isFolder, MachineChoice.isSeveral(nodes))));
+    checked.names(TransferRoute.METERED).forEach(node -> meteredBytesByNode.put(node, 0L));
+    names.forEach(
+        node -> queuedItems.add(rootItem(node, path, isFolder, MachineChoice.isSeveral(nodes))));
     if (isPattern(path)) {
-      unmatched.addAll(names);
+      unmatchedNodes.addAll(names);
     }
-    while (!wanted.isEmpty() || !started.isEmpty()) {
-      boolean starts = !wanted.isEmpty() && started.size() < STARTED_MAX;
-      Item item = starts ? wanted.remove() : started.element().item();
+    while (!queuedItems.isEmpty() || !activeTransfers.isEmpty()) {
+      boolean starts = !queuedItems.isEmpty() && activeTransfers.size() < ACTIVE_TRANSFERS_MAX;
+      Item item = starts ? queuedItems.remove() : activeTransfers.element().item();
       try {
         if (starts) {
           start(item);
         } else {
-          finish(item, started.remove().task());
+          finish(item, activeTransfers.remove().task());
         }
       } catch (Failure e) {
         if (e.exit() == Exit.UNAVAILABLE) {
           throw e;
         }
-        report(item.node(), item.path(), e);
+        reportError(item.node(), item.path(), e);
       }
     }
-    for (String node : List.copyOf(unmatched)) {
-      report(node, path, new Failure(Exit.FAILED, node + ": nothing matches " + path, ""));
+    for (String node : List.copyOf(unmatchedNodes)) {
+      reportError(node, path, new Failure(Exit.FAILED, node + ": nothing matches " + path, ""));
     }
     return print();
   }
 
-  private Item first(String node, String path, boolean isFolder, boolean ofSeveral) {
-    Path base = LocalFile.path(to).resolve(ofSeveral ? node : "");
+  private Item rootItem(String node, String path, boolean isFolder, boolean hasSeveralNodes) {
+    Path base = LocalFile.parsePath(destination).resolve(hasSeveralNodes ? node : "");
     if (isPattern(path)) {
       int slash = path.split("[*?]", 2)[0].lastIndexOf('/');
       if (slash == 0) {
@@ -164,51 +165,54 @@ final class TreeFetch {
     }
     // As with cp -r, a folder that does not exist yet becomes the copy.
     Path local =
-        ofSeveral || Files.isDirectory(base) ? base.resolve(AcceptedFolders.nameOf(path)) : base;
+        hasSeveralNodes || Files.isDirectory(base)
+            ? base.resolve(AcceptedFolders.nameOf(path))
+            : base;
     if (local.equals(base)) {
       pathToContinue = Optional.of(ShellWord.of(path + "/*"));
     }
     return isFolder
-        ? Item.folder(node, path, local, EVERYTHING)
+        ? Item.folder(node, path, local, MATCH_ALL)
         : new Item(node, path, local, Optional.empty(), "");
   }
 
   private void start(Item item) {
     if (item.patterns().isEmpty() && Files.isRegularFile(item.local())) {
       // Reject an existing destination before anything is transferred.
-      LocalFile unused = place(item);
+      LocalFile unused = prepareDestination(item);
     }
     Map<String, String> given =
         Map.of(item.patterns().isPresent() ? Transfer.FOLDER : Transfer.PATH, item.path());
     FileCheck checked = fetch.check(TransferKind.GET, item.node(), given);
-    started.add(new Started(item, fetch.add(TransferKind.GET, item.node(), given, checked)));
+    activeTransfers.add(
+        new ActiveTransfer(item, fetch.add(TransferKind.GET, item.node(), given, checked)));
   }
 
-  private LocalFile place(Item item) {
+  private LocalFile prepareDestination(Item item) {
     Path folder = item.local().resolveSibling("");
     LocalFile.createFolders(folder);
-    return LocalFile.at(globals, item.local());
+    return LocalFile.ofExactPath(globals, item.local());
   }
 
   private void finish(Item item, String task) {
     fetch.destination = Optional.of(item.local().toString());
     TaskOutput output = fetch.follow(task);
     if (fetch.cancelIfFolder(output)) {
-      wanted.add(Item.folder(item.node(), item.path(), item.local(), EVERYTHING));
+      queuedItems.add(Item.folder(item.node(), item.path(), item.local(), MATCH_ALL));
     } else if (!fetch.hasArrived(output, true)) {
       // The command suggested in the hint needs the folder to exist.
       LocalFile.createFolders(item.local().resolveSibling(""));
-      unmatched.remove(item.node());
-      waiting.add(new Waiting(item.node(), item.path(), task));
+      unmatchedNodes.remove(item.node());
+      waitingFiles.add(new Waiting(item.node(), item.path(), task));
     } else if (item.patterns().isPresent()) {
-      expand(item, FileListCommand.listing(output));
+      expand(item, FileListCommand.parseListing(output));
     } else {
       LocalFile.Saved file =
-          place(item).store(fetch, output, output.modified().orElse(item.modified()));
-      fetch.forget(output);
-      saved.add(new Fetched(file, item.node(), item.path()));
+          prepareDestination(item).store(fetch, output, output.modified().orElse(item.modified()));
+      fetch.deleteNodeCopy(output);
+      savedFiles.add(new Fetched(file, item.node(), item.path()));
       if (globals.format() == Format.TABLE) {
-        globals.terminal().out().println(file.line());
+        globals.terminal().out().println(file.describeSaved());
       }
     }
   }
@@ -218,7 +222,7 @@ final class TreeFetch {
     List<String> below = patterns.stream().skip(1).toList();
     if (patterns.isEmpty()) {
       LocalFile.createFolders(folder.local());
-      skipped += listing.skipped().orElse(0L);
+      skippedCount += listing.skipped().orElse(0L);
     }
     List<Item> found = new ArrayList<>();
     long bytes = 0;
@@ -233,12 +237,12 @@ final class TreeFetch {
       String path = folder.path() + "/" + name;
       Path local = folder.local().resolve(name);
       if (below.isEmpty()) {
-        unmatched.remove(folder.node());
+        unmatchedNodes.remove(folder.node());
       }
       if (entry.size().isEmpty()) {
         found.add(Item.folder(folder.node(), path, local, below));
-      } else if (below.isEmpty() && isSame(local, entry)) {
-        unchanged++;
+      } else if (below.isEmpty() && isUpToDate(local, entry)) {
+        unchangedCount++;
       } else if (below.isEmpty()) {
         found.add(
             new Item(folder.node(), path, local, Optional.empty(), entry.modified().orElse("")));
@@ -246,7 +250,7 @@ final class TreeFetch {
       }
     }
     checkCost(folder.node(), bytes);
-    wanted.addAll(found);
+    queuedItems.addAll(found);
     long missing = listing.leftOut().orElse(0L) + listing.oddNames().orElse(0L);
     if (missing > 0) {
       throw new Failure(
@@ -272,7 +276,7 @@ final class TreeFetch {
     }
   }
 
-  private static boolean isSame(Path local, FolderContents.Item entry) {
+  private static boolean isUpToDate(Path local, FolderContents.Item entry) {
     return Files.isRegularFile(local)
         && local.toFile().length() == entry.size().orElseThrow()
         && local.toFile().lastModified()
@@ -281,28 +285,31 @@ final class TreeFetch {
 
   private void checkCost(String node, long bytes) {
     if (!globals.isYes()
-        && meteredBytes.containsKey(node)
-        && meteredBytes.merge(node, bytes, Long::sum) > Transfer.UNASKED_BYTES_MAX) {
+        && meteredBytesByNode.containsKey(node)
+        && meteredBytesByNode.merge(node, bytes, Long::sum) > Transfer.UNASKED_BYTES_MAX) {
       throw new Failure(
           Exit.DENIED,
-          "this costs " + Texts.size(meteredBytes.get(node)) + " on the metered link to " + node,
+          "this costs "
+              + Texts.size(meteredBytesByNode.get(node))
+              + " on the metered link to "
+              + node,
           "to fetch it anyway, add --yes");
     }
   }
 
-  private void report(String node, String path, Failure failure) {
-    String text = failure.what() + (failure.next().isEmpty() ? "" : "; " + failure.next());
-    unmatched.remove(node);
+  private void reportError(String node, String path, Failure failure) {
+    String text = failure.message() + (failure.next().isEmpty() ? "" : "; " + failure.next());
+    unmatchedNodes.remove(node);
     errors.add(new Failed(node, path, text));
-    AnswerPrinter.complain(globals, text, failure);
+    AnswerPrinter.printError(globals, text, failure);
   }
 
   private int print() {
-    if (skipped > 0) {
+    if (skippedCount > 0) {
       HintPrinter.warn(
-          globals, "hidden files, links and devices are not fetched: " + skipped + " skipped");
+          globals, "hidden files, links and devices are not fetched: " + skippedCount + " skipped");
     }
-    if (!waiting.isEmpty()) {
+    if (!waitingFiles.isEmpty()) {
       String how = pathToContinue.map(path -> " with the path " + path).orElse("");
       HintPrinter.print(
           globals,
@@ -312,14 +319,16 @@ final class TreeFetch {
     int exit = Exit.OK;
     if (!errors.isEmpty()) {
       exit = Exit.FAILED;
-    } else if (!waiting.isEmpty()) {
+    } else if (!waitingFiles.isEmpty()) {
       exit = Exit.DEGRADED;
     }
-    Row document = Documents.of("file.get", new Report(saved, unchanged, skipped, waiting, errors));
+    Row document =
+        Documents.of(
+            "file.get", new Report(savedFiles, unchangedCount, skippedCount, waitingFiles, errors));
     String summary =
         Texts.format(
             "%d saved, %d unchanged, %d waiting, %d failed.",
-            saved.size(), unchanged, waiting.size(), errors.size());
+            savedFiles.size(), unchangedCount, waitingFiles.size(), errors.size());
     return AnswerPrinter.print(
         globals, new ApiAnswer(exit, document), "files", (doc, colours, now) -> List.of(summary));
   }

@@ -55,7 +55,7 @@ final class CheckCommand extends Subcommand {
   static final String NAME = "check";
 
   /** Things to check. */
-  enum What {
+  enum Subject {
     HEALTH,
     SWARM,
     LEDGER,
@@ -66,13 +66,14 @@ final class CheckCommand extends Subcommand {
   /** Maximum number of detail lines. Nagios reads 8 kB of a plugin's output. */
   private static final int DETAILS_MAX = 50;
 
-  private static final long LATELY_SECONDS = 20;
-  private static final List<String> REACHABLE = List.of("ok", "degraded", "critical");
+  private static final long REPORT_AGE_SECONDS_MAX = 20;
+  private static final List<String> REACHABLE_STATES = List.of("ok", "degraded", "critical");
   private static final String TIMEOUT = "--timeout";
-  private static final Map<String, String> OF_PLUGINS = Map.of("-c", "--critical", "-t", TIMEOUT);
+  private static final Map<String, String> LONG_OPTION_BY_SHORT =
+      Map.of("-c", "--critical", "-t", TIMEOUT);
 
   @Parameters(paramLabel = "WHAT", description = "what to check")
-  private What what;
+  private Subject subject;
 
   @Option(
       names = {"-w", "--warning"},
@@ -93,13 +94,16 @@ final class CheckCommand extends Subcommand {
    * those letters differently.
    */
   static List<String> replaceShortOptions(List<String> words) {
-    if (CommandTree.words(words).stream().findFirst().filter(NAME::equals).isEmpty()) {
+    if (CommandTree.positionalArguments(words).stream()
+        .findFirst()
+        .filter(NAME::equals)
+        .isEmpty()) {
       return words;
     }
     int command = words.indexOf(NAME);
     List<String> replaced = new ArrayList<>(words.subList(0, command));
     for (String word : words.subList(command, words.size())) {
-      String option = OF_PLUGINS.get(word.substring(0, Math.min(2, word.length())));
+      String option = LONG_OPTION_BY_SHORT.get(word.substring(0, Math.min(2, word.length())));
       if (option == null) {
         boolean seconds =
             !replaced.isEmpty()
@@ -124,66 +128,67 @@ final class CheckCommand extends Subcommand {
               Optional.ofNullable(warningText).map(AlertRange::parse),
               Optional.ofNullable(criticalText).map(AlertRange::parse));
     } catch (IllegalArgumentException e) {
-      return unknown(globals, e.getMessage());
+      return reportUnknown(globals, e.getMessage());
     }
     try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
       Overview overview = AnswerPrinter.check(agent.call("overview", Map.of())).as(Overview.class);
-      return switch (what) {
-        case HEALTH -> health(overview, agent);
-        case SWARM -> swarm(overview);
-        case LEDGER -> ledger(overview);
-        case OUTBOX -> outbox(overview, agent);
-        case TASKS -> tasks(overview, agent);
+      return switch (subject) {
+        case HEALTH -> checkHealth(overview, agent);
+        case SWARM -> checkSwarm(overview);
+        case LEDGER -> checkLedger(overview);
+        case OUTBOX -> checkOutbox(overview, agent);
+        case TASKS -> checkTasks(overview, agent);
       };
     } catch (Failure e) {
       if (e.exit() == Exit.USAGE || e.exit() == Exit.CONFIG) {
-        return unknown(globals, e.what());
+        return reportUnknown(globals, e.message());
       }
       // Report CRITICAL rather than UNKNOWN, so that monitors alert when the node does not respond.
-      return say(State.CRITICAL, e.what());
+      return report(State.CRITICAL, e.message());
     }
   }
 
-  private int health(Overview overview, AgentCalls agent) {
+  private int checkHealth(Overview overview, AgentCalls agent) {
     NodeRow self = self(overview);
     NodeHealth health = AnswerFields.of(agent, "health.show").as(NodeHealth.class);
     String state = self.state();
-    State usual =
+    State defaultState =
         switch (state) {
           case "critical" -> State.CRITICAL;
           case "degraded" -> State.WARNING;
           default -> State.OK;
         };
-    State judged = result.judge("score", self.reported().score().orElse(100), "100", usual);
+    State finalState =
+        result.evaluate("score", self.reported().score().orElse(100), "100", defaultState);
     List<String> bad = new ArrayList<>();
     for (ReadingRow reading : health.readings()) {
       String name = reading.name();
-      result.data(name, reading.value() + (name.endsWith("_pct") ? "%" : ""));
+      result.addData(name, reading.value() + (name.endsWith("_pct") ? "%" : ""));
       if (!reading.isOk()) {
-        bad.add(HealthFormatter.clause(reading));
+        bad.add(HealthFormatter.describe(reading));
       }
     }
     String text = self.node() + " is " + state + (bad.isEmpty() ? "" : ": ");
-    return say(judged, text + String.join(", ", bad));
+    return report(finalState, text + String.join(", ", bad));
   }
 
   private static NodeRow self(Overview overview) {
     return overview.nodes().stream().filter(NodeRow::self).findFirst().orElseThrow();
   }
 
-  private int swarm(Overview overview) {
+  private int checkSwarm(Overview overview) {
     long needs = overview.needs();
 
-    boolean worst =
+    boolean hasCritical =
         overview.problems().stream()
             .filter(problem -> !problem.byItself())
             .anyMatch(problem -> problem.state().equals("critical"));
-    State severity = worst ? State.CRITICAL : State.WARNING;
-    State usual = needs == 0 ? State.OK : severity;
-    State judged = result.judge("needs", needs, "", usual);
-    overview.counts().forEach(result::count);
+    State severity = hasCritical ? State.CRITICAL : State.WARNING;
+    State defaultState = needs == 0 ? State.OK : severity;
+    State finalState = result.evaluate("needs", needs, "", defaultState);
+    overview.counts().forEach(result::addCount);
     Overview.Headline headline = overview.headline();
-    int exit = say(judged, headline.needs() + " " + headline.text());
+    int exit = report(finalState, headline.needs() + " " + headline.text());
     // Monitors show further lines as details; a bar in them would start performance data.
     for (ProblemRow problem :
         overview.problems().stream().limit(globals.isVerbose() ? DETAILS_MAX : 0).toList()) {
@@ -193,39 +198,41 @@ final class CheckCommand extends Subcommand {
     return exit;
   }
 
-  private int ledger(Overview overview) {
+  private int checkLedger(Overview overview) {
     List<NodeRow> nodes = overview.nodes();
     String own = self(overview).reported().ledger().orElse("");
     // Skip nodes that only other nodes report on, and those that sent nothing lately: such reports
     // may be older than the newest task. A node that lacks tasks sends something every few seconds.
     List<String> others =
         nodes.stream()
-            .filter(node -> REACHABLE.contains(node.state()) && node.via().isEmpty())
-            .filter(node -> node.ageS().orElse(0L) <= LATELY_SECONDS)
+            .filter(node -> REACHABLE_STATES.contains(node.state()) && node.via().isEmpty())
+            .filter(node -> node.ageS().orElse(0L) <= REPORT_AGE_SECONDS_MAX)
             .filter(node -> !node.reported().ledger().orElse(own).equals(own))
             .map(NodeRow::node)
             .toList();
 
-    return say(
-        result.judge("differing", others.size(), "", others.isEmpty() ? State.OK : State.WARNING),
+    return report(
+        result.evaluate(
+            "differing", others.size(), "", others.isEmpty() ? State.OK : State.WARNING),
         others.isEmpty()
             ? "all reachable nodes have the ledger " + own
             : "the ledger differs on " + String.join(", ", others));
   }
 
-  private int outbox(Overview overview, AgentCalls agent) {
-    long owed = overview.owed();
+  private int checkOutbox(Overview overview, AgentCalls agent) {
+    long pending = overview.owed();
     long oldest =
         AnswerFields.of(agent, "outbox.list").as(OutboxList.class).links().stream()
             .mapToLong(link -> link.oldestS().orElse(0L))
             .max()
             .orElse(0);
-    State judged = result.judge("owed", owed, "", State.OK);
-    result.data("oldest", oldest + "s;;;0");
-    return say(judged, owed == 1 ? "1 entry is pending" : owed + " entries are pending");
+    State finalState = result.evaluate("owed", pending, "", State.OK);
+    result.addData("oldest", oldest + "s;;;0");
+    return report(
+        finalState, pending == 1 ? "1 entry is pending" : pending + " entries are pending");
   }
 
-  private int tasks(Overview overview, AgentCalls agent) {
+  private int checkTasks(Overview overview, AgentCalls agent) {
     ApiAnswer list = agent.call("task.list", Map.of("limit", 1L, "hide_internal", true));
     TaskCounts tasks =
         AnswerFields.of(list)
@@ -234,19 +241,20 @@ final class CheckCommand extends Subcommand {
             .or(overview::tasks)
             .orElseGet(() -> JsonRecords.read(TaskCounts.class, Map.of()));
     long failed = tasks.failed();
-    State judged = result.judge("failed", failed, "", failed == 0 ? State.OK : State.WARNING);
-    result.count("open", tasks.open());
-    result.count("claimed", tasks.claimed());
-    result.count("running", tasks.running());
-    result.count("done", tasks.done());
-    result.count("cancelled", tasks.cancelled());
+    State finalState =
+        result.evaluate("failed", failed, "", failed == 0 ? State.OK : State.WARNING);
+    result.addCount("open", tasks.open());
+    result.addCount("claimed", tasks.claimed());
+    result.addCount("running", tasks.running());
+    result.addCount("done", tasks.done());
+    result.addCount("cancelled", tasks.cancelled());
     String others =
         tasks.underWay().map(count -> count + " under way").orElse(tasks.open() + " open");
-    return say(judged, failed + " failed, " + others);
+    return report(finalState, failed + " failed, " + others);
   }
 
-  private int say(State state, String text) {
-    String service = "ECHOFIELD " + what.name().toUpperCase(Locale.ROOT);
+  private int report(State state, String text) {
+    String service = "ECHOFIELD " + subject.name().toUpperCase(Locale.ROOT);
     globals.terminal().out().println(Table.printable(result.line(service, state, text)));
     return state.exit();
   }
@@ -255,7 +263,7 @@ final class CheckCommand extends Subcommand {
    * Reports wrong usage as monitors expect it: a line on standard output, and the exit code of
    * UNKNOWN.
    */
-  static int unknown(Globals globals, String text) {
+  static int reportUnknown(Globals globals, String text) {
     String line =
         new PluginResult(Optional.empty(), Optional.empty()).line("ECHOFIELD", State.UNKNOWN, text);
     globals.terminal().out().println(Table.printable(line));

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
  * @param command creates the annotated object that picocli fills and runs
  */
 public record CommandEntry(
-    String name, Function<Globals, Object> command, List<CommandEntry> below) {
+    String name, Function<Globals, Object> command, List<CommandEntry> subcommands) {
   public CommandEntry {
-    below = List.copyOf(below);
+    subcommands = List.copyOf(subcommands);
   }
 
   /** Returns a command without subcommands. */
@@ -41,8 +41,10 @@ public record CommandEntry(
    * @param synopsis what help shows after the program's name: {@code node list|forget}
    */
   public static CommandEntry group(
-      String name, String synopsis, String description, CommandEntry... below) {
+      String name, String synopsis, String description, CommandEntry... subcommands) {
     return new CommandEntry(
-        name, globals -> CommandGroup.of(globals, name, synopsis, description), List.of(below));
+        name,
+        globals -> CommandGroup.of(globals, name, synopsis, description),
+        List.of(subcommands));
   }
 }

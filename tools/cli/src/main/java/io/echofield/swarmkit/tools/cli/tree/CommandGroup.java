@@ -26,7 +26,7 @@ final class CommandGroup implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    CommandLineRun.usage(spec.commandLine(), globals.terminal().err());
+    CommandLineRun.printUsage(spec.commandLine(), globals.terminal().err());
     return Exit.USAGE;
   }
 }

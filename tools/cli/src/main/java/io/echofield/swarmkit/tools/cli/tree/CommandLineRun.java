@@ -39,19 +39,21 @@ public final class CommandLineRun {
   private static final int USAGE_COLUMNS = 80;
 
   /** The values of an enum, as picocli lists them. */
-  private static final Pattern CONSTANTS = Pattern.compile("\\[[A-Z_, ]+\\]");
+  private static final Pattern ENUM_CONSTANTS = Pattern.compile("\\[[A-Z_, ]+\\]");
 
   /**
    * The beginning of picocli's message on an invalid value, up to the name of the option or
    * parameter.
    */
-  private static final String OF = "(?i)^invalid value for (?:option|positional parameter)[^:]*?";
+  private static final String INVALID_VALUE_PREFIX =
+      "(?i)^invalid value for (?:option|positional parameter)[^:]*?";
 
-  private static final Pattern PLACE = Pattern.compile(OF + "(?:'([^']+)'[^:]*|\\(([^)]+)\\)): ");
+  private static final Pattern INVALID_VALUE =
+      Pattern.compile(INVALID_VALUE_PREFIX + "(?:'([^']+)'[^:]*|\\(([^)]+)\\)): ");
 
-  private static final Pattern CHOICE =
+  private static final Pattern INVALID_CHOICE =
       Pattern.compile(
-          OF
+          INVALID_VALUE_PREFIX
               + "'?\\(?(--[a-z-]+|[A-Z]+)\\)?'?(?: \\([^)]*\\))?: expected one of \\[(.*)\\]"
               + " \\(case-insensitive\\) but was '(.*)'$");
 
@@ -74,18 +76,18 @@ public final class CommandLineRun {
     }
     List<String> words = CheckCommand.replaceShortOptions(replaceAliases(Arrays.asList(arguments)));
     CommandLine root = parser(words, globals);
-    root.setParameterExceptionHandler((thrown, typed) -> refuse(globals, thrown));
+    root.setParameterExceptionHandler((thrown, typed) -> reportUsageError(globals, thrown));
     root.setExecutionExceptionHandler(
-        (thrown, line, parsed) -> AnswerPrinter.failed(globals, arguments, thrown));
+        (thrown, line, parsed) -> AnswerPrinter.handleException(globals, arguments, thrown));
     root.setExecutionStrategy(
         parsed -> {
           RepeatedOptions.check(parsed);
-          return help(globals.terminal(), parsed)
+          return printHelpIfRequested(globals.terminal(), parsed)
               .orElseGet(() -> new CommandLine.RunLast().execute(parsed));
         });
     int exit = root.execute(words.toArray(String[]::new));
     if (exit != Exit.OK) {
-      nameOddCharacter(globals.terminal(), arguments);
+      warnOfOddCharacter(globals.terminal(), arguments);
     }
     return exit;
   }
@@ -94,7 +96,7 @@ public final class CommandLineRun {
    * Prints a hint if an argument contains a suspicious character. Never corrects it: file names and
    * text may contain any character.
    */
-  private static void nameOddCharacter(Terminal terminal, String[] arguments) {
+  private static void warnOfOddCharacter(Terminal terminal, String[] arguments) {
     for (int i = 0; i < arguments.length; i++) {
       Optional<String> odd = PastedText.oddCharacter(arguments[i]);
       if (odd.isPresent()) {
@@ -132,13 +134,13 @@ public final class CommandLineRun {
     if (first.equals("help")) {
       words.remove(0);
       words.add("--help");
-    } else if (words.contains("--version") && CommandTree.words(words).isEmpty()) {
+    } else if (words.contains("--version") && CommandTree.positionalArguments(words).isEmpty()) {
       words.set(words.indexOf("--version"), "version");
     }
     return words;
   }
 
-  private static Optional<Integer> help(Terminal terminal, ParseResult parsed) {
+  private static Optional<Integer> printHelpIfRequested(Terminal terminal, ParseResult parsed) {
     ParseResult last = parsed;
     boolean asked = last.isUsageHelpRequested();
     while (last.hasSubcommand()) {
@@ -151,12 +153,12 @@ public final class CommandLineRun {
     if (last == parsed) {
       terminal.out().print(Globals.overview());
     } else {
-      usage(last.commandSpec().commandLine(), terminal.out());
+      printUsage(last.commandSpec().commandLine(), terminal.out());
     }
     return Optional.of(Exit.OK);
   }
 
-  static void usage(CommandLine command, PrintStream stream) {
+  static void printUsage(CommandLine command, PrintStream stream) {
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     usage.width(USAGE_COLUMNS);
     usage.description(paragraphs(usage.description()));
@@ -164,7 +166,7 @@ public final class CommandLineRun {
     usage.commandListHeading("%n");
     if (!command.getCommandSpec().positionalParameters().isEmpty()) {
       usage.parameterListHeading("%n");
-    } else if (!own(command.getCommandSpec()).isEmpty()) {
+    } else if (!visibleOptions(command.getCommandSpec()).isEmpty()) {
       usage.optionListHeading("%n");
     }
     command
@@ -181,15 +183,15 @@ public final class CommandLineRun {
    */
   private static String[] paragraphs(String[] lines) {
     List<String> texts = new ArrayList<>();
-    boolean flows = false;
+    boolean continuesParagraph = false;
     for (String line : lines) {
-      boolean ofText = !line.isEmpty() && !line.startsWith(" ");
-      if (flows && ofText) {
+      boolean isProse = !line.isEmpty() && !line.startsWith(" ");
+      if (continuesParagraph && isProse) {
         texts.add(texts.remove(texts.size() - 1) + " " + line);
       } else {
         texts.add(line);
       }
-      flows = ofText && texts.size() > 1;
+      continuesParagraph = isProse && texts.size() > 1;
     }
     return texts.toArray(String[]::new);
   }
@@ -197,15 +199,15 @@ public final class CommandLineRun {
   /** Returns the help on a command's own options, without the global ones. */
   private static String ownOptions(Help help) {
     Help.Layout layout = help.createDefaultLayout();
-    layout.addOptions(own(help.commandSpec()), help.parameterLabelRenderer());
+    layout.addOptions(visibleOptions(help.commandSpec()), help.parameterLabelRenderer());
     return layout.toString();
   }
 
-  private static List<OptionSpec> own(CommandSpec spec) {
+  private static List<OptionSpec> visibleOptions(CommandSpec spec) {
     return spec.options().stream().filter(o -> !o.inherited() && !o.hidden()).toList();
   }
 
-  private static int refuse(Globals globals, ParameterException thrown) {
+  private static int reportUsageError(Globals globals, ParameterException thrown) {
     CommandSpec spec = thrown.getCommandLine().getCommandSpec();
     String name = spec.qualifiedName();
     if (thrown instanceof UnmatchedArgumentException unknown && lacksAgentRun(unknown)) {
@@ -219,19 +221,19 @@ public final class CommandLineRun {
     }
     String line;
     if (thrown instanceof UnmatchedArgumentException unmatched) {
-      line = unmatched(spec, unmatched);
+      line = unmatchedMessage(spec, unmatched);
     } else if (thrown instanceof MissingParameterException missing
         && !missing.getMissing().isEmpty()) {
-      line = missing(spec, missing);
+      line = missingMessage(spec, missing);
     } else {
-      line = plain(thrown.getMessage());
+      line = simplifyMessage(thrown.getMessage());
     }
     if (thrown instanceof OverwrittenOptionException twice
         && twice.getOverwritten() instanceof OptionSpec option) {
-      line = RepeatedOptions.refusal(option.longestName());
+      line = RepeatedOptions.errorMessage(option.longestName());
     }
     if (spec.userObject() instanceof CheckCommand) {
-      return CheckCommand.unknown(globals, line + "; see echofield check --help");
+      return CheckCommand.reportUnknown(globals, line + "; see echofield check --help");
     }
     return AnswerPrinter.print(
         globals, new Failure(Exit.USAGE, line, "see " + name + " --help", thrown));
@@ -246,7 +248,7 @@ public final class CommandLineRun {
         && !thrown.getCommandLine().getParseResult().hasSubcommand();
   }
 
-  private static String unmatched(CommandSpec spec, UnmatchedArgumentException thrown) {
+  private static String unmatchedMessage(CommandSpec spec, UnmatchedArgumentException thrown) {
     String typed = thrown.getUnmatched().get(0);
     if (thrown.isUnknownOption()) {
       String flag = typed.contains("=") ? typed.substring(0, typed.indexOf('=')) : typed;
@@ -263,18 +265,18 @@ public final class CommandLineRun {
   }
 
   /** Rewrites a message of picocli without Java's type names and constants. */
-  static String plain(String text) {
+  static String simplifyMessage(String text) {
     String message =
-        CONSTANTS
+        ENUM_CONSTANTS
             .matcher(text)
             .replaceAll(m -> m.group().toLowerCase(Locale.ROOT))
             .replaceFirst(" is not an? (?:int|long)$", " is not a whole number in range");
-    Matcher choice = CHOICE.matcher(message);
+    Matcher choice = INVALID_CHOICE.matcher(message);
     if (choice.matches()) {
       String words = choice.group(2).replaceFirst(", ([^,]*)$", " or $1");
       return "%s must be %s, not \"%s\"".formatted(choice.group(1), words, choice.group(3));
     }
-    Matcher place = PLACE.matcher(message);
+    Matcher place = INVALID_VALUE.matcher(message);
     if (place.find()) {
       String name = place.group(1) == null ? place.group(2) : place.group(1);
       return name + ": " + message.substring(place.end());
@@ -283,7 +285,7 @@ public final class CommandLineRun {
   }
 
   /** Returns a message such as {@code task add needs ACTION}. */
-  private static String missing(CommandSpec spec, MissingParameterException thrown) {
+  private static String missingMessage(CommandSpec spec, MissingParameterException thrown) {
     String names =
         thrown.getMissing().stream()
             .map(each -> each.isOption() ? ((OptionSpec) each).longestName() : each.paramLabel())

@@ -74,7 +74,7 @@ final class CommandTree {
   private static final Set<String> FLAGS_WITH_VALUE =
       Set.of("-c", "--config", "-n", "--node-id", "--data-dir", "-o", "--output", "--timeout");
 
-  private static final List<CommandEntry> OWN =
+  private static final List<CommandEntry> BUILT_IN =
       List.of(
           CommandEntry.of("demo", DemoCommand::new),
           CommandEntry.group(
@@ -85,7 +85,7 @@ final class CommandTree {
               CommandEntry.of("once", AgentCommands.Once::new),
               CommandEntry.of("stop", AgentCommands.Stop::new),
               CommandEntry.of("reload", ReloadCommand::new),
-              CommandEntry.of("pause", PauseCommands.OfAgent::new),
+              CommandEntry.of("pause", PauseCommands.PauseAgent::new),
               CommandEntry.of("resume", PauseCommands.ResumeAgent::new)),
           CommandEntry.of("status", NodeStatusCommand::new),
           CommandEntry.of("watch", WatchCommand::new),
@@ -118,7 +118,7 @@ final class CommandTree {
               CommandEntry.of("rotate", SwarmCommands.Rotate::new),
               CommandEntry.of("encrypt", SwarmEncryptCommand::new),
               CommandEntry.of("keep", SwarmKeepCommand::new),
-              CommandEntry.of("pause", PauseCommands.OfSwarm::new),
+              CommandEntry.of("pause", PauseCommands.PauseSwarm::new),
               CommandEntry.of("resume", PauseCommands.ResumeSwarm::new),
               CommandEntry.of("backup", RecoveryCommands.Backup::new),
               CommandEntry.of("recover", RecoveryCommands.Recover::new)),
@@ -243,14 +243,14 @@ final class CommandTree {
 
   /** Registers the commands that these arguments may mean. */
   static void register(CommandLine root, Globals globals, List<String> arguments) {
-    List<String> words = words(arguments);
-    boolean own = !words.isEmpty() && isOwn(words.get(0));
-    register(root, globals, own ? OWN : all(), words);
+    List<String> words = positionalArguments(arguments);
+    boolean own = !words.isEmpty() && isBuiltIn(words.get(0));
+    register(root, globals, own ? BUILT_IN : all(), words);
   }
 
   /** Returns whether a word is the name of a built-in command. */
-  static boolean isOwn(String word) {
-    return OWN.stream().anyMatch(command -> command.name().equals(word));
+  static boolean isBuiltIn(String word) {
+    return BUILT_IN.stream().anyMatch(command -> command.name().equals(word));
   }
 
   /** Returns all commands, including those of other jars, which are slow to discover. */
@@ -259,7 +259,7 @@ final class CommandTree {
         ServiceLoader.load(CommandProvider.class).stream()
             .flatMap(source -> source.get().commands().stream())
             .toList();
-    return Stream.of(OWN, added.isEmpty() ? MissingCommand.LABORATORY : added)
+    return Stream.of(BUILT_IN, added.isEmpty() ? MissingCommand.LAB_COMMANDS : added)
         .flatMap(List::stream)
         .toList();
   }
@@ -270,8 +270,8 @@ final class CommandTree {
   }
 
   /** Describes the program without the commands of other jars. */
-  static CommandText ownText(Globals globals) {
-    return text(globals, OWN);
+  static CommandText builtInText(Globals globals) {
+    return text(globals, BUILT_IN);
   }
 
   private static CommandText text(Globals globals, List<CommandEntry> commands) {
@@ -289,13 +289,13 @@ final class CommandTree {
     for (CommandEntry command : chosen.map(List::of).orElse(commands)) {
       CommandLine line = new CommandLine(command.command().apply(globals));
       List<String> rest = chosen.isPresent() ? words.subList(1, words.size()) : List.of();
-      register(line, globals, command.below(), rest);
+      register(line, globals, command.subcommands(), rest);
       parent.addSubcommand(command.name(), line);
     }
   }
 
   /** Returns the arguments without global options and their values. */
-  static List<String> words(List<String> arguments) {
+  static List<String> positionalArguments(List<String> arguments) {
     List<String> words = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);

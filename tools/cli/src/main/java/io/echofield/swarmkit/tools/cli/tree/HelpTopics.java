@@ -21,10 +21,10 @@ final class HelpTopics {
       return Optional.of(ResourceText.of(Globals.class, "help-all.txt"));
     } else if (word.equals("settings")) {
       return Optional.of(settings());
-    } else if (CommandTree.isOwn(word)) {
+    } else if (CommandTree.isBuiltIn(word)) {
       return Optional.empty();
     }
-    List<SettingsManual.Topic> topics = SettingsManual.about(word);
+    List<SettingsManual.Topic> topics = SettingsManual.findTopics(word);
     return Optional.of(
             topics.stream()
                 .map(topic -> String.join("\n", topic.lines()) + "\n")
@@ -38,7 +38,7 @@ final class HelpTopics {
             .flatMap(topic -> topic.keys().stream())
             .collect(Collectors.joining(", "));
     return "Keys of the configuration file:\n\n"
-        + String.join("\n", Paragraph.below(keys))
+        + String.join("\n", Paragraph.indentedLines(keys))
         + "\n\nWhat a key means:  echofield help KEY\n"
         + "Its current value:    echofield config show --effective\n";
   }

@@ -20,7 +20,7 @@ final class ManPageCommand extends Subcommand {
     globals
         .terminal()
         .out()
-        .print(ManPage.text(CommandTree.ownText(globals), VersionCommand.version()));
+        .print(ManPage.text(CommandTree.builtInText(globals), VersionCommand.version()));
     return Exit.OK;
   }
 }

@@ -14,8 +14,8 @@ import picocli.CommandLine.Unmatched;
     description = "Not installed here: it comes with the package echofield-lab.")
 final class MissingCommand implements Callable<Integer> {
   /** The commands of the package echofield-lab. */
-  static final List<CommandEntry> LABORATORY =
-      List.of(absent("crash-test"), absent("sim"), absent("bench"));
+  static final List<CommandEntry> LAB_COMMANDS =
+      List.of(placeholder("crash-test"), placeholder("sim"), placeholder("bench"));
 
   private final String name;
 
@@ -24,13 +24,13 @@ final class MissingCommand implements Callable<Integer> {
    */
   @SuppressWarnings("UnusedVariable")
   @Unmatched
-  private List<String> rest = new ArrayList<>();
+  private List<String> ignoredArguments = new ArrayList<>();
 
   private MissingCommand(String name) {
     this.name = name;
   }
 
-  private static CommandEntry absent(String name) {
+  private static CommandEntry placeholder(String name) {
     return CommandEntry.of(name, globals -> new MissingCommand(name));
   }
 

@@ -23,9 +23,9 @@ final class RepeatedOptions {
         boolean keyed = option.paramLabel().equals("KEY=VALUE");
         for (String value : option.originalStringValues()) {
           String name = option.longestName() + (keyed ? " " + value.split("=", 2)[0] : "");
-          String before = values.put(name, value);
-          if ((keyed || !option.isMultiValue()) && before != null && !before.equals(value)) {
-            throw new ParameterException(commands.get(commands.size() - 1), refusal(name));
+          String previous = values.put(name, value);
+          if ((keyed || !option.isMultiValue()) && previous != null && !previous.equals(value)) {
+            throw new ParameterException(commands.get(commands.size() - 1), errorMessage(name));
           }
         }
       }
@@ -33,7 +33,7 @@ final class RepeatedOptions {
   }
 
   /** Returns the error message for a repeated option. Omits the values, which may be secret. */
-  static String refusal(String name) {
+  static String errorMessage(String name) {
     return name + " is given twice; specify it only once";
   }
 }

@@ -24,19 +24,23 @@ import java.util.regex.Pattern;
  */
 record SignedPackage(Path file, long bytes, String name, String version) {
   private static final Pattern NAME = Pattern.compile("(echofield(?:-broker|-lab)?)_([^_]+)_.*");
-  private static final Pattern HEAD = Pattern.compile("[A-Za-z0-9+/=]+\n!<arch>\n");
+  private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9+/=]+\n!<arch>\n");
 
   /** Reads the packages of one upgrade, the main one first. Throws {@link Failure}. */
-  static List<SignedPackage> readAll(List<String> typed) {
+  static List<SignedPackage> readAll(List<String> fileArguments) {
     List<SignedPackage> all = new ArrayList<>();
-    typed.stream().map(LocalFile::path).distinct().forEach(file -> all.add(read(file)));
+    fileArguments.stream()
+        .map(LocalFile::parsePath)
+        .distinct()
+        .forEach(file -> all.add(read(file)));
     all.sort(Comparator.comparing(SignedPackage::name));
     List<String> versions = all.stream().map(SignedPackage::version).distinct().toList();
     if (versions.size() > 1) {
       String fault = "these files have different versions: " + MessageCatalog.joinNames(versions);
       throw new Failure(Exit.USAGE, fault, "use the files of one build");
     } else if (!all.get(0).name().equals(UpgradeOrder.PACKAGE)) {
-      throw all.get(0).lacks(UpgradeOrder.PACKAGE, "an add-on needs its main package");
+      throw all.get(0)
+          .missingPackageFailure(UpgradeOrder.PACKAGE, "an add-on needs its main package");
     }
     return all;
   }
@@ -44,7 +48,7 @@ record SignedPackage(Path file, long bytes, String name, String version) {
   private static SignedPackage read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
-      if (!HEAD.matcher(new String(in.readNBytes(256), StandardCharsets.US_ASCII)).lookingAt()) {
+      if (!HEADER.matcher(new String(in.readNBytes(256), StandardCharsets.US_ASCII)).lookingAt()) {
         String next = "use the .signed files that tools/package --sign KEY writes";
         throw new Failure(Exit.USAGE, file + " is not a signed package", next);
       } else if (!name.matches()) {
@@ -58,7 +62,7 @@ record SignedPackage(Path file, long bytes, String name, String version) {
   }
 
   /** Returns the error for a required package that is missing from the command line. */
-  Failure lacks(String other, String why) {
+  Failure missingPackageFailure(String other, String why) {
     return new Failure(
         Exit.USAGE, why, "also specify " + other + "_" + version + "_all.deb.signed");
   }
@@ -67,7 +71,7 @@ record SignedPackage(Path file, long bytes, String name, String version) {
    * Returns the path on the target machines. It has no version, so a later upload replaces an
    * earlier one.
    */
-  String path() {
+  String remotePath() {
     return UpgradeConsent.FOLDER + "/" + name + ".signed";
   }
 }

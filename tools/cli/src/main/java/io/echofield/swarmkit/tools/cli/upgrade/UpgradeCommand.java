@@ -72,7 +72,7 @@ public final class UpgradeCommand extends Subcommand {
   /**
    * Maximum wait for the local agent to return, which covers its own upgrade trial and a rollback.
    */
-  private static final Duration RESTART = Duration.ofMinutes(30);
+  private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(30);
 
   @Parameters(
       paramLabel = "FILE",
@@ -95,10 +95,10 @@ public final class UpgradeCommand extends Subcommand {
 
   // The upgrade plan. The fields are filled in this order.
   private List<SignedPackage> packages;
-  private final Map<String, TransferRoute> ways = new LinkedHashMap<>();
-  private Map<String, String> before;
-  private List<String> current;
-  private final Map<String, List<String>> gets = new LinkedHashMap<>();
+  private final Map<String, TransferRoute> routeByNode = new LinkedHashMap<>();
+  private Map<String, String> versionByNode;
+  private List<String> upToDateNodes;
+  private final Map<String, List<String>> packagesByNode = new LinkedHashMap<>();
 
   @Override
   public Integer call() {
@@ -108,10 +108,10 @@ public final class UpgradeCommand extends Subcommand {
       throw new Failure(Exit.USAGE, "--batch must be at least 1", "for example: --batch 10");
     }
     packages = SignedPackage.readAll(files);
-    try (AgentCalls agent = globals.agent(FilePutCommand.EFFORT)) {
-      List<String> names = choose(agent);
+    try (AgentCalls agent = globals.agent(FilePutCommand.REQUIREMENT)) {
+      List<String> names = selectMachines(agent);
       if (names.isEmpty()) {
-        int exit = current.size() == ways.size() ? Exit.OK : Exit.DEGRADED;
+        int exit = upToDateNodes.size() == routeByNode.size() ? Exit.OK : Exit.DEGRADED;
         return print(
             new ApiAnswer(exit, document()),
             "",
@@ -119,52 +119,58 @@ public final class UpgradeCommand extends Subcommand {
       }
       plan(agent, names);
       if (globals.isDryRun()) {
-        String change = "upgrade " + DryRun.counted(names) + " to " + packages.get(0).version();
-        return DryRun.say(globals, change, names);
+        String change = "upgrade " + DryRun.formatCount(names) + " to " + packages.get(0).version();
+        return DryRun.print(globals, change, names);
       }
-      String id = add(agent, names);
+      String id = startRollout(agent, names);
       if (returns) {
         return print(
             document().with("id", id).ok(), "", (doc, colours, now) -> List.of("added " + id));
       }
-      note(
+      printNote(
           "The roll continues after Ctrl-C: echofield task show %s --wait",
           List.of(id.substring(0, 8)));
-      return new TaskWait(globals, agent, id, RESTART).untilGroupEnds(this::withBuilds);
+      return new TaskWait(globals, agent, id, RESTART_TIMEOUT).awaitGroupEnd(this::withVersions);
     }
   }
 
   /** Returns the machines that need the upgrade and can get it, in the order of the roll. */
-  private List<String> choose(AgentCalls agent) {
+  private List<String> selectMachines(AgentCalls agent) {
     FileCheck found =
         FilePutCommand.check(
-            globals, agent, machines.addTo(request("file.check")), packages.get(0).path());
-    found.machines().forEach(one -> ways.put(one.node(), one.way()));
+            globals, agent, machines.addTo(request("file.check")), packages.get(0).remotePath());
+    found.machines().forEach(one -> routeByNode.put(one.node(), one.way()));
     if (found.leavesOutSelf().isPresent()) {
       // Include this machine, so that the order check reports why it is skipped.
-      ways.put(found.leavesOutSelf().get(), TransferRoute.FREE);
+      routeByNode.put(found.leavesOutSelf().get(), TransferRoute.FREE);
     }
-    before = builds(agent);
+    versionByNode = queryVersions(agent);
     Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
-    current =
-        named(name -> !unchecked && build.filter(it -> it.equals(before.get(name))).isPresent());
-    List<String> narrow =
-        named(
+    upToDateNodes =
+        nodesMatching(
             name ->
-                !unchecked && !current.contains(name) && ways.get(name) == TransferRoute.NARROW);
-    if (!current.isEmpty()) {
+                !unchecked && build.filter(it -> it.equals(versionByNode.get(name))).isPresent());
+    List<String> narrow =
+        nodesMatching(
+            name ->
+                !unchecked
+                    && !upToDateNodes.contains(name)
+                    && routeByNode.get(name) == TransferRoute.NARROW);
+    if (!upToDateNodes.isEmpty()) {
       // This check fails while an earlier rollout is active, in which a machine may still roll
       // back.
       AnswerFields unused =
-          AnswerPrinter.check(agent.call("task.check", order(current).with("unchecked", true)));
+          AnswerPrinter.check(
+              agent.call("task.check", upgradeOrder(upToDateNodes).with("unchecked", true)));
     }
-    note("Up to date: %s.", current);
-    note("Skipped, because there is no broker or HTTP link: %s.", narrow);
-    List<String> left = named(name -> !current.contains(name) && !narrow.contains(name));
+    printNote("Up to date: %s.", upToDateNodes);
+    printNote("Skipped, because there is no broker or HTTP link: %s.", narrow);
+    List<String> left =
+        nodesMatching(name -> !upToDateNodes.contains(name) && !narrow.contains(name));
     if (left.isEmpty()) {
       return left;
     }
-    AnswerFields checked = AnswerPrinter.check(agent.call("task.check", order(left)));
+    AnswerFields checked = AnswerPrinter.check(agent.call("task.check", upgradeOrder(left)));
     HintPrinter.notice(globals, checked);
     return checked.as(TaskAdded.OfGroup.class).nodes();
   }
@@ -174,37 +180,39 @@ public final class UpgradeCommand extends Subcommand {
     List<String> given = packages.stream().map(SignedPackage::name).toList();
     InstallationList recorded = installations(agent);
     List<String> unknown = new ArrayList<>();
-    Table table = new Table(globals.errorPaint(), "NODE", "RUNS", "GETS");
+    Table table = new Table(globals.errorColours(), "NODE", "RUNS", "GETS");
     for (String name : names) {
-      if (!unchecked && PackageVersions.isOlder(packages.get(0).version(), before.get(name))) {
-        String fault = name + " runs " + before.get(name) + ", which is newer than these files";
+      if (!unchecked
+          && PackageVersions.isOlder(packages.get(0).version(), versionByNode.get(name))) {
+        String fault =
+            name + " runs " + versionByNode.get(name) + ", which is newer than these files";
         throw new Failure(Exit.USAGE, fault, "use newer files, or add --on '!" + name + "'");
       }
-      List<String> has =
+      List<String> installed =
           unchecked
               ? given
               : recorded.packagesOf(name).orElseGet(() -> packagesInHelp(agent, name));
-      for (String one : has) {
+      for (String one : installed) {
         if (!given.contains(one)) {
-          throw packages.get(0).lacks(one, name + " has the add-on " + one);
+          throw packages.get(0).missingPackageFailure(one, name + " has the add-on " + one);
         }
       }
-      if (has.isEmpty() && given.size() > 1) {
+      if (installed.isEmpty() && given.size() > 1) {
         unknown.add(name);
       }
-      gets.put(name, has.isEmpty() ? given : has);
-      table.row(name, before.get(name), String.join(", ", gets.get(name)));
+      packagesByNode.put(name, installed.isEmpty() ? given : installed);
+      table.row(name, versionByNode.get(name), String.join(", ", packagesByNode.get(name)));
     }
     HintPrinter.print(globals, table.lines());
-    note(
+    printNote(
         "Add-ons unknown: %s. Such a machine gets all files, and installs those that it has.",
         unknown);
-    note(
+    printNote(
         "No rollback: %s. Version 0.1.0 cannot roll back automatically if the new one fails.",
-        names.stream().filter(name -> before.get(name).startsWith("0.1.")).toList());
-    note(
+        names.stream().filter(name -> versionByNode.get(name).startsWith("0.1.")).toList());
+    printNote(
         "Away: %s. Such a machine is upgraded when it returns.",
-        reached(names, TransferRoute.AWAY));
+        nodesWithRoute(names, TransferRoute.AWAY));
   }
 
   /** Returns the packages that machines have recorded; none if the agent lacks this call. */
@@ -234,57 +242,62 @@ public final class UpgradeCommand extends Subcommand {
    * Adds the transfers and the rollout, and returns the rollout's ID. All slow or refusable steps
    * come first.
    */
-  private String add(AgentCalls agent, List<String> names) {
-    List<String> metered = reached(names, TransferRoute.METERED);
+  private String startRollout(AgentCalls agent, List<String> names) {
+    List<String> metered = nodesWithRoute(names, TransferRoute.METERED);
     Stream<SignedPackage> costly =
-        packages.stream().filter(one -> !Collections.disjoint(needing(one), metered));
-    boolean paid =
-        FilePutCommand.acceptsCost(globals, metered, costly.mapToLong(SignedPackage::bytes).sum());
+        packages.stream().filter(one -> !Collections.disjoint(nodesNeeding(one), metered));
+    boolean costAccepted =
+        FilePutCommand.confirmCost(globals, metered, costly.mapToLong(SignedPackage::bytes).sum());
     List<Row> puts = new ArrayList<>();
-    for (SignedPackage one : packages.stream().filter(any -> !needing(any).isEmpty()).toList()) {
+    for (SignedPackage one :
+        packages.stream().filter(candidate -> !nodesNeeding(candidate).isEmpty()).toList()) {
       puts.add(
-          task(needing(one), FilePutCommand.upload(globals, agent, one.file(), one.path(), paid)));
+          putTask(
+              nodesNeeding(one),
+              FilePutCommand.upload(globals, agent, one.file(), one.remotePath(), costAccepted)));
     }
-    List<String> ids = puts.stream().map(put -> store(agent, put)).toList();
+    List<String> ids = puts.stream().map(put -> addTask(agent, put)).toList();
     // The leader waits for all transfers. Depend on the main one, so that an older file is not
     // installed if it fails.
-    return store(agent, order(names).with("after", ids.get(0)));
+    return addTask(agent, upgradeOrder(names).with("after", ids.get(0)));
   }
 
-  private static String store(AgentCalls agent, Row task) {
+  private static String addTask(AgentCalls agent, Row task) {
     return AnswerPrinter.check(agent.call("task.add", task)).as(TaskAdded.class).id().orElse("");
   }
 
   /**
    * Returns a put for some of the machines. It is a group even for one, so that it has a leader.
    */
-  private Row task(List<String> names, Map<String, String> parameters) {
+  private Row putTask(List<String> names, Map<String, String> parameters) {
     String typed = machines.names() + (machines.isSeveral() ? "" : "," + machines.names());
     String on =
-        named(name -> !names.contains(name)).stream()
+        nodesMatching(name -> !names.contains(name)).stream()
             .reduce(typed, (all, name) -> all + ",!" + name);
-    return options.task(TransferKind.PUT, on, parameters).with("labels", machines.labels());
+    return options
+        .taskArguments(TransferKind.PUT, on, parameters)
+        .with("labels", machines.labels());
   }
 
   /** Returns the upgrade order, with the same machine selection and expiry as the transfers. */
-  private Row order(List<String> names) {
-    Row order = task(names, Map.of()).with("action", UpgradeConsent.ACTION.text());
+  private Row upgradeOrder(List<String> names) {
+    Row order = putTask(names, Map.of()).with("action", UpgradeConsent.ACTION.text());
     return order.with("batch", batch).with("unchecked", unchecked);
   }
 
-  private List<String> named(Predicate<String> test) {
-    return ways.keySet().stream().filter(test).toList();
+  private List<String> nodesMatching(Predicate<String> test) {
+    return routeByNode.keySet().stream().filter(test).toList();
   }
 
-  private List<String> reached(List<String> names, TransferRoute way) {
-    return named(name -> names.contains(name) && ways.get(name) == way);
+  private List<String> nodesWithRoute(List<String> names, TransferRoute route) {
+    return nodesMatching(name -> names.contains(name) && routeByNode.get(name) == route);
   }
 
-  private List<String> needing(SignedPackage one) {
-    return named(name -> gets.getOrDefault(name, List.of()).contains(one.name()));
+  private List<String> nodesNeeding(SignedPackage one) {
+    return nodesMatching(name -> packagesByNode.getOrDefault(name, List.of()).contains(one.name()));
   }
 
-  private void note(String text, List<String> names) {
+  private void printNote(String text, List<String> names) {
     if (!names.isEmpty()) {
       HintPrinter.print(
           globals, Paragraph.lines(text.replace("%s", MessageCatalog.joinNames(names))));
@@ -292,13 +305,13 @@ public final class UpgradeCommand extends Subcommand {
   }
 
   /** Returns the build that each machine last reported. */
-  private Map<String, String> builds(AgentCalls agent) {
+  private Map<String, String> queryVersions(AgentCalls agent) {
     Map<String, String> builds = new HashMap<>();
-    ways.keySet().forEach(name -> builds.put(name, "unknown"));
+    routeByNode.keySet().forEach(name -> builds.put(name, "unknown"));
     for (NodeRow node : AnswerFields.of(agent, "node.list").as(NodeList.class).nodes()) {
       builds.put(node.node(), node.version().orElse("unknown"));
-      if (before == null && node.self() && node.version().orElse("").startsWith("0.1.")) {
-        note(
+      if (versionByNode == null && node.self() && node.version().orElse("").startsWith("0.1.")) {
+        printNote(
             "Upgrade %s first: version 0.1.0 does not verify the builds that it rolls out.",
             List.of(node.node()));
       }
@@ -309,20 +322,20 @@ public final class UpgradeCommand extends Subcommand {
   private Row document() {
     return Documents.of("upgrade")
         .with("version", packages.get(0).version())
-        .with("up_to_date", current)
-        .with("machines", gets.keySet().stream().map(this::row).toList());
+        .with("up_to_date", upToDateNodes)
+        .with("machines", packagesByNode.keySet().stream().map(this::row).toList());
   }
 
   private Row row(String name) {
     return new Row()
         .with("node", name)
-        .with("packages", gets.get(name))
-        .with("before", before.get(name));
+        .with("packages", packagesByNode.get(name))
+        .with("before", versionByNode.get(name));
   }
 
   /** Adds each machine's builds to an answer of {@code task.show}. */
-  private ApiAnswer withBuilds(AgentCalls agent, ApiAnswer shown) {
-    Map<String, String> after = builds(agent);
+  private ApiAnswer withVersions(AgentCalls agent, ApiAnswer shown) {
+    Map<String, String> after = queryVersions(agent);
     List<Row> rows = new ArrayList<>();
     for (AnswerFields one : AnswerFields.of(shown).docs("machines")) {
       TaskShow.Machine machine = one.as(TaskShow.Machine.class);
@@ -331,8 +344,9 @@ public final class UpgradeCommand extends Subcommand {
       row.putAll(one.fields());
       boolean changed =
           machine.status() == ReportedStatus.DONE
-              && !Objects.equals(before.get(name), after.get(name));
-      rows.add(changed ? row.with("text", before.get(name) + " -> " + after.get(name)) : row);
+              && !Objects.equals(versionByNode.get(name), after.get(name));
+      rows.add(
+          changed ? row.with("text", versionByNode.get(name) + " -> " + after.get(name)) : row);
     }
     Row document = document().with("id", shown.text("task", "id")).with("machines", rows);
     return document.with("task", shown.document().get("task")).ok();

@@ -70,13 +70,13 @@ class AgentRunParserTest {
 
   @Test
   void otherCommandsAreNotTouched() throws Exception {
-    assertThat(AgentRunParser.of("status")).isEqualTo(Optional.empty());
-    assertThat(AgentRunParser.of("agent", "once")).isEqualTo(Optional.empty());
+    assertThat(AgentRunParser.tryRun("status")).isEqualTo(Optional.empty());
+    assertThat(AgentRunParser.tryRun("agent", "once")).isEqualTo(Optional.empty());
   }
 
   /** Returns the flags of a plain command; empty if picocli must parse it. */
   private static Optional<AgentFlags> flags(String... words) {
     AgentRunParser plain = new AgentRunParser();
-    return plain.read(List.of(words)) ? Optional.of(plain.flags) : Optional.empty();
+    return plain.parse(List.of(words)) ? Optional.of(plain.flags) : Optional.empty();
   }
 }

@@ -54,15 +54,15 @@ class WatchdogFeederTest {
   @Test
   void feedsAtHalfTheTimeoutAndOnlyForThisProcess() {
     Map<String, String> on = Map.of("WATCHDOG_USEC", "30000000");
-    assertThat(ServiceNotifier.feedMicros(on, 7)).contains(15_000_000L);
+    assertThat(ServiceNotifier.keepAliveMicros(on, 7)).contains(15_000_000L);
     assertThat(feedMicros("30000000", "7")).contains(15_000_000L);
     assertThat(feedMicros("30000000", "8")).isEmpty();
     assertThat(feedMicros("0", "7")).isEmpty();
     assertThat(feedMicros("soon", "7")).isEmpty();
-    assertThat(ServiceNotifier.feedMicros(Map.of(), 7)).isEmpty();
+    assertThat(ServiceNotifier.keepAliveMicros(Map.of(), 7)).isEmpty();
   }
 
   private static Optional<Long> feedMicros(String micros, String pid) {
-    return ServiceNotifier.feedMicros(Map.of("WATCHDOG_USEC", micros, "WATCHDOG_PID", pid), 7);
+    return ServiceNotifier.keepAliveMicros(Map.of("WATCHDOG_USEC", micros, "WATCHDOG_PID", pid), 7);
   }
 }

@@ -14,7 +14,7 @@ class RemoteDoctorTest {
   void aReportMustDateFromBetweenTheRequestAndNow(long hour, String found) {
     Diagnosis clock = Diagnosis.ok("clock", "is set");
 
-    assertThat(RemoteDoctor.compared(clock, hour * HOUR, 10 * HOUR, 20 * HOUR).found())
+    assertThat(RemoteDoctor.checkClock(clock, hour * HOUR, 10 * HOUR, 20 * HOUR).found())
         .startsWith(found);
   }
 }

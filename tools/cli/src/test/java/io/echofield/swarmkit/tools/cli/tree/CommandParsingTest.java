@@ -124,9 +124,9 @@ class CommandParsingTest {
 
   /** Returns the full name of each command below a word: {@code task add}. */
   static Stream<String> names(CommandEntry command) {
-    return command.below().isEmpty()
+    return command.subcommands().isEmpty()
         ? Stream.of(command.name())
-        : command.below().stream()
+        : command.subcommands().stream()
             .flatMap(CommandParsingTest::names)
             .map(rest -> command.name() + " " + rest);
   }

@@ -103,7 +103,7 @@ class ReferenceIT {
     List<String> explained =
         SettingsManual.topics().stream().flatMap(topic -> topic.keys().stream()).toList();
     assertThat(explained).containsAll(SettingKey.values().stream().map(SettingKey::name).toList());
-    assertThat(defaults.keySet()).allMatch(key -> !SettingsManual.about(key).isEmpty());
+    assertThat(defaults.keySet()).allMatch(key -> !SettingsManual.findTopics(key).isEmpty());
     defaults.keySet().removeAll(EXPLAINED_DEFAULTS);
     defaults.values().removeIf(value -> value.isEmpty() || value.equals("[]"));
     assertPage("settings.md", ReferencePages.settings(defaults));

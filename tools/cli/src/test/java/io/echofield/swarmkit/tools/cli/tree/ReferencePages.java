@@ -53,7 +53,7 @@ final class ReferencePages {
     StringBuilder page = page("Commands", "What `echofield help COMMAND` prints.");
     page.append("\n```\n").append(help.apply("all")).append("```\n");
     for (CommandEntry entry : CommandTree.all()) {
-      if (CommandTree.isOwn(entry.name())) {
+      if (CommandTree.isBuiltIn(entry.name())) {
         for (String command : CommandParsingTest.names(entry).toList()) {
           String text = help.apply(command);
           page.append("\n## ").append(command).append("\n\n```\n");

@@ -233,7 +233,7 @@ final class HealedMachine implements AutoCloseable {
     double reads(String reading) {
       return node.ask("health.show", Map.of()).docs("readings").stream()
           .filter(one -> one.text("name").equals(reading))
-          .mapToDouble(one -> one.real("value"))
+          .mapToDouble(one -> one.doubleValue("value"))
           .findFirst()
           .orElse(-1);
     }

@@ -74,7 +74,7 @@ class BenchIT extends InLab {
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("node thread"))
         .hasSize(4)
-        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
     nothingIsLeft();
   }
 
@@ -93,8 +93,8 @@ class BenchIT extends InLab {
         // An idle second may take less than the kernel's tick.
         .allMatch(
             row ->
-                row.real("median") > 0
-                    || (row.real("median") == 0 && row.text("unit").equals("s/min")));
+                row.doubleValue("median") > 0
+                    || (row.doubleValue("median") == 0 && row.text("unit").equals("s/min")));
     assertThat(workloads(benchmark).contains("a quarter of a core"))
         .isEqualTo(benchmark.doc("not_measured").text("a quarter of a core").isEmpty());
     nothingIsLeft();
@@ -110,7 +110,7 @@ class BenchIT extends InLab {
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("all members known"))
         .hasSize(serf ? 2 : 1)
-        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
     nothingIsLeft();
   }
 
@@ -126,7 +126,7 @@ class BenchIT extends InLab {
     assertThat(result.json().docs("benchmarks").get(0).docs("rows"))
         .filteredOn(row -> row.text("side").equals("echofield") && row.text("unit").equals("s"))
         .hasSize(2)
-        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
     nothingIsLeft();
   }
 
@@ -140,7 +140,7 @@ class BenchIT extends InLab {
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("metric").equals("connected to equal"))
         .isNotEmpty()
-        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
     nothingIsLeft();
   }
 
@@ -162,7 +162,7 @@ class BenchIT extends InLab {
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("side").equals("mosquitto_sub"))
         .filteredOn(row -> row.text("metric").equals("a reconnect"))
-        .allSatisfy(row -> assertThat(row.real("median")).isBetween(1.5, 6.0));
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isBetween(1.5, 6.0));
     nothingIsLeft();
   }
 
@@ -220,7 +220,7 @@ class BenchIT extends InLab {
     assertThat(workloads(benchmark)).containsExactly("state", "state without signatures");
     peersAreMeasuredOrMissing(benchmark, "size", "automerge", "yjs");
     assertThat(benchmark.docs("rows"))
-        .allSatisfy(row -> assertThat(row.real("min")).isEqualTo(row.real("max")));
+        .allSatisfy(row -> assertThat(row.doubleValue("min")).isEqualTo(row.doubleValue("max")));
   }
 
   @Test
@@ -234,11 +234,11 @@ class BenchIT extends InLab {
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("side").equals("echofield"))
         .hasSize(3)
-        .allSatisfy(row -> assertThat(row.real("median")).as(row.text("workload")).isZero());
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).as(row.text("workload")).isZero());
     assertThat(benchmark.docs("rows"))
         .filteredOn(row -> row.text("side").equals("retained map"))
         .hasSize(1)
-        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+        .allSatisfy(row -> assertThat(row.doubleValue("median")).isPositive());
     assertThat(benchmark.docs("targets")).allSatisfy(t -> assertThat(t.flag("met")).isTrue());
     nothingIsLeft();
   }
@@ -279,7 +279,7 @@ class BenchIT extends InLab {
               .toList();
       if (missing.isEmpty()) {
         assertThat(measured).as(peer).hasSize(1);
-        assertThat(measured.get(0).real("ours_ratio")).isPositive();
+        assertThat(measured.get(0).doubleValue("ours_ratio")).isPositive();
         assertThat(benchmark.doc("versions").text(peer)).contains("Node.js");
       } else {
         assertThat(measured).isEmpty();

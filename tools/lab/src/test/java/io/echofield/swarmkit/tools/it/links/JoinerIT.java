@@ -48,6 +48,6 @@ class JoinerIT {
   private static Map<String, Double> medians(AnswerFields benchmark, String metric) {
     return benchmark.docs("rows").stream()
         .filter(row -> row.text("metric").equals(metric))
-        .collect(Collectors.toMap(row -> row.text("side"), row -> row.real("median")));
+        .collect(Collectors.toMap(row -> row.text("side"), row -> row.doubleValue("median")));
   }
 }

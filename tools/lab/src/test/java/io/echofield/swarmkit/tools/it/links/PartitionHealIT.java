@@ -36,6 +36,6 @@ class PartitionHealIT {
         .filter(row -> row.text("metric").equals(metric))
         .findFirst()
         .orElseThrow()
-        .real("median");
+        .doubleValue("median");
   }
 }

@@ -136,7 +136,8 @@ class StandbyIT {
     assertThat(answer.doc("locked_out").texts("nodes")).contains("away").doesNotContain("standby");
     assertThat(
             String.join(
-                " ", SwarmFormatter.recovered(answer.as(SwarmRecovered.class), Optional.empty())))
+                " ",
+                SwarmFormatter.formatRecovered(answer.as(SwarmRecovered.class), Optional.empty())))
         .contains("they use port 1,", "away")
         .doesNotContain("reconnect automatically");
   }

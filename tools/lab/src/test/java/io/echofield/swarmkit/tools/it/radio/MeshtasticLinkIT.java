@@ -173,7 +173,7 @@ class MeshtasticLinkIT {
               .get(0);
 
       assertThat(end.link.limits().air().orElseThrow().cost().micros(56) / 1e6)
-          .isCloseTo(heard.real("air_seconds"), within(0.001));
+          .isCloseTo(heard.doubleValue("air_seconds"), within(0.001));
       assertThat(heard.has("payload")).as("a stranger reads it").isFalse();
       assertThat(heard.number("hop_start")).isEqualTo(3);
       patiently().until(() -> show("of-" + firmware).number("duplicates") > 0);
@@ -348,8 +348,8 @@ class MeshtasticLinkIT {
 
     radios.set(
         "a", Map.of("channels", List.of(channel(1, "town", "01"), channel(2, "echofield", own))));
-    double second = show("a").real("second");
-    patiently().until(() -> show("a").real("second") > second + 31 * SPEED);
+    double second = show("a").doubleValue("second");
+    patiently().until(() -> show("a").doubleValue("second") > second + 31 * SPEED);
 
     patiently().until(() -> end.send() && !show("ear").docs("heard").isEmpty());
     assertThat(show("ear").docs("heard")).noneMatch(packet -> packet.has("payload"));

@@ -72,7 +72,7 @@ class SimulatedRadiosIT extends InLab {
     assertThat(seen.doc("packet").text("text")).isEqualTo("check the pump");
     assertThat(seen.doc("packet").number("channel")).isOne();
     assertThat(seen.doc("packet").number("from")).isEqualTo(a.number("node"));
-    assertThat(seen.real("sentPercent")).isBetween(1.0, 5.1);
+    assertThat(seen.doubleValue("sentPercent")).isBetween(1.0, 5.1);
     assertThat(show("b").docs("channels").get(1).text("psk")).isEqualTo("07".repeat(32));
   }
 
@@ -94,7 +94,7 @@ class SimulatedRadiosIT extends InLab {
 
     AnswerFields heard = when("b", b -> b.number("received") == 1).docs("heard").get(0);
     assertThat(heard.number("air_bytes")).isEqualTo(airBytes);
-    assertThat(heard.real("air_seconds")).isCloseTo(seconds, withinPercentage(3));
+    assertThat(heard.doubleValue("air_seconds")).isCloseTo(seconds, withinPercentage(3));
   }
 
   @Test

@@ -180,7 +180,7 @@ class ReleasedAnswersIT extends InLab {
             text.append(command)
                 .append('\n')
                 .append(
-                    String.join("\n", Paragraph.broken("  ", "  ", String.join(" ", fields), 100)))
+                    String.join("\n", Paragraph.wrap("  ", "  ", String.join(" ", fields), 100)))
                 .append('\n'));
     String file = System.getProperty("echofield.released", "");
     if (!file.isEmpty()) {
