@@ -39,12 +39,12 @@ public final class Documents {
 
   /** Formats a timestamp, or returns empty if it was taken before the clock was set. */
   public static Optional<String> knownTime(long wallMillis) {
-    return WallTime.isPossible(wallMillis) ? Optional.of(time(wallMillis)) : Optional.empty();
+    return WallTime.isPlausible(wallMillis) ? Optional.of(time(wallMillis)) : Optional.empty();
   }
 
   /** Returns an age in seconds, unless the clock was not set at that time. */
   public static Optional<Long> age(long wallMillis, long nowMillis) {
-    return WallTime.isPossible(wallMillis)
+    return WallTime.isPlausible(wallMillis)
         ? Optional.of(Math.max(0, (nowMillis - wallMillis) / 1_000))
         : Optional.empty();
   }

@@ -134,7 +134,7 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   private static SortedMap<Author, String> namesByKey(SwarmNode node) {
     SortedMap<Author, String> nameByKey = new TreeMap<>();
     Stream<Author> others =
-        node.roster().open()
+        node.roster().isOpen()
             ? node.board().peers().stream().map(Peer::author)
             : node.roster().members().stream().map(Member::author);
     Stream.concat(Stream.of(node.self()), others)

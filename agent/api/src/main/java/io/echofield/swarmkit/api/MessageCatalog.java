@@ -144,8 +144,8 @@ public final class MessageCatalog {
    */
   private static String formatReadings(String field, String value) {
     return switch (field) {
-      case "seen" -> RepairNote.plainSeen(value);
-      case "text", "cause" -> RepairNote.plain(value);
+      case "seen" -> RepairNote.formatObservation(value);
+      case "text", "cause" -> RepairNote.toDisplayText(value);
       default -> value;
     };
   }
@@ -158,7 +158,7 @@ public final class MessageCatalog {
     if (value instanceof Reason cause) {
       return of(cause);
     } else if (value instanceof Reason.Span span) {
-      return Spans.about(span.millis());
+      return Spans.approximate(span.millis());
     } else if (value instanceof Reason.Time time) {
       return ReturnTimeFormat.text(
           Instant.ofEpochMilli(time.wallMillis()), Instant.now(), ZoneId.systemDefault());

@@ -57,7 +57,7 @@ public final class NodeClient {
    */
   public void repeatUntilIndexed(Function<SwarmNode, Boolean> step) {
     while (!query(step)) {
-      if (query(node -> node.ledger().index().lacksRoom())) {
+      if (query(node -> node.ledger().index().isOutOfSpace())) {
         throw new CallRefusal(
             Exit.CANNOT_CREATE, "not enough disk space to index old tasks", FREE_SPACE_ADVICE);
       }
@@ -68,7 +68,7 @@ public final class NodeClient {
   public <T> T queryTaskList(Function<SwarmNode, T> query) {
     Optional<T> answer = Optional.empty();
     while (answer.isEmpty()) {
-      repeatUntilIndexed(node -> node.ledger().index().listNext());
+      repeatUntilIndexed(node -> node.ledger().index().advanceAll());
       // Check the index again afterwards: the query itself may detect a damaged task file.
       answer =
           query(
@@ -109,7 +109,7 @@ public final class NodeClient {
         after -> query(node -> node.ledger().index().records(filter, after, PAGE_TASKS)),
         (node, task) -> {
           if (!applies.test(node, task)) {
-            node.ledger().index().outdate(task.id().key());
+            node.ledger().index().markOutdated(task.id().key());
           }
         });
   }
@@ -126,7 +126,8 @@ public final class NodeClient {
           (node, slice) ->
               slice.stream()
                   .flatMap(
-                      sortKey -> node.ledger().task(sortKey.task()).filter(filter::fits).stream())
+                      sortKey ->
+                          node.ledger().task(sortKey.task()).filter(filter::matches).stream())
                   .forEach(task -> read.accept(node, task)));
     } while (page.size() == PAGE_TASKS);
   }

@@ -41,7 +41,7 @@ public final class NodeNames {
   /** Returns the names of the swarm's operators, in the order of the roster. */
   public static Stream<String> operators(SwarmNode node) {
     return node.roster().members().stream()
-        .filter(member -> member.may(Capability.OPERATOR))
+        .filter(member -> member.hasCapability(Capability.OPERATOR))
         .map(member -> member.name().text());
   }
 

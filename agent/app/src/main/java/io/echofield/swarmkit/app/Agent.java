@@ -474,7 +474,7 @@ public final class Agent implements NodeHost, AutoCloseable {
 
   private boolean isIdle() {
     try {
-      return node.driver().query(n -> n.report().isPresent() && !n.busy()).join();
+      return node.driver().query(n -> n.report().isPresent() && !n.hasActiveWork()).join();
     } catch (CompletionException e) {
       return false; // The store is unavailable, or the node has stopped.
     }

@@ -27,7 +27,7 @@ public record RepairSetting(
   public static final String ALL = "all";
 
   public static final RepairSetting USUAL =
-      new RepairSetting(Healer.VERIFY_MILLIS, new TreeMap<>(), List.of());
+      new RepairSetting(Healer.DEFAULT_VERIFY_MILLIS, new TreeMap<>(), List.of());
 
   public RepairSetting {
     limits = Collections.unmodifiableSortedMap(new TreeMap<>(limits));
@@ -43,6 +43,6 @@ public record RepairSetting(
 
   /** Returns the combined rate limit for the repairs of all rules. */
   public Allowance all() {
-    return limits.containsKey(ALL) ? limits.get(ALL).get(0) : ActionHistory.NODE;
+    return limits.containsKey(ALL) ? limits.get(ALL).get(0) : ActionHistory.DEFAULT_NODE_LIMIT;
   }
 }

@@ -344,7 +344,12 @@ class SharedSettingsIT {
   }
 
   private static boolean isAtLimit(Agent agent) {
-    return !agent.node().driver().query(node -> node.waiting(WaitCode.WAIT_LIMIT)).join().isEmpty();
+    return !agent
+        .node()
+        .driver()
+        .query(node -> node.tasksWaitingFor(WaitCode.WAIT_LIMIT))
+        .join()
+        .isEmpty();
   }
 
   @Test

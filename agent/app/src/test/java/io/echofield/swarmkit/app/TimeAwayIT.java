@@ -292,7 +292,7 @@ class TimeAwayIT {
                         node ->
                             node.board()
                                 .view(key(other), System.currentTimeMillis())
-                                .filter(view -> view.state().isThere())
+                                .filter(view -> view.state().isReachable())
                                 .filter(
                                     view ->
                                         node.hopTo(view.via().orElse(key(other)), any -> true)

@@ -181,7 +181,7 @@ class SafetyGateTest {
   void theHandlerGetsTheMergedParameters() {
     Verdict verdict =
         gate.judge(
-            ExecutionGate.Asked.of(task("clean-own-temp", SELF)), SELF.author(), closed, NOW);
+            ExecutionGate.Request.of(task("clean-own-temp", SELF)), SELF.author(), closed, NOW);
     assertThat(((Run) verdict).parameters().toString())
         .isEqualTo("{older_than=7d, path=/data/tmp, recursive=true}");
   }
@@ -267,8 +267,8 @@ class SafetyGateTest {
         .isInstanceOf(Wait.class);
   }
 
-  private static ExecutionGate.Asked step(String rule, ActionName action) {
-    return ExecutionGate.Asked.step(task(action.text(), SELF), rule, action);
+  private static ExecutionGate.Request step(String rule, ActionName action) {
+    return ExecutionGate.Request.step(task(action.text(), SELF), rule, action);
   }
 
   private static SortedMap<String, String> parameters(ActionName action) {
@@ -281,7 +281,7 @@ class SafetyGateTest {
 
   private String judge(TaskView task, Situation situation, Roster roster, long wallMillis) {
     Verdict verdict =
-        gate.judge(ExecutionGate.Asked.of(task), SELF.author(), roster, situation, wallMillis);
+        gate.judge(ExecutionGate.Request.of(task), SELF.author(), roster, situation, wallMillis);
     if (verdict instanceof Run run) {
       return run.dryRun() ? "dry run" : "run";
     }
@@ -375,7 +375,7 @@ class SafetyGateTest {
     }
 
     @Override
-    public boolean open() {
+    public boolean isOpen() {
       return open;
     }
 

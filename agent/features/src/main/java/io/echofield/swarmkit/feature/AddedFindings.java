@@ -12,10 +12,10 @@ public final class AddedFindings {
     return new Event.CheckFinished(
         checked.now(),
         checked.findings().and(added),
-        checked.late() ? checked.fresh() : checked.fresh().and(added),
-        checked.faults(),
+        checked.late() ? checked.newFindings() : checked.newFindings().and(added),
+        checked.checkErrors(),
         checked.late(),
-        checked.begunMono(),
+        checked.startMono(),
         checked.complete());
   }
 }

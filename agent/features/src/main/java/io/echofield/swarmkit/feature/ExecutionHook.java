@@ -23,7 +23,7 @@ public interface ExecutionHook {
   }
 
   /** Like {@link #handler(Action, RemediationHandler)}, for a hook that must know the job. */
-  default RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler handler) {
+  default RemediationHandler handler(Action action, Job.RunAction job, RemediationHandler handler) {
     return handler(action, handler);
   }
 

@@ -35,7 +35,7 @@ public final class Hops {
       if (hop.isPresent()) {
         return hop;
       }
-      next = state.isThere() ? view.get().via() : Optional.empty();
+      next = state.isReachable() ? view.get().via() : Optional.empty();
     }
     return Optional.empty();
   }

@@ -16,7 +16,7 @@ public record PolledMember(String node, boolean reachable) {
         .map(
             member ->
                 new PolledMember(
-                    core.nameOf(member), core.board().viewIfThere(member, now).isPresent()))
+                    core.nameOf(member), core.board().viewIfReachable(member, now).isPresent()))
         .toList();
   }
 }

@@ -38,7 +38,7 @@ final class Batch {
   void add(Outcome outcome, long outcomeBytes) {
     writes.addAll(outcome.writes());
     bytes += outcomeBytes;
-    kept = outcome.kept().or(() -> kept);
+    kept = outcome.continuity().or(() -> kept);
     sends.addAll(outcome.sends());
     replies.addAll(outcome.replies());
     jobs.addAll(outcome.jobs());

@@ -117,7 +117,7 @@ final class CommitLoop {
     Restored restored = store.open();
     try {
       ContinuityFound found = keeper.look();
-      lastBreak = found.kept().flatMap(Continuity::lastBreak);
+      lastBreak = found.savedRecord().flatMap(Continuity::lastBreak);
       node = factory.create(restored, store.reader(), found);
     } catch (UncheckedIOException e) {
       store.close();
@@ -144,7 +144,7 @@ final class CommitLoop {
       store.close();
       throw e;
     }
-    node.committed(clocks.get());
+    node.onCommitted(clocks.get());
     batch.written();
     batch.takeKept().ifPresent(this::keep);
   }
@@ -205,7 +205,7 @@ final class CommitLoop {
   /** Reports to the core how much it uses of a resource, if that changed. */
   private void measure(Gauge gauge) {
     Usage usage = gauge.look(mono());
-    if (!node.limits().isNews(usage)) {
+    if (!node.limits().changesReading(usage)) {
       return;
     }
     boolean before = node.limits().isFull(usage.resource());
@@ -245,7 +245,7 @@ final class CommitLoop {
   }
 
   private boolean takesFrame() {
-    return !store.isDown() && node.takesFrame();
+    return !store.isDown() && node.isProcessingFrame();
   }
 
   private long mono() {
@@ -261,7 +261,7 @@ final class CommitLoop {
       return;
     }
     try {
-      node.unreadFrames(inbox.frames());
+      node.setUnreadFrames(inbox.frames());
       Outcome outcome = node.apply(event.apply(clocks.get()));
       long bytes = WriteBytes.of(outcome.writes());
       if (bytes > OUTCOME_BYTES_MAX) {
@@ -356,7 +356,7 @@ final class CommitLoop {
     if (reset.isPresent()) {
       return reset;
     }
-    node.committed(clocks.get());
+    node.onCommitted(clocks.get());
     long refusedBytes = batch.refusedBytes();
     handOver();
     return refusedBytes == 0
@@ -390,7 +390,7 @@ final class CommitLoop {
             inbox.put(
                 loop -> {
                   // Ignore the results of health checks that were started before a reload.
-                  if (runner == jobs || job instanceof Job.RunRemedy) {
+                  if (runner == jobs || job instanceof Job.RunAction) {
                     runningJobs.ended(job, event);
                   }
                 }));
@@ -403,7 +403,7 @@ final class CommitLoop {
 
   /** Whether an action other than a script is running, or its result is not durable yet. */
   boolean acts() {
-    return !runningJobs.running().stream().allMatch(Job.RunRemedy::isScript);
+    return !runningJobs.running().stream().allMatch(Job.RunAction::isScript);
   }
 
   /** See {@link NodeDriver#reload}. */
@@ -423,7 +423,7 @@ final class CommitLoop {
     try {
       next = otherFactory.create(store.restored(), store.reader(), keeper.look());
       // Reuse the cached task states, so that the new core need not recompute them.
-      next.ledger().memory().takeOver(node.ledger());
+      next.ledger().indexSnapshots().takeOver(node.ledger());
     } catch (UncheckedIOException e) {
       batch.breakOff(e);
       return false;
@@ -442,10 +442,10 @@ final class CommitLoop {
   private void keep(Continuity record) {
     try {
       keeper.keep(record);
-      node.continuityKept(record);
+      node.onContinuitySaved(record);
     } catch (IOException e) {
       LOG.warn("continuity=not-kept reason=\"{}\"", e.getMessage());
-      node.continuityNotKept(String.valueOf(e.getMessage()));
+      node.onContinuitySaveFailed(String.valueOf(e.getMessage()));
     }
     if (!record.lastBreak().equals(lastBreak)) {
       lastBreak = record.lastBreak();
@@ -503,7 +503,7 @@ final class CommitLoop {
     if (store.isDown()) {
       // The core cannot run, so publish its last health report with the store failure added.
       Reading fault = new Reading(now.orElseThrow().cause().reading(), 1_000, HealthState.CRITICAL);
-      links.publish(node.session(), node.report().map(report -> report.and(fault)));
+      links.publish(node.session(), node.report().map(report -> report.plusReading(fault)));
     } else {
       apply(
           at ->

@@ -123,7 +123,7 @@ public final class HeapGauge implements Gauge {
     lastingBytes = liveBytes - Math.min(bufferBytes.getAsLong(), limitBytes / 4);
     seenBytes = liveBytes;
     collectedMono = nowMono;
-    boolean full = percent(lastingBytes) >= Usage.FULL_PERCENT - Usage.MARGIN_POINTS;
+    boolean full = percent(lastingBytes) >= Usage.FULL_PERCENT - Usage.HYSTERESIS_POINTS;
     long longest = full ? FULL_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX;
     pauseMillis = Math.min(nextMillis, Math.max(longest, liveBytes / PAUSE_BYTES_A_MILLI));
   }

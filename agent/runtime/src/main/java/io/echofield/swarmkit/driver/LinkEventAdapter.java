@@ -114,7 +114,7 @@ final class LinkEventAdapter implements LinkEvents {
     if (document.isPresent() || health.isEmpty()) {
       boolean unused =
           offer(
-              now -> new Event.NodeShown(now, link.name(), node, document, retained),
+              now -> new Event.HealthDocumentReceived(now, link.name(), node, document, retained),
               health.size());
     }
   }

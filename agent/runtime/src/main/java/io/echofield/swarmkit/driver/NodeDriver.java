@@ -189,7 +189,7 @@ public final class NodeDriver {
    * immediately.
    */
   public void carry(List<Author> members) {
-    inbox.put(l -> l.apply(now -> new Event.Carries(now, members)));
+    inbox.put(l -> l.apply(now -> new Event.RelayedMembersChanged(now, members)));
   }
 
   /**
@@ -293,7 +293,7 @@ public final class NodeDriver {
    */
   public void stop(long graceMillis, boolean planned) {
     try {
-      command(new Command.Goodbye(planned)).get(graceMillis, TimeUnit.MILLISECONDS);
+      command(new Command.Shutdown(planned)).get(graceMillis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
       LOG.info(
           "shutdown_notice=not-sent reason=\"{}\"",

@@ -127,7 +127,7 @@ final class NodeLinks {
   }
 
   private void send(Send send, Link link) {
-    if (send instanceof Send.OfFarNode far) {
+    if (send instanceof Send.OfRelayedNode far) {
       Bytes json =
           HealthJson.within(healthText.renderFar(far.node()), link.limits().frameBytesMax());
       // Skip a document that lost its gateway field when shortened: it would look like the node's

@@ -13,19 +13,19 @@ import java.util.function.Function;
  */
 final class RunningJobs {
   // Actions stay in this list until their results are durable.
-  private final List<Job.RunRemedy> running = new ArrayList<>();
+  private final List<Job.RunAction> running = new ArrayList<>();
   // These lists stay short: the core runs one job per lane and one health cycle at a time.
   private final List<Ended> waiting = new ArrayList<>();
   private final List<Ended> applied = new ArrayList<>();
 
   private record Ended(Job job, Function<Now, Event> event) {
     boolean ofRemedy() {
-      return job instanceof Job.RunRemedy;
+      return job instanceof Job.RunAction;
     }
   }
 
   void begun(Job job) {
-    if (job instanceof Job.RunRemedy remedy) {
+    if (job instanceof Job.RunAction remedy) {
       running.add(remedy);
     }
   }
@@ -35,7 +35,7 @@ final class RunningJobs {
   }
 
   /** Returns the running actions, for a core that is rebuilt. */
-  List<Job.RunRemedy> running() {
+  List<Job.RunAction> running() {
     return List.copyOf(running);
   }
 

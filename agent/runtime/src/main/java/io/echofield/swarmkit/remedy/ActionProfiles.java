@@ -45,7 +45,7 @@ public final class ActionProfiles {
     for (NodeProfile.Action action : profile.actions()) {
       List<Parameter> parameters =
           action.parameters().stream().map(ActionProfiles::parameter).toList();
-      RiskClass risk = action.operators() ? RiskClass.R2 : RiskClass.R0;
+      RiskClass risk = action.operatorsOnly() ? RiskClass.R2 : RiskClass.R0;
       (action.order() ? orders : actions)
           .add(
               new Action(action.name(), ELSEWHERE, risk, new TreeMap<>(), parameters)
@@ -97,7 +97,7 @@ public final class ActionProfiles {
   private static Parameter parameter(NodeProfile.Parameter told) {
     Parameter.Kind kind = kind(told);
     // A default that seems illegal here is still legal on the other node, so allow any value then.
-    Optional<String> usual = told.usual();
+    Optional<String> usual = told.defaultValue();
     boolean good = usual.flatMap(kind::fault).isEmpty();
     return new Parameter(told.name(), good ? kind : new Parameter.Anything(), usual, told.help());
   }

@@ -35,7 +35,7 @@ public final class PrecautionPolicy {
       return Precautions.NONE;
     }
     boolean machine = MACHINE.contains(action.handler());
-    List<Allowance> usual = machine ? Precautions.RESTART : Precautions.USUAL;
+    List<Allowance> usual = machine ? Precautions.RESTART_LIMITS : Precautions.DEFAULT_LIMITS;
     List<Allowance> allowed =
         limits.getOrDefault(action.name().text(), limits.getOrDefault(action.handler(), usual));
     return new Precautions(true, action.risk().needsOperator(), calm(action), machine, allowed);

@@ -142,19 +142,19 @@ public final class SafetyGate implements ExecutionGate {
       return Optional.empty();
     }
 
-    /** See {@link ExecutionGate#resumable}. */
-    default List<Job.RunRemedy> resumable() {
+    /** See {@link ExecutionGate#resumableJobs}. */
+    default List<Job.RunAction> resumable() {
       return List.of();
     }
   }
 
   @Override
-  public List<Job.RunRemedy> resumable() {
+  public List<Job.RunAction> resumableJobs() {
     return situation.get().machine().resumable();
   }
 
   @Override
-  public Verdict judge(Asked asked, Author self, Roster roster, long wallMillis) {
+  public Verdict judge(Request asked, Author self, Roster roster, long wallMillis) {
     Situation now = situation.get();
     if (now.machine().awaitsSettings()) {
       return RELOADS;
@@ -168,7 +168,7 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   @Override
-  public Verdict judgeOwn(
+  public Verdict judgeWithoutTask(
       ActionName name,
       SortedMap<String, String> parameters,
       boolean parallel,
@@ -188,7 +188,7 @@ public final class SafetyGate implements ExecutionGate {
     return checked
         .fold(good -> forbidden(self, action.risk(), self, roster, now), Optional::of)
         .<Verdict>map(Refuse::new)
-        .or(() -> brakes(action.risk(), isRehearsal(action, checked), roster.paused(), now))
+        .or(() -> brakes(action.risk(), isRehearsal(action, checked), roster.isPaused(), now))
         .or(() -> checkMachine(action, order.isPresent(), parallel, now))
         .orElseGet(() -> run(checked, action, order.isPresent(), now.mode()));
   }
@@ -231,7 +231,7 @@ public final class SafetyGate implements ExecutionGate {
   }
 
   @Override
-  public boolean asksForEach(String rule) {
+  public boolean needsApprovalPerAction(String rule) {
     return mode(rule, situation.get()) == RemedyMode.APPROVE;
   }
 
@@ -263,7 +263,7 @@ public final class SafetyGate implements ExecutionGate {
         .fold(good -> rehearsals.unconfirmed(action, good), reason -> Optional.empty());
   }
 
-  Verdict judge(Asked asked, Author self, Roster roster, Situation now, long wallMillis) {
+  Verdict judge(Request asked, Author self, Roster roster, Situation now, long wallMillis) {
     TaskView task = asked.task();
     Optional<TransferKind> transfer = TransferKind.of(task);
     if (transfer.isPresent() && asked.rule().isEmpty()) {
@@ -274,7 +274,7 @@ public final class SafetyGate implements ExecutionGate {
     boolean own = task.creator().equals(self) && task.specEntry().author().equals(self);
     if (asked.rule().isEmpty()
         && (action.isEmpty() || order.isPresent())
-        && !RemoteCommands.is(task)) {
+        && !RemoteCommands.isRemoteCommand(task)) {
       Optional<Verdict> early = scriptAwaited(task, order, self, roster, now, wallMillis);
       if (early.isPresent()) {
         return early.get();
@@ -302,7 +302,7 @@ public final class SafetyGate implements ExecutionGate {
                 brakes(
                     risk,
                     asked.approved() || isRehearsal(action.get(), checked),
-                    roster.paused(),
+                    roster.isPaused(),
                     situation))
         .or(
             () ->
@@ -312,7 +312,7 @@ public final class SafetyGate implements ExecutionGate {
         // command back.
         .or(
             () ->
-                order.isPresent() && RemoteCommands.is(task)
+                order.isPresent() && RemoteCommands.isRemoteCommand(task)
                     ? inputs.missing(task)
                     : Optional.empty())
         .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
@@ -324,14 +324,19 @@ public final class SafetyGate implements ExecutionGate {
    * pauses, during which users investigate problems.
    */
   private static Verdict transfer(
-      Asked asked, TransferKind kind, Author self, Roster roster, Situation now, long wallMillis) {
+      Request asked,
+      TransferKind kind,
+      Author self,
+      Roster roster,
+      Situation now,
+      long wallMillis) {
     TaskView task = asked.task();
     boolean stranger =
         Stream.of(task.creator(), task.specEntry().author())
             .anyMatch(
                 author ->
                     // A lost node cannot be the other end of a transfer.
-                    roster.lost(author).isPresent()
+                    roster.lostMember(author).isPresent()
                         || forbidden(author, RiskClass.R2, self, roster, now).isPresent());
     if (stranger) {
       return new Refuse("only operators of a closed swarm may ask for logs and files");
@@ -341,7 +346,7 @@ public final class SafetyGate implements ExecutionGate {
         .or(
             () ->
                 brakes
-                    ? brakes(RiskClass.R2, asked.approved(), roster.paused(), now)
+                    ? brakes(RiskClass.R2, asked.approved(), roster.isPaused(), now)
                     : Optional.empty())
         .orElseGet(() -> new Run(asked.parameters(), false));
   }
@@ -372,22 +377,22 @@ public final class SafetyGate implements ExecutionGate {
   private static Optional<String> forbidden(
       Author author, RiskClass risk, Author self, Roster roster, Situation situation) {
     boolean own = author.equals(self);
-    if (roster.open() && !own) {
+    if (roster.isOpen() && !own) {
       return Optional.of(FailureText.OPEN_SWARM);
     }
     if (own && risk != RiskClass.R3) {
       // The owner authorised the action in the configuration or on the command line.
       return Optional.empty();
     }
-    Optional<Member> member = roster.member(author).or(() -> roster.lost(author));
+    Optional<Member> member = roster.member(author).or(() -> roster.lostMember(author));
     if (member.isEmpty()) {
       return Optional.of(FailureText.noMember(author.brief()));
     }
-    boolean operator = member.get().may(Capability.OPERATOR);
+    boolean operator = member.get().hasCapability(Capability.OPERATOR);
     if (risk.needsOperator() && !operator) {
       return Optional.of(FailureText.noOperator(member.get().name().text(), risk.actions()));
     }
-    if (!member.get().may(risk.capability())) {
+    if (!member.get().hasCapability(risk.capability())) {
       return Optional.of(FailureText.noCapability(member.get().name().text(), risk.actions()));
     }
     return operator ? Optional.empty() : notAccepted(member.get(), risk, situation.fromMembers());
@@ -410,7 +415,7 @@ public final class SafetyGate implements ExecutionGate {
 
   private static Optional<Verdict> time(TaskView task, boolean dated, long wallMillis) {
     long notAfter = task.spec().notAfterSeconds();
-    if (!WallTime.isPossible(wallMillis) && (notAfter != 0 || dated)) {
+    if (!WallTime.isPlausible(wallMillis) && (notAfter != 0 || dated)) {
       return Optional.of(new Wait(WaitCode.WAIT_CLOCK.reason()));
     }
     return task.spec().isExpired(wallMillis)
@@ -449,7 +454,9 @@ public final class SafetyGate implements ExecutionGate {
       return Optional.empty();
     }
     Optional<String> hold =
-        isCommand ? machine.heldByOwner() : machine.held(policy.precautions(action).restarts());
+        isCommand
+            ? machine.heldByOwner()
+            : machine.held(policy.precautions(action).restartsMachine());
     return hold.or(() -> order ? machine.ordersHeld(parallel || isCommand) : Optional.empty())
         .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)));
   }
@@ -458,7 +465,7 @@ public final class SafetyGate implements ExecutionGate {
    * Returns the refusal that a user's task would get after waiting, if any. Tasks of rules wait
    * until the rate limit allows them.
    */
-  private Optional<Verdict> refusedLater(Asked asked, Action action, Situation situation) {
+  private Optional<Verdict> refusedLater(Request asked, Action action, Situation situation) {
     return asked.rule().isPresent()
         ? Optional.empty()
         : situation.machine().refusal(action, policy.precautions(action)).map(Refuse::new);

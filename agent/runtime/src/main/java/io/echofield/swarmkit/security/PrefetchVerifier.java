@@ -41,7 +41,7 @@ public final class PrefetchVerifier implements Verifier {
   // guarded by itself; by signature
   private final Map<Bytes, Check> ahead = BoundedMap.fifo(CHECKS_MAX);
 
-  private record Check(Expected expected, Future<List<Boolean>> results, int index) {}
+  private record Check(SignatureCheck expected, Future<List<Boolean>> results, int index) {}
 
   /**
    * Creates a verifier that uses other cores.
@@ -65,7 +65,7 @@ public final class PrefetchVerifier implements Verifier {
   }
 
   @Override
-  public void expect(List<Expected> checks) {
+  public void preverify(List<SignatureCheck> checks) {
     if (checks.size() < PORTION_CHECKS || others.isShutdown()) {
       return;
     }
@@ -74,7 +74,7 @@ public final class PrefetchVerifier implements Verifier {
     }
   }
 
-  private void begin(List<Expected> portion) {
+  private void begin(List<SignatureCheck> portion) {
     Future<List<Boolean>> results = others.submit(() -> portion.stream().map(this::now).toList());
     synchronized (ahead) {
       for (int i = 0; i < portion.size(); i++) {
@@ -83,13 +83,13 @@ public final class PrefetchVerifier implements Verifier {
     }
   }
 
-  private boolean now(Expected expected) {
+  private boolean now(SignatureCheck expected) {
     return verifier.verify(expected.publicKey(), expected.message(), expected.signature());
   }
 
   @Override
   public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
-    Expected expected = new Expected(publicKey, message, signature);
+    SignatureCheck expected = new SignatureCheck(publicKey, message, signature);
     Optional<Check> begun = take(signature).filter(check -> check.expected().equals(expected));
     if (begun.isPresent()) {
       try {

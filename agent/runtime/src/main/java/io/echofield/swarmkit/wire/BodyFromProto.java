@@ -130,9 +130,9 @@ final class BodyFromProto {
 
   private static Body epochStart(EpochStart proto) throws InvalidBytes {
     Limits.count(proto.getEarlierCount(), Body.EpochStart.EARLIER_MAX, "earlier epochs");
-    List<Body.EpochStart.Earlier> earlier = new ArrayList<>(proto.getEarlierCount());
+    List<Body.EpochStart.EarlierEpoch> earlier = new ArrayList<>(proto.getEarlierCount());
     for (EpochStart.Earlier one : proto.getEarlierList()) {
-      earlier.add(new Body.EpochStart.Earlier(one.getEpoch(), Limits.unsigned(one.getSeq())));
+      earlier.add(new Body.EpochStart.EarlierEpoch(one.getEpoch(), Limits.unsigned(one.getSeq())));
     }
     return new Body.EpochStart(
         earlier, EnumWire.read(proto.getCause(), Cause.values(), BodyToProto::cause, "cause"));

@@ -48,7 +48,7 @@ final class BodyToProto implements Body.Visitor<Entry.Builder> {
   }
 
   @Override
-  public Entry.Builder life(Body.Life life) {
+  public Entry.Builder phaseChangeOf(Body.Life life) {
     return entry.setLife(
         Life.newBuilder()
             .setGen(life.gen())
@@ -86,7 +86,7 @@ final class BodyToProto implements Body.Visitor<Entry.Builder> {
   @Override
   public Entry.Builder epochStart(Body.EpochStart start) {
     EpochStart.Builder body = EpochStart.newBuilder().setCause(cause(start.cause()));
-    for (Body.EpochStart.Earlier earlier : start.earlier()) {
+    for (Body.EpochStart.EarlierEpoch earlier : start.earlier()) {
       body.addEarlier(
           EpochStart.Earlier.newBuilder()
               .setEpoch(earlier.epoch())

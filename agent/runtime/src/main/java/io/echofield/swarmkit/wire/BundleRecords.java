@@ -121,7 +121,7 @@ final class BundleRecords {
 
   /** Returns the digest of all bytes so far. */
   byte[] digest() {
-    return SwarmHash.soFar(digest);
+    return SwarmHash.peekDigest(digest);
   }
 
   /** Returns the number of bytes read. */

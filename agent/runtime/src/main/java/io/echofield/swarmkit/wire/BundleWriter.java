@@ -124,7 +124,7 @@ public final class BundleWriter {
 
   private BundleEnd signed(boolean more) {
     // The digest continues after a checkpoint.
-    Bytes sha256 = Bytes.copyOf(SwarmHash.soFar(digest));
+    Bytes sha256 = Bytes.copyOf(SwarmHash.peekDigest(digest));
     return BundleEnd.newBuilder()
         .setSha256(Limits.proto(sha256))
         .setSignature(Limits.proto(maker.sign(hash.bundleSignInput(sha256))))

@@ -22,7 +22,7 @@ final class ChangeToProto implements Write.Visitor<Change> {
             Append.newBuilder()
                 .setCanonical(Limits.proto(append.stored().entry().canonical()))
                 .setArrival(append.stored().arrival())
-                .setProven(append.stored().proven()))
+                .setProven(append.stored().signatureValid()))
         .build();
   }
 
@@ -98,7 +98,7 @@ final class ChangeToProto implements Write.Visitor<Change> {
             FloorInForce.newBuilder()
                 .setFloor(Limits.proto(put.floor().floor().encode()))
                 .setArrivals(put.floor().arrivals())
-                .setDoubtedAfter(put.floor().doubtedAfter()))
+                .setDoubtedAfter(put.floor().unconfirmedAfter()))
         .build();
   }
 

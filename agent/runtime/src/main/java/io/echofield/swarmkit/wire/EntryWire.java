@@ -35,7 +35,8 @@ public final class EntryWire implements EntryCodec {
       throw new IllegalArgumentException("an entry must be composed by the author of its log");
     }
     Bytes unsigned = EntryHeader.write(draft.log(), draft.seq()).concat(rest(draft));
-    Bytes canonical = draft.body().isSkind() ? appendSignature(unsigned, signer) : unsigned;
+    Bytes canonical =
+        draft.body().requiresSignature() ? appendSignature(unsigned, signer) : unsigned;
     if (canonical.size() > Entry.BYTES_MAX) {
       throw new IllegalArgumentException(
           "an entry has at most "
@@ -94,8 +95,8 @@ public final class EntryWire implements EntryCodec {
   private static boolean checkSignatureField(
       io.echofield.swarmkit.wire.v1.Entry proto, byte[] array, Body body) throws InvalidBytes {
     boolean signed = !proto.getSignature().isEmpty();
-    Limits.require(signed || !body.isSkind(), "signature missing");
-    Limits.require(!signed || body.isSkind(), "signature on a kind without one");
+    Limits.require(signed || !body.requiresSignature(), "signature missing");
+    Limits.require(!signed || body.requiresSignature(), "signature on a kind without one");
     int at = array.length - Entry.SIGNATURE_FIELD_BYTES;
     Limits.require(
         !signed

@@ -235,8 +235,8 @@ public final class FrameWire implements FrameCodec {
    * cost as much as compressing.
    */
   @Override
-  public int deltaFits(List<Entry> run, int frameBytesMax) {
-    int count = FrameCodec.super.deltaFits(run, frameBytesMax);
+  public int countFittingDelta(List<Entry> run, int frameBytesMax) {
+    int count = FrameCodec.super.countFittingDelta(run, frameBytesMax);
     if (compressing && frameBytesMax <= FILLED_FRAME_BYTES_MAX) {
       while (count < run.size()
           && encode(new Message.Delta(run.subList(0, count + 1)), Optional.empty()).size()
@@ -304,7 +304,7 @@ public final class FrameWire implements FrameCodec {
   }
 
   private InvalidBytes refusal(Bytes frame, String reason) {
-    return new InvalidBytes(senderOf(frame).equals(Optional.of(self)) ? OWN_PAST : reason);
+    return new InvalidBytes(senderOf(frame).equals(Optional.of(self)) ? OWN_EARLIER_KEY : reason);
   }
 
   private Optional<Bytes> opened(Bytes key, Bytes frame) {

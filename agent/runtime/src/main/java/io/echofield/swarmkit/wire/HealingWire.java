@@ -16,7 +16,7 @@ final class HealingWire {
 
   static Healing toProto(HealingState state) {
     Healing.Builder proto =
-        Healing.newBuilder().setRun(state.run()).setWallMillis(state.wallMillis());
+        Healing.newBuilder().setRun(state.runMillis()).setWallMillis(state.wallMillis());
     for (EpisodeState episode : state.episodes()) {
       proto.addEpisodes(toProto(episode));
     }
@@ -25,8 +25,8 @@ final class HealingWire {
           Healing.Deed.newBuilder()
               .setRule(past.rule())
               .setAction(past.action().text())
-              .setRun(past.run())
-              .setCured(past.cured()));
+              .setRun(past.startRunMillis())
+              .setCured(past.successful()));
     }
     return proto.build();
   }
@@ -41,9 +41,9 @@ final class HealingWire {
             .setFailures(episode.failures())
             .setFlaps(episode.flaps())
             .setNotBefore(episode.notBefore())
-            .setActed(episode.acted())
-            .setEnded(episode.ended())
-            .setBoot(episode.boot());
+            .setActed(episode.lastActionMillis())
+            .setEnded(episode.lastEndMillis())
+            .setBoot(episode.bootId());
     episode.task().ifPresent(task -> proto.setTask(Limits.proto(task.bytes())));
     return proto.build();
   }

@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.core.sync.Message.Beacon.Feeding;
+import io.echofield.swarmkit.core.sync.Message.Beacon.FeedRole;
 import io.echofield.swarmkit.wire.v1.Beacon;
 import io.echofield.swarmkit.wire.v1.Far;
 import io.echofield.swarmkit.wire.v1.Frag;
@@ -69,16 +69,16 @@ final class MessageFromProto {
    * Reads a beacon's interval, feed role and traits. An interval above a day, or a role from a
    * later release, is treated as absent.
    */
-  private static Message.Beacon.Manner manner(Beacon proto) {
-    Feeding feeding =
-        EnumWire.find(proto.getFeeding(), Feeding.values(), MessageToProto::feeding)
-            .orElse(Feeding.NONE);
+  private static Message.Beacon.LinkUsage manner(Beacon proto) {
+    FeedRole feeding =
+        EnumWire.find(proto.getFeeding(), FeedRole.values(), MessageToProto::feeding)
+            .orElse(FeedRole.NONE);
     long next = Integer.toUnsignedLong(proto.getNextSeconds());
     List<Message.Beacon.Trait> traits =
         Stream.of(Message.Beacon.Trait.values())
             .filter(trait -> (proto.getTraits() & trait.bit()) != 0)
             .toList();
-    return new Message.Beacon.Manner(next > NEXT_SECONDS_MAX ? 0 : (int) next, feeding, traits);
+    return new Message.Beacon.LinkUsage(next > NEXT_SECONDS_MAX ? 0 : (int) next, feeding, traits);
   }
 
   private static Distance distance(Far proto) {
@@ -96,14 +96,14 @@ final class MessageFromProto {
     return Message.Beacon.isVersion(text) ? text : "";
   }
 
-  private static List<Message.Beacon.Far> far(List<Far> protos) throws InvalidBytes {
+  private static List<Message.Beacon.RelayedReport> far(List<Far> protos) throws InvalidBytes {
     Limits.count(protos.size(), FrameBounds.FAR_MAX, "far nodes");
-    List<Message.Beacon.Far> far = new ArrayList<>(protos.size());
+    List<Message.Beacon.RelayedReport> far = new ArrayList<>(protos.size());
     for (Far proto : protos) {
       Limits.require(
           proto.getName().isEmpty() || NodeId.isLegal(proto.getName()), "node name illegal");
       far.add(
-          new Message.Beacon.Far(
+          new Message.Beacon.RelayedReport(
               Limits.author(proto.getAuthor(), "key id of a far node"),
               stamp(proto.getSession(), proto.getCounter()),
               Limits.unsigned(proto.getAgeSeconds()),

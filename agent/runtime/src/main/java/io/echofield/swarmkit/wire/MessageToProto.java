@@ -33,7 +33,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
   @Override
   public FrameBodies.Body beacon(Message.Beacon beacon) {
     FrameBounds.require(beacon.leases().size(), FrameBounds.LEASES_MAX, "leases");
-    FrameBounds.require(beacon.far().size(), FrameBounds.FAR_MAX, "far nodes");
+    FrameBounds.require(beacon.relayedReports().size(), FrameBounds.FAR_MAX, "far nodes");
     Digests.Digest live = beacon.digests().live();
     Digests.Digest heads = beacon.digests().heads();
     Beacon.Builder proto =
@@ -51,19 +51,20 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
             .setPublicKey(Limits.proto(beacon.publicKey()))
             .setGoodbye(beacon.goodbye())
             .setVersion(beacon.version())
-            .setNextSeconds(beacon.manner().nextSeconds())
-            .setFeeding(feeding(beacon.manner().feeding()))
-            .setTraits(beacon.manner().traits().stream().mapToInt(Message.Beacon.Trait::bit).sum());
+            .setNextSeconds(beacon.linkUsage().nextBeaconSeconds())
+            .setFeeding(feeding(beacon.linkUsage().feedRole()))
+            .setTraits(
+                beacon.linkUsage().traits().stream().mapToInt(Message.Beacon.Trait::bit).sum());
     for (Message.Beacon.Lease lease : beacon.leases()) {
       proto.addLeases(Lease.newBuilder().setTask(lease.task()).setTerm(lease.term()));
     }
     beacon.health().ifPresent(report -> proto.setHealth(PartsWire.toProto(report)));
-    beacon.far().forEach(far -> proto.addFar(proto(far)));
+    beacon.relayedReports().forEach(far -> proto.addFar(proto(far)));
     beacon.profile().ifPresent(profile -> proto.setCard(ProfileWire.toProto(profile)));
     return new FrameBodies.Body(FrameBodies.BEACON, proto.build().toByteArray());
   }
 
-  static Beacon.Feeding feeding(Message.Beacon.Feeding feeding) {
+  static Beacon.Feeding feeding(Message.Beacon.FeedRole feeding) {
     return switch (feeding) {
       case NONE -> Beacon.Feeding.NONE;
       case CAN -> Beacon.Feeding.CAN;
@@ -81,7 +82,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     };
   }
 
-  private static Far.Builder proto(Message.Beacon.Far far) {
+  private static Far.Builder proto(Message.Beacon.RelayedReport far) {
     Far.Builder proto =
         Far.newBuilder()
             .setAuthor(Limits.proto(far.author().bytes()))

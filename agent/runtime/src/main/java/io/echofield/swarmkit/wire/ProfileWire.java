@@ -46,7 +46,7 @@ public final class ProfileWire {
       fitting = with(fitting, actions, fitting.partial());
     }
     if (!fits(fitting)) {
-      fitting = fitting.with(NodeProfile.Machine.UNKNOWN);
+      fitting = fitting.withMachine(NodeProfile.Machine.UNKNOWN);
     }
     while (!fitting.actions().isEmpty()
         && (!fits(fitting) || fitting.actions().size() > ACTIONS_MAX)) {
@@ -55,7 +55,8 @@ public final class ProfileWire {
     }
     return fits(fitting)
         ? fitting
-        : new NodeProfile(new TreeMap<>(), fitting.remediation(), fitting.page(), List.of(), true);
+        : new NodeProfile(
+            new TreeMap<>(), fitting.remediation(), fitting.dashboardUrl(), List.of(), true);
   }
 
   private static boolean fits(NodeProfile profile) {
@@ -67,7 +68,7 @@ public final class ProfileWire {
     return new NodeProfile(
         profile.labels(),
         profile.remediation(),
-        profile.page(),
+        profile.dashboardUrl(),
         actions,
         partial,
         profile.consent(),
@@ -80,17 +81,17 @@ public final class ProfileWire {
             .map(
                 p ->
                     new NodeProfile.Parameter(
-                        p.name(), p.kind(), p.min(), p.max(), p.choices(), p.usual(), ""))
+                        p.name(), p.kind(), p.min(), p.max(), p.choices(), p.defaultValue(), ""))
             .toList();
     return new NodeProfile.Action(
-        action.name(), "", parameters, action.operators(), action.order());
+        action.name(), "", parameters, action.operatorsOnly(), action.order());
   }
 
   static Card toProto(NodeProfile profile) {
     Card.Builder proto =
         Card.newBuilder()
             .setRemediation(profile.remediation())
-            .setPage(profile.page())
+            .setPage(profile.dashboardUrl())
             .setPartial(profile.partial());
     profile
         .labels()
@@ -118,7 +119,7 @@ public final class ProfileWire {
           Card.Action.newBuilder()
               .setName(action.name().text())
               .setHelp(action.help())
-              .setOperators(action.operators())
+              .setOperators(action.operatorsOnly())
               .setOrder(action.order());
       action.parameters().forEach(parameter -> one.addParameters(toProto(parameter)));
       proto.addActions(one);
@@ -135,7 +136,7 @@ public final class ProfileWire {
             .setMax(parameter.max())
             .addAllChoices(parameter.choices())
             .setHelp(parameter.help());
-    parameter.usual().ifPresent(proto::setUsual);
+    parameter.defaultValue().ifPresent(proto::setUsual);
     return proto.build();
   }
 

@@ -72,8 +72,8 @@ final class StateWire {
             .setPublicKey(Limits.proto(peer.publicKey()))
             .setSession(Limits.uint32(peer.session(), "session"))
             .setCounter(Limits.uint32(peer.counter(), "counter"))
-            .setHeardWallMillis(peer.heardWallMillis())
-            .setGoodbye(peer.goodbye())
+            .setHeardWallMillis(peer.lastSeenWallMillis())
+            .setGoodbye(peer.sentShutdownNotice())
             .setVersion(peer.version());
     peer.report().ifPresent(report -> proto.setReport(PartsWire.toProto(report)));
     peer.profile().ifPresent(profile -> proto.setCard(ProfileWire.toProto(profile)));

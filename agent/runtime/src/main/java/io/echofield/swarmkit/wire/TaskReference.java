@@ -24,7 +24,7 @@ final class TaskReference {
     // Individually signed entries (S-kinds) need the full task ID; others may use just the task
     // key.
     boolean named =
-        task.size() == TaskId.BYTES || (task.size() == TaskKey.BYTES && !body.isSkind());
+        task.size() == TaskId.BYTES || (task.size() == TaskKey.BYTES && !body.requiresSignature());
     // The roster's task key is reserved for roster items.
     return named && !task.startsWith(TaskKey.ROSTER.bytes());
   }

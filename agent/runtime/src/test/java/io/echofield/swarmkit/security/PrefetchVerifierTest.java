@@ -38,8 +38,8 @@ class PrefetchVerifierTest {
   @Test
   void announcedSignaturesAreVerifiedOnceAndOnOtherThreads() {
     PrefetchVerifier ahead = new PrefetchVerifier(counting, 3);
-    List<Verifier.Expected> all = signed(100);
-    ahead.expect(all);
+    List<Verifier.SignatureCheck> all = signed(100);
+    ahead.preverify(all);
 
     assertThat(all).allMatch(one -> verify(ahead, one));
     assertThat(threads).hasSize(100).doesNotContain(Thread.currentThread());
@@ -48,9 +48,9 @@ class PrefetchVerifierTest {
   @Test
   void anEarlyCheckForAnotherKeyOrTextVerifiesNothing() {
     PrefetchVerifier ahead = new PrefetchVerifier(counting, 3);
-    List<Verifier.Expected> all = signed(PrefetchVerifier.PORTION_CHECKS);
-    all.set(3, new Verifier.Expected(ALICE.publicKey(), number(3), BOB.sign(number(3))));
-    ahead.expect(all);
+    List<Verifier.SignatureCheck> all = signed(PrefetchVerifier.PORTION_CHECKS);
+    all.set(3, new Verifier.SignatureCheck(ALICE.publicKey(), number(3), BOB.sign(number(3))));
+    ahead.preverify(all);
 
     assertThat(ahead.verify(ALICE.publicKey(), number(2), all.get(1).signature())).isFalse();
     assertThat(ahead.verify(BOB.publicKey(), number(2), all.get(2).signature())).isFalse();
@@ -61,11 +61,11 @@ class PrefetchVerifierTest {
   @Test
   void checksBeyondTheLimitAreDroppedAndMadeOnDemand() {
     PrefetchVerifier ahead = new PrefetchVerifier(counting, 3);
-    List<Verifier.Expected> all = signed(1);
+    List<Verifier.SignatureCheck> all = signed(1);
     for (int i = 0; i < PrefetchVerifier.CHECKS_MAX; i++) {
-      all.add(new Verifier.Expected(ALICE.publicKey(), number(2), number(i)));
+      all.add(new Verifier.SignatureCheck(ALICE.publicKey(), number(2), number(i)));
     }
-    ahead.expect(all);
+    ahead.preverify(all);
 
     assertThat(verify(ahead, all.get(0))).isTrue();
     assertThat(threads).contains(Thread.currentThread());
@@ -74,21 +74,21 @@ class PrefetchVerifierTest {
   @Test
   void withOneCpuCoreNothingIsVerifiedAhead() {
     PrefetchVerifier ahead = new PrefetchVerifier(counting, 1);
-    List<Verifier.Expected> all = signed(PrefetchVerifier.PORTION_CHECKS);
-    ahead.expect(all);
+    List<Verifier.SignatureCheck> all = signed(PrefetchVerifier.PORTION_CHECKS);
+    ahead.preverify(all);
 
     assertThat(verify(ahead, all.get(0))).isTrue();
     assertThat(threads).containsExactly(Thread.currentThread());
   }
 
-  private static boolean verify(Verifier verifier, Verifier.Expected one) {
+  private static boolean verify(Verifier verifier, Verifier.SignatureCheck one) {
     return verifier.verify(one.publicKey(), one.message(), one.signature());
   }
 
-  private static List<Verifier.Expected> signed(int count) {
-    List<Verifier.Expected> all = new ArrayList<>();
+  private static List<Verifier.SignatureCheck> signed(int count) {
+    List<Verifier.SignatureCheck> all = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      all.add(new Verifier.Expected(ALICE.publicKey(), number(i), ALICE.sign(number(i))));
+      all.add(new Verifier.SignatureCheck(ALICE.publicKey(), number(i), ALICE.sign(number(i))));
     }
     return all;
   }

@@ -41,7 +41,7 @@ final class EntryCodecTest {
       Entry written = ledger.entry();
       Entry read = accepted(codec.decode(written.canonical()));
       assertThat(read).usingRecursiveComparison().isEqualTo(written);
-      assertThat(read.signed()).isEqualTo(read.body().isSkind());
+      assertThat(read.signed()).isEqualTo(read.body().requiresSignature());
       assertThat(EntryHeader.write(read.log(), read.seq()).concat(EntryHeader.rest(read)))
           .isEqualTo(written.canonical());
     }

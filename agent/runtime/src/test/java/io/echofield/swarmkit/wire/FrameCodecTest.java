@@ -86,10 +86,10 @@ final class FrameCodecTest {
   void aSmallFrameIsFilledUpToItsCompressedSize(long seed) {
     List<Entry> run = ledger(seed).run(40);
     for (FrameWire wire : List.of(codec, codec.compressing())) {
-      int count = wire.deltaFits(run, 200);
+      int count = wire.countFittingDelta(run, 200);
       Message fits = new Message.Delta(run.subList(0, count));
       assertThat(count == 1 || wire.encode(fits, Optional.empty()).size() <= 200).isTrue();
-      assertThat(count).isGreaterThanOrEqualTo(codec.deltaFits(run, 200));
+      assertThat(count).isGreaterThanOrEqualTo(codec.countFittingDelta(run, 200));
     }
   }
 
@@ -206,7 +206,7 @@ final class FrameCodecTest {
         "",
         List.of(),
         Optional.empty(),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 
   @Test
@@ -227,7 +227,7 @@ final class FrameCodecTest {
               version,
               List.of(),
               Optional.empty(),
-              Message.Beacon.Manner.NONE);
+              Message.Beacon.LinkUsage.NONE);
       Decoded<Frame> read = codec.decode(codec.encode(told, Optional.empty()));
       String heard = read.fold(frame -> ((Message.Beacon) frame.message()).version(), r -> r);
       assertThat(heard).isEqualTo(version.startsWith("1") ? version : "");

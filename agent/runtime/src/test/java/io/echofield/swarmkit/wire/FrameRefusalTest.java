@@ -108,7 +108,7 @@ final class FrameRefusalTest {
     assertThat(base.beside(GoldenVectors.HASH, key).decode(frame))
         .isEqualTo(new Decoded.Rejected<>(FrameCodec.OPEN_SWARM));
     assertThat(rover.beside(GoldenVectors.HASH, key).decode(frame))
-        .isEqualTo(new Decoded.Rejected<>(FrameCodec.OWN_PAST));
+        .isEqualTo(new Decoded.Rejected<>(FrameCodec.OWN_EARLIER_KEY));
     assertThat(rover.beside(GoldenVectors.HASH, Bytes.ofHex("12".repeat(32))).decode(frame))
         .isEqualTo(new Decoded.Rejected<>(FrameCodec.WRONG_MAC));
   }

@@ -112,7 +112,8 @@ final class GoldenLedger {
     held().values().forEach(ledger::merge);
     Proofs proofs = new Proofs(GoldenVectors.HASH, ledger, roster, verifier, GoldenVectors.ROVER);
     for (HeadSig signature : signatures()) {
-      if (proofs.admit(signature).map(LogState::provenSeq).orElse(0L) != signature.seq()) {
+      if (proofs.acceptSignature(signature).map(LogState::verifiedSeq).orElse(0L)
+          != signature.seq()) {
         throw new IllegalStateException("a head signature must prove its log: " + signature);
       }
     }
@@ -133,7 +134,7 @@ final class GoldenLedger {
 
   /** The LIVE space. */
   static FingerprintTree live() {
-    HELD.ledger.liveIndex().want();
+    HELD.ledger.liveIndex().request();
     HELD.ledger.liveIndex().build();
     return HELD.ledger.liveIndex().tree();
   }
@@ -229,7 +230,8 @@ final class GoldenLedger {
 
   private static Body afterFirstEpoch() {
     return new Body.EpochStart(
-        List.of(new Body.EpochStart.Earlier(GoldenVectors.EPOCH, 5)), Body.EpochStart.Cause.SEEN);
+        List.of(new Body.EpochStart.EarlierEpoch(GoldenVectors.EPOCH, 5)),
+        Body.EpochStart.Cause.SEEN);
   }
 
   private static Entry shared(long seq, Bytes task, Body body) {

@@ -128,8 +128,8 @@ final class GoldenVectors {
             Bytes.EMPTY,
             new Body.EpochStart(
                 List.of(
-                    new Body.EpochStart.Earlier(0x5eed_0000, 41),
-                    new Body.EpochStart.Earlier(0xffff_fffe, Entry.SEQ_MAX)),
+                    new Body.EpochStart.EarlierEpoch(0x5eed_0000, 41),
+                    new Body.EpochStart.EarlierEpoch(0xffff_fffe, Entry.SEQ_MAX)),
                 Body.EpochStart.Cause.NONCE)));
     roster(all);
     all.putAll(GoldenLedger.entries());
@@ -244,7 +244,7 @@ final class GoldenVectors {
         "0.1.0",
         List.of(),
         Optional.of(profile()),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 
   private static NodeProfile profile() {
@@ -376,7 +376,7 @@ final class GoldenVectors {
         "",
         List.of(),
         Optional.empty(),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 
   /** Open tasks and ledger hash are those of the ledger; all else is made up. */

@@ -113,7 +113,7 @@ final class RadioSizeTest {
         "",
         List.of(),
         Optional.empty(),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 
   private static HeadSig headSig() {

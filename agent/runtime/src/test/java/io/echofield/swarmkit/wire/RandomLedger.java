@@ -146,7 +146,7 @@ public final class RandomLedger {
     if (body instanceof Body.RosterItem) {
       return TaskId.ROSTER.bytes();
     }
-    return bytes(body.isSkind() || random.nextBoolean() ? TaskId.BYTES : TaskKey.BYTES);
+    return bytes(body.requiresSignature() || random.nextBoolean() ? TaskId.BYTES : TaskKey.BYTES);
   }
 
   private Body create() {
@@ -179,9 +179,9 @@ public final class RandomLedger {
   }
 
   private Body epochStart() {
-    List<Body.EpochStart.Earlier> earlier = new ArrayList<>();
+    List<Body.EpochStart.EarlierEpoch> earlier = new ArrayList<>();
     for (long i = number(0, Body.EpochStart.EARLIER_MAX); i > 0; i--) {
-      earlier.add(new Body.EpochStart.Earlier(random.nextInt(), number(0, Entry.SEQ_MAX)));
+      earlier.add(new Body.EpochStart.EarlierEpoch(random.nextInt(), number(0, Entry.SEQ_MAX)));
     }
     return new Body.EpochStart(earlier, one(List.of(Body.EpochStart.Cause.values())));
   }

@@ -96,9 +96,9 @@ public final class RandomMessages {
         version(),
         list(3, this::far),
         random.nextBoolean() ? Optional.of(profile()) : Optional.empty(),
-        new Message.Beacon.Manner(
+        new Message.Beacon.LinkUsage(
             0,
-            Message.Beacon.Feeding.NONE,
+            Message.Beacon.FeedRole.NONE,
             Stream.of(Message.Beacon.Trait.values()).filter(any -> random.nextBoolean()).toList()));
   }
 
@@ -117,8 +117,8 @@ public final class RandomMessages {
     return random.nextBoolean() ? "1." + random.nextInt(100) : "";
   }
 
-  private Message.Beacon.Far far() {
-    return new Message.Beacon.Far(
+  private Message.Beacon.RelayedReport far() {
+    return new Message.Beacon.RelayedReport(
         ledger.log().author(),
         stamp(),
         uint32(),

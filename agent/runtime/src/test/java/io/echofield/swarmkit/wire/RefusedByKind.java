@@ -69,7 +69,7 @@ final class RefusedByKind {
     if (body instanceof Body.RosterItem) {
       return zero && reference.length() == 32;
     }
-    int least = body.isSkind() ? 32 : 16;
+    int least = body.requiresSignature() ? 32 : 16;
     return !zero && reference.length() >= least;
   }
 

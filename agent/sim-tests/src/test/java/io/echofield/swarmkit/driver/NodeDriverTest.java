@@ -135,14 +135,14 @@ class NodeDriverTest {
     keeper.failing = true;
     clock.addAndGet(AFTER_AN_HOUR_MILLIS);
     add();
-    String fault = ask(node -> node.continuity(0).fault());
+    String fault = ask(node -> node.continuity(0).writeError());
     assertThat(fault).contains("planted");
     assertThat(stored(Write.Counter.Name.NONCE)).isNotEqualTo(before);
     assertThat(stored(Write.Counter.Name.NONCE_BEFORE)).isEqualTo(before);
     clock.addAndGet(AFTER_AN_HOUR_MILLIS);
     keeper.failing = false;
     add();
-    fault = ask(node -> node.continuity(0).fault());
+    fault = ask(node -> node.continuity(0).writeError());
     assertThat(fault).isEmpty();
     assertThat(keeper.record().orElseThrow().nonce()).isEqualTo(stored(Write.Counter.Name.NONCE));
   }
@@ -567,7 +567,7 @@ class NodeDriverTest {
             new TreeMap<>(),
             60_000,
             "",
-            HealingSettings.USUAL,
+            HealingSettings.DEFAULT,
             Optional.empty()),
         new NodeParts(
             HASH,
@@ -664,12 +664,12 @@ class NodeDriverTest {
 
   /** Jobs that end when the test says so. */
   private final class HeldJobs implements Jobs {
-    private final List<Job.RunRemedy> started = new CopyOnWriteArrayList<>();
+    private final List<Job.RunAction> started = new CopyOnWriteArrayList<>();
     private final List<Consumer<Function<Now, Event>>> ends = new CopyOnWriteArrayList<>();
 
     @Override
     public void start(Job job, Consumer<Function<Now, Event>> ended) {
-      if (job instanceof Job.RunRemedy remedy) {
+      if (job instanceof Job.RunAction remedy) {
         order.add("job");
         started.add(remedy);
         ends.add(ended);
@@ -678,11 +678,11 @@ class NodeDriverTest {
 
     void endAll() {
       for (int i = 0; i < ends.size(); i++) {
-        Job.RunRemedy job = started.get(i);
+        Job.RunAction job = started.get(i);
         ends.get(i)
             .accept(
                 now ->
-                    new Event.RemedyFinished(
+                    new Event.ActionFinished(
                         now, job.task().key(), job.gen(), job.term(), true, "did it", false));
       }
     }

@@ -179,7 +179,7 @@ final class GuardedSwarm implements SwarmWatcher {
   long runs(TaskId task) {
     return honest.stream()
         .flatMap(node -> node.executed.stream())
-        .map(Job.RunRemedy::task)
+        .map(Job.RunAction::task)
         .filter(task::equals)
         .count();
   }

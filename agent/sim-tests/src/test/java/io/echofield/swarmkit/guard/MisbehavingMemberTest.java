@@ -128,7 +128,7 @@ class MisbehavingMemberTest {
     s.say(forged);
     s.run(MINUTE);
     TaskId task = TaskId.of(forged.id());
-    assertThat(s.view(s.target, task).counts()).isFalse();
+    assertThat(s.view(s.target, task).accepted()).isFalse();
     assertThat(s.runs(task)).isZero();
   }
 
@@ -160,7 +160,7 @@ class MisbehavingMemberTest {
     s.run(MINUTE);
     assertThat(s.runs(task)).isZero();
     for (VirtualNode node : s.honest) {
-      assertThat(node.core().ledger().log(forged.log()).provenSeq())
+      assertThat(node.core().ledger().log(forged.log()).verifiedSeq())
           .as("shown as not proven")
           .isLessThan(forged.seq());
     }
@@ -205,7 +205,7 @@ class MisbehavingMemberTest {
     s.third.heal(s.cell);
     s.run(5 * MINUTE);
     for (VirtualNode node : s.honest) {
-      assertThat(node.core().ledger().log(log).forked()).isTrue();
+      assertThat(node.core().ledger().log(log).isForked()).isTrue();
     }
   }
 

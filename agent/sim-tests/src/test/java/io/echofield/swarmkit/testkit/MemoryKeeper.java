@@ -15,7 +15,7 @@ public final class MemoryKeeper implements ContinuityStore {
   public ContinuityFound look() {
     return record
         .map(kept -> new ContinuityFound(false, Optional.of(kept), ContinuityFound.Place.SAME, ""))
-        .orElseGet(ContinuityFound::nothing);
+        .orElseGet(ContinuityFound::none);
   }
 
   @Override

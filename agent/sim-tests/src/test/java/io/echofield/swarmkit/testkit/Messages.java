@@ -37,6 +37,6 @@ public final class Messages {
         "",
         List.of(),
         Optional.empty(),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 }

@@ -159,7 +159,7 @@ public final class TaskHistories {
     ToyKeys key = random.nextInt(6) == 0 ? signer.forging(one(authors())) : signer;
     TaskId task = TaskId.of(one(creates).id());
     Body body = body();
-    boolean brief = !body.isSkind() && random.nextInt(4) != 0;
+    boolean brief = !body.requiresSignature() && random.nextInt(4) != 0;
     Bytes reference = brief ? task.key().bytes() : task.bytes();
     if (!brief && random.nextInt(8) == 0) {
       reference = task.key().bytes().concat(bytes(TaskId.BYTES - TaskKey.BYTES));

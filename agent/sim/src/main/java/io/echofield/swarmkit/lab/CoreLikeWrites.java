@@ -92,7 +92,7 @@ public final class CoreLikeWrites {
     log = log.plus(entry);
     digest = new LiveDigest(digest.count() + 1, digest.sum().plus(entry.id()));
     long number = log.maxSeq();
-    boolean proven = entry.body().isSkind();
+    boolean proven = entry.body().requiresSignature();
     StoredEntry stored = new StoredEntry(entry, number, proven);
     return new Turn(
         stored,

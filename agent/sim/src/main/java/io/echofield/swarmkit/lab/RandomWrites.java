@@ -184,7 +184,7 @@ public final class RandomWrites {
     for (LogState state : logs.values()) {
       if (state.maxSeq() > 0 && random.nextBoolean()) {
         HeadSig head = new HeadSig(state.log(), state.maxSeq(), bytes(16), bytes(64), bytes(32));
-        logs.put(state.log(), state.proven(head));
+        logs.put(state.log(), state.withProof(head));
         writes.add(new Write.Log(logs.get(state.log())));
         return;
       }

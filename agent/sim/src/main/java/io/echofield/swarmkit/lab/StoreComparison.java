@@ -216,6 +216,6 @@ public final class StoreComparison {
   private static String word(StoredEntry stored) {
     return Texts.format(
         "entry %s as arrival %d, %s",
-        stored.entry().id(), stored.arrival(), stored.proven() ? "proven" : "unproven");
+        stored.entry().id(), stored.arrival(), stored.signatureValid() ? "proven" : "unproven");
   }
 }

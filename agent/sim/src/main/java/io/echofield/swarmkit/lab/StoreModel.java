@@ -28,7 +28,7 @@ public final class StoreModel {
   private final SortedMap<Author, Peer> peers = new TreeMap<>();
   private final Map<Write.Counter.Name, Long> counters = new EnumMap<>(Write.Counter.Name.class);
   private LiveDigest digest = LiveDigest.EMPTY;
-  private HealingState healing = HealingState.NOTHING;
+  private HealingState healing = HealingState.EMPTY;
 
   private StoredFloor floor = StoredFloor.NONE;
 

@@ -33,7 +33,7 @@ class CoreLikeWritesTest {
     CoreLikeWrites source = new CoreLikeWrites(7, codec);
     for (int i = 0; i < ENTRIES; i++) {
       CoreLikeWrites.Turn turn = source.next();
-      Ledger.Merged merged = ledger.merge(turn.stored().entry()).orElseThrow();
+      Ledger.MergeResult merged = ledger.merge(turn.stored().entry()).orElseThrow();
       assertThat(turn.stored().arrival()).isEqualTo(merged.stored().arrival());
       assertThat(turn.writes())
           .contains(
@@ -42,7 +42,7 @@ class CoreLikeWritesTest {
               new Write.Log(merged.log()),
               new Write.Digest(ledger.live()));
       written.apply(turn.writes());
-      ledger.settled();
+      ledger.onCommitted();
     }
   }
 

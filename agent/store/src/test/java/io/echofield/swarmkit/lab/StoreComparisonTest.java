@@ -65,7 +65,7 @@ final class StoreComparisonTest {
     List<StoredEntry> all = model.ledger().all();
     List<StoredEntry> changed = new ArrayList<>(all);
     StoredEntry one = all.get(3);
-    changed.set(3, new StoredEntry(one.entry(), one.arrival(), !one.proven()));
+    changed.set(3, new StoredEntry(one.entry(), one.arrival(), !one.signatureValid()));
     assertThat(StoreComparison.entries("arrivals", changed, all))
         .get()
         .asString()

@@ -42,7 +42,7 @@ public abstract class NodeStoreContract {
           List.of(),
           Map.of(),
           0,
-          HealingState.NOTHING,
+          HealingState.EMPTY,
           StoredFloor.NONE);
 
   public static final SwarmHash HASH =

@@ -55,7 +55,7 @@ final class AbsenceCalls {
   }
 
   private ApiAnswer declare(Arguments arguments, State state, long untilMillis) {
-    client.repeatUntilDone(alertIndex::follow);
+    client.repeatUntilDone(alertIndex::catchUp);
     MachineChoice choice = MachineChoice.of(arguments);
     if (choice.isSingleName() || choice.isEmpty()) {
       String typed = arguments.optionalText("on").orElseGet(() -> arguments.text("node"));
@@ -87,7 +87,8 @@ final class AbsenceCalls {
     String call = state == State.AWAY ? "node.away" : "node.back";
     boolean changes =
         state == State.AWAY
-            || client.query(node -> alertIndex.away(machine).isPresent() || alertIndex.isPartial());
+            || client.query(
+                node -> alertIndex.announcedAbsence(machine).isPresent() || alertIndex.isPartial());
     long session = client.query(node -> machine.equals(node.self()) ? node.session() : 0);
     ApiAnswer answer =
         changes
@@ -113,9 +114,9 @@ final class AbsenceCalls {
    */
   static void checkPermission(SwarmNode node, Author machine, String action) {
     String machineName = node.nameOf(machine);
-    if (node.roster().open()
+    if (node.roster().isOpen()
         || machine.equals(node.self())
-        || node.ledger().operator(node.self())) {
+        || node.ledger().isOperator(node.self())) {
       return;
     }
     List<String> operators =

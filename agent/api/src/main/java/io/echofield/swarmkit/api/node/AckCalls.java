@@ -92,19 +92,19 @@ final class AckCalls {
     lastCheckNanos = System.nanoTime();
     boolean any =
         client.query(
-            node -> history.alertIndex().follow(node) && !ownAcknowledgedSubjects(node).isEmpty());
+            node -> history.alertIndex().catchUp(node) && !ownAcknowledgedSubjects(node).isEmpty());
     List<String> resolved = any ? problems.withProblems(this::resolvedSubjects) : List.of();
     for (String about : resolved.stream().filter(resolvedAtLastCheck::contains).toList()) {
       Author self = client.query(SwarmNode::self);
       ApiAnswer unused =
-          client.command(AlertTasks.known(self, about, HealthState.OK, 0, ""), "ack");
+          client.command(AlertTasks.acknowledgement(self, about, HealthState.OK, 0, ""), "ack");
     }
     resolvedAtLastCheck = resolved;
   }
 
   private List<String> ownAcknowledgedSubjects(SwarmNode node) {
-    return history.alertIndex().known(node.self(), System.currentTimeMillis()).stream()
-        .map(Acknowledgement::about)
+    return history.alertIndex().findAcknowledged(node.self(), System.currentTimeMillis()).stream()
+        .map(Acknowledgement::subject)
         .filter(about -> !about.equals(Acknowledgement.MISSING))
         .toList();
   }
@@ -156,7 +156,7 @@ final class AckCalls {
         Author id = mark.machine().id();
         AbsenceCalls.checkPermission(snapshot.node(), id, "acknowledge a problem of %s");
         HealthState level = mark.part().severityBySubject.get(mark.subject());
-        records.add(AlertTasks.known(id, mark.subject(), level, untilMillis, note));
+        records.add(AlertTasks.acknowledgement(id, mark.subject(), level, untilMillis, note));
         chosen.add(problem);
       }
     }

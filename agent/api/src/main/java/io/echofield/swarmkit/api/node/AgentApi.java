@@ -248,13 +248,13 @@ public final class AgentApi implements DeclaredCalls {
       boolean streams =
           arrivals - first.accumulateAndGet(arrivals, Math::min) > STREAMING_THRESHOLD_ENTRIES;
       if (exact) {
-        return streams ? ledger.index().listNext() : ledger.index().hashNext();
+        return streams ? ledger.index().advanceAll() : ledger.index().advanceHash();
       }
-      return ledger.index().recentNext()
+      return ledger.index().advanceRecent()
           && (streams
               || ledger.index().hashCost() > HASH_COST_MAX
-              || ledger.index().lacksRoom()
-              || ledger.index().hashNext());
+              || ledger.index().isOutOfSpace()
+              || ledger.index().advanceHash());
     };
   }
 
@@ -262,7 +262,7 @@ public final class AgentApi implements DeclaredCalls {
   private void updateHashAndTasks() {
     Function<SwarmNode, Boolean> hash = hashStep(false);
     client.repeatUntilDone(
-        node -> hash.apply(node) && (!info.live() || history.alertIndex().follow(node)));
+        node -> hash.apply(node) && (!info.live() || history.alertIndex().catchUp(node)));
   }
 
   private ApiAnswer withCompleteIndex(Supplier<ApiAnswer> answer) {
@@ -290,7 +290,7 @@ public final class AgentApi implements DeclaredCalls {
   /** Reads changed tasks in small steps. */
   private void readTasks() {
     client.repeatUntilDone(
-        node -> node.ledger().index().recentNext() && history.alertIndex().follow(node));
+        node -> node.ledger().index().advanceRecent() && history.alertIndex().catchUp(node));
   }
 
   /**
@@ -407,7 +407,7 @@ public final class AgentApi implements DeclaredCalls {
 
   /** Handles {@code why.health}, reading the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
-    client.repeatUntilDone(node -> node.ledger().index().recentNext());
+    client.repeatUntilDone(node -> node.ledger().index().advanceRecent());
     List<TaskSortKey> newest =
         client.query(
             node ->
@@ -429,7 +429,7 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   private ApiAnswer nodeList() {
-    client.repeatUntilDone(history.alertIndex()::follow);
+    client.repeatUntilDone(history.alertIndex()::catchUp);
     return withNodeDocuments(NodeDocuments::nodes);
   }
 

@@ -49,13 +49,13 @@ final class HealthReasons {
   HealthExplanation explain(String name, String state) {
     List<Trouble> troubles = readingsToExplain().values().stream().map(this::row).toList();
     return new HealthExplanation(
-        name, state, troubles, node.faults(), MessageCatalog.of(ruleReasons.weeklySummary()));
+        name, state, troubles, node.checkErrors(), MessageCatalog.of(ruleReasons.weeklySummary()));
   }
 
   /** Returns the readings and details of this node by name, with the reported state if any. */
   static SortedMap<String, Reading> readings(SwarmNode node) {
     SortedMap<String, Reading> all = new TreeMap<>();
-    Findings found = node.found();
+    Findings found = node.findings();
     Stream.concat(
             Stream.concat(found.details().stream(), found.readings().stream()),
             node.report().map(HealthReport::readings).orElse(List.of()).stream())
@@ -76,7 +76,7 @@ final class HealthReasons {
 
   private boolean shouldReport(Episode episode) {
     return episode.phase() != Phase.CALM
-        || episode.holdsNow()
+        || episode.isConditionTrue()
         || ruleReasons.frequentRepairs(episode).isPresent();
   }
 
@@ -96,7 +96,7 @@ final class HealthReasons {
           Optional.empty());
     }
     return new Trouble(
-        ReadingRow.of(reading, node.found().reasons()),
+        ReadingRow.of(reading, node.findings().reasons()),
         Optional.of(watchers(reading).stream().map(this::rule).toList()),
         Optional.of(peerRepairs.lines(reading.name(), node, nowMillis)),
         Optional.empty());

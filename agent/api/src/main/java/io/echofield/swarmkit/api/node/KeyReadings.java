@@ -35,7 +35,7 @@ public record KeyReadings(Map<String, Double> readings, Map<String, String> unwe
         key.readings.merge("services_down", reading.milli() > 0 ? 0.0 : 1.0, Double::sum);
       }
     }
-    report.troubles().forEach((name, state) -> key.unwell.put(name, state.word()));
+    report.problems().forEach((name, state) -> key.unwell.put(name, state.word()));
     return key;
   }
 

@@ -98,7 +98,7 @@ final class LinkDocuments {
         pending.bytes(),
         pending.complete(),
         pending.count() > 0 ? Optional.of(reason(link, pending)) : Optional.empty(),
-        pending.lacking().entrySet().stream()
+        pending.unconfirmedByPeer().entrySet().stream()
             .map(peer -> new OutboxDetails.LaggingPeer(node.nameOf(peer.getKey()), peer.getValue()))
             .toList(),
         pending.oldest().stream().map(this::entry).toList(),
@@ -117,7 +117,7 @@ final class LinkDocuments {
     if (status.state() != LinkStatus.State.UP) {
       return "the link is down: " + status.reason();
     }
-    return pending.lacking().isEmpty()
+    return pending.unconfirmedByPeer().isEmpty()
         ? "no other node is reachable on this link"
         : "sent, but not confirmed by any node yet";
   }

@@ -123,7 +123,7 @@ final class LinkRows {
    * not reported its health yet.
    */
   private boolean isReachable(Author peer) {
-    return node.board().view(peer, nowMillis).map(view -> view.state().isThere()).orElse(true);
+    return node.board().view(peer, nowMillis).map(view -> view.state().isReachable()).orElse(true);
   }
 
   private static LinkRow.Activity activity(LinkStatus status) {

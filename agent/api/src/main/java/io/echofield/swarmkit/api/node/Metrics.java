@@ -185,7 +185,7 @@ final class Metrics {
     peerByName.forEach(
         (peer, view) ->
             view.peer()
-                .flatMap(known -> Documents.age(known.heardWallMillis(), snapshot.nowMillis()))
+                .flatMap(known -> Documents.age(known.lastSeenWallMillis(), snapshot.nowMillis()))
                 .ifPresent(age -> out.sample(age, "peer", peer)));
   }
 
@@ -204,7 +204,7 @@ final class Metrics {
     out.addSingleSample(
         "echofield_deferred_entries_total",
         "Entries that were not stored immediately: the store refused writes or too many arrived.",
-        node.deferred());
+        node.deferredCount());
     out.addSingleSample(
         "echofield_rejected_frames_total",
         "Frames of other nodes that this node refused.",
@@ -215,9 +215,9 @@ final class Metrics {
     HealingState state = node.healingState();
     List<ActionRun> actionRuns =
         state.actionRuns().stream()
-            .filter(past -> state.run() - past.run() <= REPAIR_WINDOW_MILLIS)
+            .filter(past -> state.runMillis() - past.startRunMillis() <= REPAIR_WINDOW_MILLIS)
             .toList();
-    long helped = actionRuns.stream().filter(ActionRun::cured).count();
+    long helped = actionRuns.stream().filter(ActionRun::successful).count();
     out.beginFamily(
         "echofield_recent_repairs", "Actions that this node's rules ran in the last 7 days.");
     out.sample(helped, "helped", "yes");

@@ -94,7 +94,7 @@ final class NodeDocuments {
             links().pending(),
             snapshot.peers().stream().map(this::row).toList(),
             withRemoved ? links().rowsWithRemoved() : links().rows(),
-            node.deferred(),
+            node.deferredCount(),
             senders(),
             withCommands(problems));
     return answerWithExitCode("status", status, isHealthy());
@@ -119,10 +119,10 @@ final class NodeDocuments {
 
   private static NodeStatus.Continuity continuity(ContinuityView view) {
     return new NodeStatus.Continuity(
-        view.shown().map(shown -> shown.kind().word()).orElse("whole"),
-        view.shown().map(shown -> Documents.time(shown.sinceWallMillis())),
+        view.currentBreak().map(shown -> shown.kind().word()).orElse("whole"),
+        view.currentBreak().map(shown -> Documents.time(shown.sinceWallMillis())),
         Texts.format("%08x", view.epoch()),
-        view.shown().map(shown -> shown.detail()));
+        view.currentBreak().map(shown -> shown.detail()));
   }
 
   /** Returns this node, then its peers. */
@@ -139,7 +139,7 @@ final class NodeDocuments {
             state(),
             report.map(HealthReport::score),
             report.map(NodeDocuments::time),
-            report.map(own -> NodeHealth.Readings.own(own.readings(), node.found())),
+            report.map(own -> NodeHealth.Readings.own(own.readings(), node.findings())),
             report.map(HealthReport::uptimeSeconds),
             node.readOnly()
                 .map(ReadOnly::reason)
@@ -148,7 +148,7 @@ final class NodeDocuments {
                         new RuleReasons(node, nowMillis)
                             .widespreadProblem()
                             .map(ReasonParts::shortMessage)),
-            Optional.of(node.faults()));
+            Optional.of(node.checkErrors()));
     return answerWithExitCode(
         "health.show", health, List.of(HealthState.OK.word(), STARTING).contains(state()));
   }
@@ -197,7 +197,7 @@ final class NodeDocuments {
     return stateOk
         && node.readOnly().isEmpty()
         && snapshot.divergedPeers().isEmpty()
-        && !node.continuity(nowMillis).elsewhere();
+        && !node.continuity(nowMillis).hasDuplicate();
   }
 
   Senders senders() {
@@ -209,7 +209,7 @@ final class NodeDocuments {
         .filter(
             sender ->
                 snapshot.peers().stream()
-                    .filter(view -> view.state().isThere() == reachable)
+                    .filter(view -> view.state().isReachable() == reachable)
                     .flatMap(view -> view.peer().stream())
                     .anyMatch(peer -> peer.author().equals(sender)))
         .map(node::nameOf)
@@ -218,7 +218,7 @@ final class NodeDocuments {
   }
 
   private NodeStatus.Swarm swarm() {
-    boolean open = node.roster().open();
+    boolean open = node.roster().isOpen();
     return new NodeStatus.Swarm(
         info.swarm(),
         open,
@@ -239,7 +239,7 @@ final class NodeDocuments {
         new NodeRow.Reported(
             node.report().map(HealthReport::score),
             ledgerHashPrefix(),
-            node.ledger().index().listNext()
+            node.ledger().index().advanceAll()
                 ? Optional.of(node.ledger().index().openTasks())
                 : Optional.empty(),
             Optional.of(node.uptimeSeconds()),
@@ -271,7 +271,7 @@ final class NodeDocuments {
         reason(view),
         Documents.knownTime(view.sinceWallMillis()),
         reportedValues(view),
-        peer.flatMap(known -> Documents.age(known.heardWallMillis(), nowMillis)),
+        peer.flatMap(known -> Documents.age(known.lastSeenWallMillis(), nowMillis)),
         peer.map(Peer::version).flatMap(Documents::unlessEmpty),
         view.via().map(node::nameOf),
         snapshot.history().links().of(view).map(LinkName::text),
@@ -318,7 +318,7 @@ final class NodeDocuments {
     NodeProfile.Machine machine = profile.orElse(NodeProfile.BLANK).machine();
     return new NodeRow.Profile(
         profile.<Map<String, String>>map(NodeProfile::labels).filter(labels -> !labels.isEmpty()),
-        profile.map(NodeProfile::page).flatMap(Documents::unlessEmpty),
+        profile.map(NodeProfile::dashboardUrl).flatMap(Documents::unlessEmpty),
         profile.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty),
         profile.flatMap(NodeProfile::consent).map(NodeProfile.Consent::accepts),
         profile.map(NodeProfile::needs).filter(words -> !words.isEmpty()),
@@ -329,12 +329,12 @@ final class NodeDocuments {
   /** Returns the first {@link #FORKS_MAX} logs in which two entries have the same number. */
   private List<NodeStatus.Fork> forks() {
     return node.ledger().logs().values().stream()
-        .filter(LogState::forked)
+        .filter(LogState::isForked)
         .limit(FORKS_MAX)
         .map(
             log ->
                 new NodeStatus.Fork(
-                    node.nameOf(log.log().author()), log.log().toString(), log.branched()))
+                    node.nameOf(log.log().author()), log.log().toString(), log.forkedEntryCount()))
         .toList();
   }
 

@@ -51,7 +51,7 @@ final class OverviewDocument {
         info.node().text(),
         node.self().toString(),
         info.swarm(),
-        node.roster().open(),
+        node.roster().isOpen(),
         node.version(),
         info.live(),
         Documents.time(nowMillis),
@@ -67,7 +67,7 @@ final class OverviewDocument {
             .toList(),
         documents.links().rows(),
         // Count tasks only if the index is up to date, when counting costs nothing.
-        node.ledger().index().listNext()
+        node.ledger().index().advanceAll()
             ? Optional.of(TaskCounts.of(node, true, nowMillis))
             : Optional.empty(),
         pending,
@@ -90,12 +90,12 @@ final class OverviewDocument {
    */
   private static boolean lacksOperator(NodeSnapshot snapshot) {
     SwarmNode node = snapshot.node();
-    return !node.roster().open()
-        && !node.ledger().operator(node.self())
+    return !node.roster().isOpen()
+        && !node.ledger().isOperator(node.self())
         && snapshot.peers().stream()
-            .filter(view -> view.state().isThere())
+            .filter(view -> view.state().isReachable())
             .flatMap(view -> view.author().stream())
-            .noneMatch(node.ledger()::operator);
+            .noneMatch(node.ledger()::isOperator);
   }
 
   /**
@@ -104,7 +104,8 @@ final class OverviewDocument {
    */
   private static long ageMillis(NodeSnapshot snapshot) {
     return snapshot.peers().stream()
-        .filter(view -> snapshot.node().reach().hearsSeldom() && !view.fed())
+        .filter(
+            view -> snapshot.node().reachability().hasMeteredLinkWithoutFeed() && !view.viaFeed())
         .mapToLong(view -> snapshot.nowMillis() - view.reportedWallMillis())
         .max()
         .orElse(0);

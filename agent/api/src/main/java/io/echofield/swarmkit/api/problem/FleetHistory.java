@@ -76,8 +76,8 @@ public final class FleetHistory {
   /** Restores what an earlier process stored. */
   public void restore(SavedState saved) {
     restoredPeriods.putAll(saved.periods());
-    restoredPeriods.values().removeIf(period -> !WallTime.isPossible(period.sinceMillis()));
-    links.recall(saved.lastLinks());
+    restoredPeriods.values().removeIf(period -> !WallTime.isPlausible(period.sinceMillis()));
+    links.restore(saved.lastLinks());
   }
 
   /** Takes a snapshot; returns what to store if a state changed since the last call. */
@@ -102,7 +102,7 @@ public final class FleetHistory {
   List<PeerView> update(SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
     startedMillis = nowMillis - node.uptimeSeconds() * 1_000;
     boolean settled = nowMillis - startedMillis > STARTUP_MILLIS;
-    links.follow(node);
+    links.update(node);
     previousPeriods = periods;
     periods = new TreeMap<>();
     adjustForClockStep(node.now());
@@ -112,8 +112,8 @@ public final class FleetHistory {
       String key = AlertedMachine.idOf(view).toString();
       // Only messages received since the start are evidence; a stored report or initial silence is
       // not.
-      boolean isFresh = view.peer().filter(p -> p.heardWallMillis() > startedMillis).isPresent();
-      boolean isReachable = view.state().isThere();
+      boolean isFresh = view.peer().filter(p -> p.lastSeenWallMillis() > startedMillis).isPresent();
+      boolean isReachable = view.state().isReachable();
       if (isReachable) {
         view.report()
             .ifPresent(
@@ -130,7 +130,7 @@ public final class FleetHistory {
               isReachable ? view.state().word() : MISSING,
               view.sinceWallMillis(),
               isReachable ? reachableKeys.contains(key) : isFresh);
-      views.add(view.since(recordPeriod(key, now, isFresh).sinceMillis()));
+      views.add(view.withSince(recordPeriod(key, now, isFresh).sinceMillis()));
       seen.add(List.of(key, view.state(), links.of(view)));
       if (isFresh && isReachable) {
         reachableKeys.add(key);

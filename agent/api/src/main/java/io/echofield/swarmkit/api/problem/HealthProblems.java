@@ -61,7 +61,7 @@ final class HealthProblems {
             detailedByReading.put(List.of(reason.text("node"), reason.text("reading")), reason));
     this.snapshot = snapshot;
     this.node = snapshot.node();
-    boolean isIndexed = node.ledger().index().recentNext();
+    boolean isIndexed = node.ledger().index().advanceRecent();
     this.repairs = isIndexed ? RepairInProgress.all(node) : Map.of();
     this.jobs = new BlockingJobs(node, snapshot.nowMillis());
     if (isIndexed) {
@@ -70,11 +70,11 @@ final class HealthProblems {
           StalledTask.all(node, snapshot.nowMillis() - StalledTask.FAILED_SHOWN_MILLIS));
     }
     // Add any-node tasks that wait for approval on this node; the ledger does not show that.
-    for (TaskKey key : node.waiting(WaitCode.WAIT_APPROVAL)) {
+    for (TaskKey key : node.tasksWaitingFor(WaitCode.WAIT_APPROVAL)) {
       if (stalledTasks.stream().noneMatch(stalled -> stalled.task().equals(key))) {
         node.ledger()
             .task(key)
-            .map(task -> StalledTask.approvalHere(node, task))
+            .map(task -> StalledTask.awaitingLocalApproval(node, task))
             .ifPresent(stalledTasks::add);
       }
     }
@@ -95,7 +95,7 @@ final class HealthProblems {
     own.ifPresent(problems::add);
     for (PeerView view : peers) {
       Optional<HealthReport> report = view.report();
-      if (view.state().isThere() && report.isPresent()) {
+      if (view.state().isReachable() && report.isPresent()) {
         Problem.Machine machine = snapshot.machine(view);
         healthProblem(machine, report.get(), view.reportedWallMillis()).ifPresent(problems::add);
         view.readings().forEach(reading -> pause(machine, view, reading).ifPresent(problems::add));
@@ -112,7 +112,7 @@ final class HealthProblems {
             .ifPresent(problems::add);
       }
     }
-    for (TaskView job : jobs.notStopped()) {
+    for (TaskView job : jobs.overdueCancellations()) {
       stalledTasks.removeIf(stalled -> stalled.task().equals(job.id().key()));
       problems.add(jobNotStoppedProblem(job));
     }
@@ -125,9 +125,9 @@ final class HealthProblems {
    * information available.
    */
   private boolean isIntermittent(PeerView view) {
-    return view.peer().filter(Peer::hasLeft).isEmpty()
+    return view.peer().filter(Peer::isShutDown).isEmpty()
         && (view.via().isPresent()
-            || view.author().filter(snapshot.alertIndex()::comesAndGoes).isPresent());
+            || view.author().filter(snapshot.alertIndex()::isIntermittent).isPresent());
   }
 
   private Problem jobNotStoppedProblem(TaskView job) {
@@ -140,7 +140,7 @@ final class HealthProblems {
             .with("node", machine.name());
     return new Problem(reason, List.of(machine))
         .startedAt(job.updated().wallMillis())
-        .subject(Acknowledgement.task(job.id().key()), HealthState.DEGRADED);
+        .subject(Acknowledgement.taskSubject(job.id().key()), HealthState.DEGRADED);
   }
 
   private Problem activeRuleProblem(Reason rule) {
@@ -176,11 +176,11 @@ final class HealthProblems {
                     .thenComparing(each -> !each.name().startsWith("store_")))
             .toList();
     if (!bad.isEmpty()
-        && bad.stream().allMatch(each -> ScheduleReading.LEFT_OUT.schedule(each).isPresent())
+        && bad.stream().allMatch(each -> ScheduleReading.SKIPPED.schedule(each).isPresent())
         && stalledTasks.stream()
             .anyMatch(
                 each ->
-                    each.kind() == StalledTask.For.BLOCKING
+                    each.kind() == StalledTask.Kind.BLOCKING
                         && each.machine().equals(machine.id()))) {
       return Optional.empty(); // The blocking job's problem already lists the schedules.
     }
@@ -236,7 +236,7 @@ final class HealthProblems {
       MissingConsent.forUncoveredService(cause)
           .ifPresent(word -> addConsentAdvice(problem, word, machine));
     } else if (repair
-        .map(each -> each.isFresh(snapshot.nowMillis()))
+        .map(each -> each.maySelfHeal(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
       problem.assignTo(Responsible.NOBODY).state("running");
     } else if (reason.is(ProblemCode.SCHEDULE_LATE)
@@ -255,7 +255,7 @@ final class HealthProblems {
         .flatMap(worst -> failedRun(machine.id(), worst))
         .ifPresent(task -> mergeFailedRun(problem, task));
     takeStalledRepair(machine.id(), bad.stream().findFirst())
-        .filter(stalled -> refused.isEmpty() || stalled.kind() == StalledTask.For.APPROVAL)
+        .filter(stalled -> refused.isEmpty() || stalled.kind() == StalledTask.Kind.APPROVAL)
         .ifPresentOrElse(
             stalled -> mergeStalledTask(problem, stalled, machine),
             // Only for peers: this node describes its own rules in more detail.
@@ -310,7 +310,7 @@ final class HealthProblems {
         .filter(why -> why.cause().reading().equals(reading.name()))
         .map(why -> why.reason())
         .or(() -> usageDetail(reading))
-        .or(() -> Optional.ofNullable(node.found().reasons().get(reading.name())))
+        .or(() -> Optional.ofNullable(node.findings().reasons().get(reading.name())))
         .filter(cause -> !cause.isEmpty())
         .map(
             cause ->
@@ -320,12 +320,12 @@ final class HealthProblems {
   private Optional<String> usageDetail(Reading reading) {
     return Resource.of(reading.name())
         .filter(resource -> resource.percentReading().equals(reading.name()))
-        .flatMap(node.limits()::high)
+        .flatMap(node.limits()::highUsage)
         .map(Usage::detail);
   }
 
   private static Reason describeRepair(RepairInProgress repair) {
-    return (repair.runs() ? Phrase.REPAIR_RUNS : Phrase.REPAIR_IS_NEXT)
+    return (repair.isRunning() ? Phrase.REPAIR_RUNS : Phrase.REPAIR_IS_NEXT)
         .reason()
         .with("action", repair.action())
         .with("rule", repair.condition());
@@ -340,18 +340,19 @@ final class HealthProblems {
         node.profile(machine.id()).stream()
             .flatMap(profile -> profile.actions().stream())
             .anyMatch(action -> action.name().text().equals(order));
-    return offered && node.ledger().operator(node.self()) ? machine.commandName() : "";
+    return offered && node.ledger().isOperator(node.self()) ? machine.commandName() : "";
   }
 
   /** Returns advice to run a cleaning action on the machine, if this node may request one. */
   private Optional<Reason> cleaningAdvice(Problem.Machine machine) {
-    boolean mayOrder = machine.id().equals(node.self()) || node.ledger().operator(node.self());
+    boolean mayOrder = machine.id().equals(node.self()) || node.ledger().isOperator(node.self());
     return node.profile(machine.id()).stream()
-        .filter(profile -> !node.roster().open() || machine.id().equals(node.self()))
+        .filter(profile -> !node.roster().isOpen() || machine.id().equals(node.self()))
         .filter(profile -> profile.remediation().equals("auto"))
         .flatMap(profile -> profile.actions().stream())
-        .filter(action -> !action.operators() || mayOrder)
-        .filter(action -> action.parameters().stream().allMatch(one -> one.usual().isPresent()))
+        .filter(action -> !action.operatorsOnly() || mayOrder)
+        .filter(
+            action -> action.parameters().stream().allMatch(one -> one.defaultValue().isPresent()))
         .map(NodeProfile.Action::name)
         .filter(name -> name.text().startsWith("clean-"))
         .findFirst()
@@ -384,7 +385,7 @@ final class HealthProblems {
     Optional<String> schedule = ScheduleReading.FAILURES.schedule(reading);
     return stalledTasks.stream()
         .filter(stalled -> schedule.isPresent() && stalled.machine().equals(author))
-        .filter(stalled -> stalled.kind() == StalledTask.For.FAILED)
+        .filter(stalled -> stalled.kind() == StalledTask.Kind.FAILED)
         .filter(
             stalled ->
                 node.ledger().task(stalled.task()).flatMap(ScheduleNote::schedule).equals(schedule))
@@ -397,8 +398,8 @@ final class HealthProblems {
     Reason reason = reason(Phrase.FIRST_FAILED_RUN, task).with("cause", task.reason());
     problem
         .addDetail(reason)
-        .subject(Acknowledgement.task(task.task()), HealthState.DEGRADED)
-        .advise(task.mine() ? Responsible.YOU : Responsible.ON_SITE, reason)
+        .subject(Acknowledgement.taskSubject(task.task()), HealthState.DEGRADED)
+        .advise(task.mayApprove() ? Responsible.YOU : Responsible.ON_SITE, reason)
         .blockedKind(task.kind().word());
   }
 
@@ -444,7 +445,7 @@ final class HealthProblems {
   private String nodeToCancelOn(StalledTask stalled) {
     return node.ledger()
         .task(stalled.task())
-        .filter(task -> !stalled.mine())
+        .filter(task -> !stalled.mayApprove())
         .map(task -> snapshot.names().of(task.creator()))
         .orElse("");
   }
@@ -457,15 +458,15 @@ final class HealthProblems {
   }
 
   private void addTaskAdvice(Problem problem, StalledTask stalled, Problem.Machine machine) {
-    problem.subject(Acknowledgement.task(stalled.task()), HealthState.DEGRADED);
-    if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
+    problem.subject(Acknowledgement.taskSubject(stalled.task()), HealthState.DEGRADED);
+    if (stalled.kind() == StalledTask.Kind.APPROVAL && stalled.mayApprove()) {
       Phrase approve = stalled.repair().isPresent() ? Phrase.APPROVE : Phrase.APPROVE_ORDER;
       problem.advise(Responsible.YOU, reason(approve, stalled));
-    } else if (stalled.kind() == StalledTask.For.APPROVAL) {
+    } else if (stalled.kind() == StalledTask.Kind.APPROVAL) {
       problem.advise(
           Responsible.ON_SITE,
           reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
-    } else if (stalled.kind() != StalledTask.For.BLOCKING) {
+    } else if (stalled.kind() != StalledTask.Kind.BLOCKING) {
       node.ledger()
           .task(stalled.task())
           .flatMap(task -> MissingConsent.of(node, task, stalled.reason()))

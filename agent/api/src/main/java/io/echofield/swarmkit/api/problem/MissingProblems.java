@@ -68,7 +68,7 @@ final class MissingProblems {
         brokenLinks.isEmpty()
             && links.stream().anyMatch(link -> link.state() == LinkStatus.State.CONNECTING);
     for (PeerView view : peers) {
-      if (view.state().isThere() || presence.isAway(view)) {
+      if (view.state().isReachable() || presence.isAway(view)) {
         continue;
       }
       OptionalLong late = presence.lateSince(view);
@@ -84,7 +84,7 @@ final class MissingProblems {
             problem(ProblemCode.MAY_BE_GONE.reason().with("cause", view.reason()), List.of(view)));
       } else if (hasJustStarted(view)) {
         problems.add(problem(ProblemCode.JUST_STARTED.reason(), List.of(view)));
-      } else if (view.peer().filter(Peer::hasLeft).isEmpty()) {
+      } else if (view.peer().filter(Peer::isShutDown).isEmpty()) {
         missing.add(view);
       } else if (staysDown(view)) {
         down.add(view);
@@ -93,7 +93,7 @@ final class MissingProblems {
       }
     }
     for (Absences.Group group :
-        new Absences(snapshot.history().links(), any -> false).byCause(down)) {
+        new Absences(snapshot.history().links(), any -> false).groupByCause(down)) {
       long at = group.machines().get(0).sinceWallMillis();
       problems.add(problem(ProblemCode.SHUT_DOWN.reason().withTime("at", at), group.machines()));
     }
@@ -102,7 +102,7 @@ final class MissingProblems {
     }
     Map<LinkName, LinkStatus> unreportedLinks = new TreeMap<>(brokenLinks);
     Absences absences = new Absences(snapshot.history().links(), brokenLinks::containsKey);
-    for (Absences.Group group : absences.byCause(missing)) {
+    for (Absences.Group group : absences.groupByCause(missing)) {
       Optional<LinkStatus> link = group.link().map(unreportedLinks::remove);
       problems.add(
           link.map(status -> cutOffProblem(status, group))
@@ -122,7 +122,7 @@ final class MissingProblems {
    */
   private boolean staysDown(PeerView view) {
     long downMillis = snapshot.nowMillis() - view.sinceWallMillis();
-    return snapshot.alertIndex().isMissed(AlertedMachine.idOf(view))
+    return snapshot.alertIndex().isReportedMissing(AlertedMachine.idOf(view))
         || (isExpectedBack(view) && downMillis >= snapshot.info().incidents().silentAfterMillis());
   }
 
@@ -145,9 +145,10 @@ final class MissingProblems {
   private boolean hasJustStarted(PeerView view) {
     return view.state() == PeerState.SILENT
         && view.peer()
-            .filter(peer -> !peer.hasLeft() && peer.report().isEmpty())
+            .filter(peer -> !peer.isShutDown() && peer.report().isEmpty())
             .filter(
-                peer -> snapshot.nowMillis() - peer.heardWallMillis() < Absences.TOGETHER_MILLIS)
+                peer ->
+                    snapshot.nowMillis() - peer.lastSeenWallMillis() < Absences.SAME_CAUSE_MILLIS)
             .isPresent();
   }
 
@@ -159,7 +160,7 @@ final class MissingProblems {
             .toList();
     Reason named = reason.with("nodes", machines.stream().map(Problem.Machine::name).toList());
     Problem problem = new Problem(named, machines);
-    if (!views.get(0).state().isThere()) {
+    if (!views.get(0).state().isReachable()) {
       problem.subject(Acknowledgement.MISSING, HealthState.CRITICAL);
     }
     return problem
@@ -185,7 +186,7 @@ final class MissingProblems {
     List<Optional<LinkName>> last = views.stream().map(snapshot.history().links()::of).toList();
     last.get(0)
         .filter(link -> last.stream().distinct().count() == 1)
-        .filter(link -> !OwnLinks.has(link.text()))
+        .filter(link -> !OwnLinks.isBuiltIn(link.text()))
         .ifPresent(link -> problem.addDetail(Phrase.LAST_LINK.reason().with("link", link.text())));
     if (isStartUnobserved(first)) {
       problem.addDetail(Phrase.UNWATCHED.reason().with("self", snapshot.self().name()));

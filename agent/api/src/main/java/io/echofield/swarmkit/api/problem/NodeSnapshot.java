@@ -82,7 +82,7 @@ public final class NodeSnapshot {
       List<LinkStatus> links,
       FleetHistory history,
       long nowMillis) {
-    boolean unused = history.alertIndex().follow(node);
+    boolean unused = history.alertIndex().catchUp(node);
     List<PeerView> peers = history.update(node, links, nowMillis);
     return new NodeSnapshot(node, info, links, history, peers, new NodeNames(node), nowMillis);
   }
@@ -94,7 +94,7 @@ public final class NodeSnapshot {
   /** Returns a problem's acknowledgement, if it applies and the problem is no worse. */
   public Optional<Acknowledgement> acknowledgement(
       Problem.Machine machine, String subject, HealthState level) {
-    return alertIndex().known(node, machine.id(), subject, level, nowMillis);
+    return alertIndex().findAcknowledged(node, machine.id(), subject, level, nowMillis);
   }
 
   public Problem.Machine self() {
@@ -122,14 +122,14 @@ public final class NodeSnapshot {
   /** Returns the reachable nodes whose ledgers remain different. */
   public List<PeerView> divergedPeers() {
     // A hash that is still being computed cannot be compared.
-    if (!info.live() || !node.comparable() || !node.ledger().index().isHashAtHand()) {
+    if (!info.live() || !node.canCompareLedgers() || !node.ledger().index().isHashCheap()) {
       return List.of();
     }
     String own = node.ledger().index().hash().hex().substring(0, 16);
     return peers.stream()
         // Skip relayed reports, which may be a minute old.
-        .filter(view -> view.via().isEmpty() && view.state().isThere())
-        .filter(node::reportsAfterChange)
+        .filter(view -> view.via().isEmpty() && view.state().isReachable())
+        .filter(node::hasReportedSinceChange)
         .filter(
             view ->
                 view.report()

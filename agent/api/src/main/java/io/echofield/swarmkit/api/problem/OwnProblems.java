@@ -46,10 +46,13 @@ final class OwnProblems {
         .forEach(this::add);
 
     checkDataFolder(node.continuity(snapshot.nowMillis()));
-    if (node.roster().paused()) {
+    if (node.roster().isPaused()) {
       add(pauseOfSwarm());
     }
-    if (node.roster().keyHolders(node.ledger().reader()).leftOut().contains(node.self())) {
+    if (node.roster()
+        .keyHolders(node.ledger().reader())
+        .membersWithoutKey()
+        .contains(node.self())) {
       add(ProblemCode.KEY_MISSING.reason().with("type_on", NodeNames.authorities(node)));
     }
     if (node.forgedEntries() > 0) {
@@ -57,7 +60,7 @@ final class OwnProblems {
     }
     node.entriesAhead().forEach(this::checkClockAhead);
     long unread = node.ledger().index().unreadEntries();
-    if (node.ledger().index().lacksRoom()) {
+    if (node.ledger().index().isOutOfSpace()) {
       add(ProblemCode.INDEX_LACKS_ROOM.reason());
     } else if (unread > 0 && !node.ledger().isSmall()) {
       add(
@@ -70,8 +73,8 @@ final class OwnProblems {
         .counts()
         .forEach(
             (refusal, count) -> {
-              if (node.rejections().since(refusal, windowStartMillis)
-                  && !refusal.equals(FrameCodec.OWN_PAST)) {
+              if (node.rejections().occurredSince(refusal, windowStartMillis)
+                  && !refusal.equals(FrameCodec.OWN_EARLIER_KEY)) {
                 add(refusalReason(node, refusal, windowStartMillis).with("count", count));
               }
             });
@@ -96,10 +99,10 @@ final class OwnProblems {
    * Reports entries with future timestamps, naming both machines, unless one of them already
    * reports a wrong clock.
    */
-  private void checkClockAhead(EntriesAhead.Found entries) {
+  private void checkClockAhead(EntriesAhead.FutureEntries entries) {
     Problem.Machine peer = snapshot.machine(entries.last().author());
     Optional<HealthReport> theirs =
-        node.board().viewIfThere(peer.id(), snapshot.nowMillis()).flatMap(PeerView::report);
+        node.board().viewIfReachable(peer.id(), snapshot.nowMillis()).flatMap(PeerView::report);
     if (Stream.of(node.report(), theirs)
         .flatMap(Optional::stream)
         .allMatch(report -> report.reading(PeerClocks.READING).isEmpty())) {
@@ -129,15 +132,15 @@ final class OwnProblems {
         node.report()
             .filter(report -> report.readings().contains(IncarnationDetector.DUPLICATE))
             .isPresent();
-    view.shown()
+    view.currentBreak()
         .filter(discontinuity -> !reported)
         .ifPresent(
             discontinuity ->
                 problems.add(
                     problem(code(discontinuity).reason().with("detail", discontinuity.detail()))
                         .startedAt(discontinuity.sinceWallMillis())));
-    if (!view.fault().isEmpty()) {
-      add(ProblemCode.CONTINUITY_UNWRITTEN.reason().with("cause", view.fault()));
+    if (!view.writeError().isEmpty()) {
+      add(ProblemCode.CONTINUITY_UNWRITTEN.reason().with("cause", view.writeError()));
     }
   }
 
@@ -153,7 +156,7 @@ final class OwnProblems {
   private Reason pauseOfSwarm() {
     return snapshot
         .alertIndex()
-        .pauseOfSwarm()
+        .swarmPause()
         .filter(pause -> pause.getValue().untilMillis() > 0)
         .map(
             pause ->
@@ -207,7 +210,7 @@ final class OwnProblems {
         snapshot.self().name(), new ArrayList<>(List.of(node.self().brief() + ".. (this node)")));
     for (PeerView view : snapshot.peers()) {
       view.peer()
-          .filter(peer -> view.state().isThere())
+          .filter(peer -> view.state().isReachable())
           .ifPresent(
               peer ->
                   keys.computeIfAbsent(peer.name(), any -> new ArrayList<>())

@@ -47,7 +47,7 @@ public final class Presence {
   public record Away(List<String> nodes, String text) {}
 
   private OptionalLong awayUntil(Author machine) {
-    return alertIndex.away(machine).stream()
+    return alertIndex.announcedAbsence(machine).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until > nowMillis)
         .findFirst();
@@ -58,11 +58,11 @@ public final class Presence {
    * seen since.
    */
   OptionalLong lateSince(PeerView view) {
-    long lastSeenMillis = view.peer().map(Peer::heardWallMillis).orElse(0L);
-    if (view.state().isThere()) {
+    long lastSeenMillis = view.peer().map(Peer::lastSeenWallMillis).orElse(0L);
+    if (view.state().isReachable()) {
       return OptionalLong.empty();
     }
-    return view.author().flatMap(alertIndex::away).stream()
+    return view.author().flatMap(alertIndex::announcedAbsence).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until <= nowMillis && until > lastSeenMillis)
         .findFirst();
@@ -71,13 +71,13 @@ public final class Presence {
   /** Returns whether a machine is unreachable and its absence is expected. */
   public boolean isAway(PeerView view) {
     boolean longGone =
-        view.peer().filter(peer -> !alertIndex.isMissed(peer.author())).isPresent()
+        view.peer().filter(peer -> !alertIndex.isReportedMissing(peer.author())).isPresent()
             && nowMillis - view.sinceWallMillis() > AWAY_AFTER_MILLIS;
     boolean expected =
         view.author()
-            .filter(id -> awayUntil(id).isPresent() || alertIndex.comesAndGoes(id))
+            .filter(id -> awayUntil(id).isPresent() || alertIndex.isIntermittent(id))
             .isPresent();
-    return !view.state().isThere() && lateSince(view).isEmpty() && (longGone || expected);
+    return !view.state().isReachable() && lateSince(view).isEmpty() && (longGone || expected);
   }
 
   public Absence of(PeerView view) {
@@ -92,7 +92,7 @@ public final class Presence {
   private Absence of(Optional<Author> machine, OptionalLong lateSince) {
     return new Absence(
         machine.map(this::awayUntil).flatMap(Presence::time),
-        Documents.unlessFalse(machine.filter(alertIndex::comesAndGoes).isPresent()),
+        Documents.unlessFalse(machine.filter(alertIndex::isIntermittent).isPresent()),
         time(lateSince));
   }
 

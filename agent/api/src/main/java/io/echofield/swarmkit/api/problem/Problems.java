@@ -71,7 +71,7 @@ public final class Problems {
           HealthState.DEGRADED);
     }
     boolean isHere = problem.machines.equals(List.of(snapshot.self()));
-    boolean operates = snapshot.node().ledger().operator(snapshot.node().self());
+    boolean operates = snapshot.node().ledger().isOperator(snapshot.node().self());
     if (problem.responsible() == Responsible.ON_SITE
         ? isHere
         : problem.responsible() == Responsible.OPERATOR && operates) {
@@ -79,7 +79,7 @@ public final class Problems {
     }
     if (problem.needsAttention()) {
       findAcknowledgement(problem, snapshot)
-          .ifPresent(ack -> problem.acknowledge(ack, snapshot.names().of(ack.by())));
+          .ifPresent(ack -> problem.acknowledge(ack, snapshot.names().of(ack.author())));
     }
   }
 

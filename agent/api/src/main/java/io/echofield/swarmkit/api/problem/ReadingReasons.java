@@ -93,11 +93,11 @@ public final class ReadingReasons {
           .reason()
           .with("action", ScheduleReading.FAILURES.schedule(reading).get())
           .with("count", reading.milli() / 1_000);
-    } else if (ScheduleReading.LEFT_OUT.schedule(reading).isPresent()) {
+    } else if (ScheduleReading.SKIPPED.schedule(reading).isPresent()) {
       Reason late =
           ProblemCode.SCHEDULE_LATE
               .reason()
-              .with("action", ScheduleReading.LEFT_OUT.schedule(reading).get());
+              .with("action", ScheduleReading.SKIPPED.schedule(reading).get());
       return reading.milli() == 0 ? late : late.with("count", reading.milli() / 1_000);
     } else if (name.endsWith("_up")) {
       return ofCheck(

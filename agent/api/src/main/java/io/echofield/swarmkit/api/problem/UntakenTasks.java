@@ -35,9 +35,9 @@ final class UntakenTasks {
 
   List<Problem> findAll() {
     return Stream.of(WaitCode.WAIT_REFUSED, WaitCode.WAIT_LABEL)
-        .flatMap(code -> node.waiting(code).stream().limit(TASKS_MAX))
+        .flatMap(code -> node.tasksWaitingFor(code).stream().limit(TASKS_MAX))
         .flatMap(key -> node.ledger().task(key).stream())
-        .filter(task -> task.target().isEmpty() && node.ledger().governs(node.self(), task))
+        .filter(task -> task.target().isEmpty() && node.ledger().mayManage(node.self(), task))
         .filter(task -> jobs.isOverdue(task, snapshot.info().incidents().silentAfterMillis()))
         .filter(task -> !awaitsNewMember(task))
         .filter(task -> otherMembers().noneMatch(member -> mayClaim(member, task)))
@@ -50,7 +50,7 @@ final class UntakenTasks {
    * absent machine.
    */
   private boolean awaitsNewMember(TaskView task) {
-    return NodeSettings.namedBy(task.body().labels())
+    return NodeSettings.nodeNamedBy(task.body().labels())
         .filter(
             name ->
                 node.roster().members().stream().noneMatch(one -> one.name().text().equals(name)))
@@ -66,11 +66,11 @@ final class UntakenTasks {
 
   private boolean mayClaim(Author member, TaskView task) {
     if (node.profile(member).filter(known -> !known.partial()).isEmpty()) {
-      return NodeSettings.namedBy(task.body().labels())
+      return NodeSettings.nodeNamedBy(task.body().labels())
           .map(node.nameOf(member)::equals)
           .orElse(true);
     }
-    return jobs.isFor(task, member);
+    return jobs.canRunOn(task, member);
   }
 
   private Problem problem(TaskView task) {
@@ -82,6 +82,6 @@ final class UntakenTasks {
             .with("task", task.id().key().brief());
     return new Problem(reason, List.of(snapshot.self()))
         .startedAt(task.updated().wallMillis())
-        .subject(Acknowledgement.task(task.id().key()), HealthState.DEGRADED);
+        .subject(Acknowledgement.taskSubject(task.id().key()), HealthState.DEGRADED);
   }
 }

@@ -96,7 +96,7 @@ public record PartChain(
 
   /** Returns the parameters of a part, if it is verified and this author wrote it. */
   public static Optional<SortedMap<String, String>> part(Optional<TaskView> task, Author author) {
-    return task.filter(one -> one.counts() && one.creator().equals(author))
+    return task.filter(one -> one.accepted() && one.creator().equals(author))
         .map(one -> one.body().spec().parameters());
   }
 

@@ -101,7 +101,7 @@ final class RecordEnvelope {
     client.forEachTask(
         InternalTasks.RECORD,
         (node, task) -> {
-          if (!task.counts() || !InternalTasks.isTyped(task.body())) {
+          if (!task.accepted() || !InternalTasks.isTyped(task.body())) {
             return;
           }
           needed.add(task.id().key());

@@ -134,7 +134,7 @@ public record RecordType<T>(
 
   /** Returns whether an author may write this type, or was allowed to when it was removed. */
   public boolean isWriter(SwarmNode node, Author author) {
-    return writers == Writers.MEMBERS || node.ledger().operator(author);
+    return writers == Writers.MEMBERS || node.ledger().isOperator(author);
   }
 
   /** Returns the record in a task, if it is valid and complete. Confined to the driver thread. */
@@ -146,7 +146,7 @@ public record RecordType<T>(
     boolean blocksSuccessors =
         number == RecordVersion.NUMBER_MAX && !node.ledger().mayWrite(author);
     if (!matches(task)
-        || !task.counts()
+        || !task.accepted()
         || !isWriter(node, author)
         || (hasNumbers && number == 0)
         || blocksSuccessors) {

@@ -38,7 +38,7 @@ public final class Records {
   public <T> List<StoredRecord<T>> current(RecordType<T> type) {
     boolean isPerMember = type.writers() == RecordType.Writers.MEMBERS;
     List<StoredRecord<T>> all = new ArrayList<>();
-    client.repeatUntilIndexed(node -> node.ledger().index().listNext());
+    client.repeatUntilIndexed(node -> node.ledger().index().advanceAll());
     client.forEachRecord(
         type.action(),
         (node, task) -> {
@@ -61,7 +61,8 @@ public final class Records {
     }
     // Mark replaced records as outdated, so that the cost of the next call does not grow with
     // history.
-    client.forEachSlice(replaced, (node, slice) -> slice.forEach(node.ledger().index()::outdate));
+    client.forEachSlice(
+        replaced, (node, slice) -> slice.forEach(node.ledger().index()::markOutdated));
     current.sort(
         Comparator.<StoredRecord<T>, String>comparing(StoredRecord::subject)
             .thenComparing(StoredRecord::authorName));

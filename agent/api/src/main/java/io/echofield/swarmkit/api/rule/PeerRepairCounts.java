@@ -41,7 +41,7 @@ public final class PeerRepairCounts {
 
   /** Counts the actions of a task if a rule of another node created it. */
   public void add(TaskView task, Author self) {
-    if (!task.counts() || task.creator().equals(self)) {
+    if (!task.accepted() || task.creator().equals(self)) {
       return;
     }
     RepairNote.of(task).ifPresent(note -> add(task, note));
@@ -50,7 +50,7 @@ public final class PeerRepairCounts {
   private void add(TaskView task, RepairNote note) {
     List<String> taken =
         task.results().flatMap(result -> note.outcome(result.text()).action().stream()).toList();
-    boolean cured = RepairNote.cured(task).isPresent();
+    boolean cured = RepairNote.cureText(task).isPresent();
     for (int i = 0; i < taken.size(); i++) {
       RepairKey repairKey = new RepairKey(note.reading(), task.creator(), taken.get(i));
       Count count = countByRepair.getOrDefault(repairKey, new Count(0, 0, 0));

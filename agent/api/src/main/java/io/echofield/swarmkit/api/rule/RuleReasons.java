@@ -46,7 +46,7 @@ public final class RuleReasons {
   }
 
   public Reason of(Episode episode) {
-    long acted = state.run() - episode.state().acted();
+    long acted = state.runMillis() - episode.state().lastActionMillis();
     Reason reason =
         switch (episode.phase()) {
           case CALM -> idleReason(episode);
@@ -62,7 +62,7 @@ public final class RuleReasons {
                   .withSpan("in", healer.verifyMillis() - acted);
           case FINISHED ->
               task(episode)
-                  .flatMap(RepairNote::wouldDo)
+                  .flatMap(RepairNote::dryRunResult)
                   .map(
                       would ->
                           RuleCode.RULE_REHEARSED
@@ -115,22 +115,22 @@ public final class RuleReasons {
   }
 
   private Optional<Reason> localWaitReason(Episode episode) {
-    return episode.task().flatMap(node::waitingFor);
+    return episode.task().flatMap(node::waitReason);
   }
 
   private Reason idleReason(Episode episode) {
-    long pause = episode.state().notBefore() - state.run();
+    long pause = episode.state().notBefore() - state.runMillis();
     if (pause > 0) {
       return RuleCode.RULE_FLAPS.reason().withSpan("in", pause);
-    } else if (episode.trouble().filter(there -> !there).isPresent()) {
+    } else if (episode.problemPresent().filter(there -> !there).isPresent()) {
       return RuleCode.RULE_CALM.reason();
-    } else if (episode.missing() > 0) {
+    } else if (episode.remainingUntilFiring() > 0) {
       return episode.rule().trouble().hold().millis() > 0
-          ? RuleCode.RULE_COUNTS_TIME.reason().withSpan("in", episode.missing())
-          : RuleCode.RULE_COUNTS_CHECKS.reason().with("checks", episode.missing());
+          ? RuleCode.RULE_COUNTS_TIME.reason().withSpan("in", episode.remainingUntilFiring())
+          : RuleCode.RULE_COUNTS_CHECKS.reason().with("checks", episode.remainingUntilFiring());
     }
     return episode
-        .lacking()
+        .unmetTerm()
         .map(term -> RuleCode.RULE_LACKS_TERM.reason().with("term", term.text()))
         .orElseGet(RuleCode.RULE_YIELDS::reason);
   }
@@ -145,10 +145,10 @@ public final class RuleReasons {
     } else if (localReason.is(WaitCode.WAIT_OTHERS_UNWELL)) {
       return new Reason(RuleCode.RULE_SHARED_TROUBLE, localReason.fields());
     }
-    Optional<Healer.Held> longest = longestDelay(episode, localReason);
-    Reason why = longest.map(Healer.Held::reason).orElse(localReason);
+    Optional<Healer.Delay> longest = longestDelay(episode, localReason);
+    Reason why = longest.map(Healer.Delay::reason).orElse(localReason);
     Optional<ActionName> instead =
-        longest.flatMap(held -> healer.instead(episode, held, true, state.run()));
+        longest.flatMap(held -> healer.fallbackAction(episode, held, true, state.runMillis()));
     if (instead.isPresent()) {
       return RuleCode.RULE_WAITS.reason().with("here", why).with("action", instead.get().text());
     }
@@ -157,27 +157,29 @@ public final class RuleReasons {
     RuleCode limit = ThisUser.isRoot() ? RuleCode.RULE_AT_LIMIT : RuleCode.RULE_AT_ROOTS_LIMIT;
     Reason waits =
         (why.is(WaitCode.WAIT_LIMIT) ? limit : RuleCode.RULE_WAITS).reason().with("here", why);
-    return longest.map(held -> waits.withSpan("in", held.untilRun() - state.run())).orElse(waits);
+    return longest
+        .map(held -> waits.withSpan("in", held.untilRunMillis() - state.runMillis()))
+        .orElse(waits);
   }
 
   /** Returns the pause or limit that delays the action longest, if it waits for one of them now. */
-  private Optional<Healer.Held> longestDelay(Episode episode, Reason localReason) {
-    List<Healer.Held> timed =
+  private Optional<Healer.Delay> longestDelay(Episode episode, Reason localReason) {
+    List<Healer.Delay> timed =
         Stream.of(
-                healer.early(episode, state.run()),
-                healer.held(episode, false, false, state.run()),
-                healer.held(episode, false, true, state.run()))
+                healer.readinessDelay(episode, state.runMillis()),
+                healer.rateLimitDelay(episode, false, false, state.runMillis()),
+                healer.rateLimitDelay(episode, false, true, state.runMillis()))
             .flatMap(Optional::stream)
-            .filter(held -> held.untilRun() < Long.MAX_VALUE)
+            .filter(held -> held.untilRunMillis() < Long.MAX_VALUE)
             .toList();
-    return timed.stream().map(Healer.Held::reason).anyMatch(localReason::equals)
-        ? timed.stream().max(Comparator.comparingLong(Healer.Held::untilRun))
+    return timed.stream().map(Healer.Delay::reason).anyMatch(localReason::equals)
+        ? timed.stream().max(Comparator.comparingLong(Healer.Delay::untilRunMillis))
         : Optional.empty();
   }
 
   /** Returns a reason if the rule repaired its problem many times in the last week. */
   public Optional<Reason> frequentRepairs(Episode episode) {
-    int cures = healer.cures(episode, state.run());
+    int cures = healer.countSuccesses(episode, state.runMillis());
     Reason often = RuleCode.RULE_REPAIRS_OFTEN.reason().with("times", cures);
     return cures < FREQUENT_REPAIRS_MIN
         ? Optional.empty()
@@ -216,16 +218,16 @@ public final class RuleReasons {
       if (episode.phase() == Phase.ACTS || episode.phase() == Phase.VERIFIES) {
         state.actionRuns().stream()
             .filter(past -> past.rule().equals(episode.rule().name()))
-            .max(Comparator.comparingLong(ActionRun::run))
+            .max(Comparator.comparingLong(ActionRun::startRunMillis))
             .ifPresent(actionRuns::remove);
       }
     }
-    actionRuns.removeIf(past -> state.run() - past.run() > WEEK_MILLIS);
+    actionRuns.removeIf(past -> state.runMillis() - past.startRunMillis() > WEEK_MILLIS);
     return actionRuns;
   }
 
   private static long countSuccesses(List<ActionRun> actionRuns) {
-    return actionRuns.stream().filter(ActionRun::cured).count();
+    return actionRuns.stream().filter(ActionRun::successful).count();
   }
 
   static Reason successRate(String action, long helped, long tried) {
@@ -235,13 +237,13 @@ public final class RuleReasons {
   }
 
   private Reason withLastRepairAge(Reason reason, List<ActionRun> actionRuns) {
-    long ago = state.run() - actionRuns.get(actionRuns.size() - 1).run();
+    long ago = state.runMillis() - actionRuns.get(actionRuns.size() - 1).startRunMillis();
     return withLastRepairAge(reason, state.wallMillis() - ago, nowMillis);
   }
 
   /** Adds how long ago the last repair was, unless the clock was not set then. */
   static Reason withLastRepairAge(Reason reason, long wallMillis, long nowMillis) {
-    return WallTime.isPossible(wallMillis)
+    return WallTime.isPlausible(wallMillis)
         ? reason.withSpan("ago", nowMillis - wallMillis)
         : reason;
   }

@@ -39,7 +39,7 @@ final class ActionDocuments {
     boolean self = author.equals(node.self());
     String name = node.nameOf(author);
     Optional<NodeProfile> profile = node.profile(author);
-    if (!self && node.roster().open()) {
+    if (!self && node.roster().isOpen()) {
       throw new CallRefusal(
           Exit.FAILED,
           name + " runs only its own tasks: this swarm is open",

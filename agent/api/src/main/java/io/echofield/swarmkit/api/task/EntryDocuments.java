@@ -57,9 +57,9 @@ public final class EntryDocuments {
 
   private boolean isVerified(StoredEntry stored) {
     Entry entry = stored.entry();
-    return entry.body().isSkind()
-        ? node.ledger().proven(stored)
-        : node.ledger().log(entry.log()).provenSeq() >= entry.seq();
+    return entry.body().requiresSignature()
+        ? node.ledger().hasValidSignature(stored)
+        : node.ledger().log(entry.log()).verifiedSeq() >= entry.seq();
   }
 
   /**
@@ -85,13 +85,13 @@ public final class EntryDocuments {
     }
 
     @Override
-    public Description life(Body.Life life) {
+    public Description phaseChangeOf(Body.Life life) {
       String attempt = "gen " + life.gen() + " term " + life.term();
       String kind = life.phase().name().toLowerCase(Locale.ROOT);
       return new Description(
           kind,
           life.reason().isEmpty() ? attempt : attempt + ": " + life.reason(),
-          RepairNote.plain(life.reason()));
+          RepairNote.toDisplayText(life.reason()));
     }
 
     @Override

@@ -42,22 +42,26 @@ final class RepairTimeline {
 
   /** Returns the timeline of a task, or empty if no rule created it. */
   static Optional<RepairTimeline> of(SwarmNode node, TaskView task) {
-    return task.counts()
+    return task.accepted()
         ? RepairNote.of(task)
-            .map(note -> new RepairTimeline(node, task, note, node.healer().of(task.id().key())))
+            .map(
+                note ->
+                    new RepairTimeline(node, task, note, node.healer().episodeOf(task.id().key())))
         : Optional.empty();
   }
 
   /** Returns the rule and its attempts. {@code reason} is the reason for the task's status. */
   TaskWhy.Repair repair(Reason reason) {
     return new TaskWhy.Repair(
-        note.condition() + " -> " + String.join(", ", note.steps()), note.seen(), attempts(reason));
+        note.condition() + " -> " + String.join(", ", note.steps()),
+        note.observation(),
+        attempts(reason));
   }
 
   /** Returns a message that explains why the rule fired. */
   String describeTrigger() {
     Reason fired = RuleCode.RULE_FIRED.reason().with("node", node.nameOf(task.creator()));
-    return MessageCatalog.of(fired.with("when", note.condition()).with("seen", note.seen()));
+    return MessageCatalog.of(fired.with("when", note.condition()).with("seen", note.observation()));
   }
 
   /** Returns the state of the rule, if it is still handling the task. */

@@ -165,7 +165,8 @@ public final class TaskCalls {
     Optional<TaskId> id = client.execute(command.apply(add));
     boolean isRefused =
         client.query(
-            node -> node.roster().open() && !add.target().orElse(node.self()).equals(node.self()));
+            node ->
+                node.roster().isOpen() && !add.target().orElse(node.self()).equals(node.self()));
     String checkMessage = checkResult.isError() ? checkResult.error() : checkResult.notice();
     String notice = isRefused ? REFUSED_IN_OPEN_SWARM : checkMessage;
     return new TaskAdded(id.map(TaskId::toString), Documents.unlessEmpty(notice), Optional.empty());
@@ -230,7 +231,7 @@ public final class TaskCalls {
   private static Spec spec(Arguments arguments) {
     long expires = arguments.number("expires_s", 0, 0, 10L * 365 * 86_400);
     long now = System.currentTimeMillis();
-    if (expires > 0 && !WallTime.isPossible(now)) {
+    if (expires > 0 && !WallTime.isPlausible(now)) {
       throw new IllegalArgumentException(
           "a task cannot expire on a machine whose clock is not set; the clock shows "
               + Documents.time(now));
@@ -247,7 +248,7 @@ public final class TaskCalls {
   /** Returns a builder of task documents, valid for one step on the driver thread. */
   public TaskDocuments documentsOf(SwarmNode node) {
     // One step is enough: until the alert index has caught up, a pause is shown without its note.
-    boolean unused = alertIndex.follow(node);
+    boolean unused = alertIndex.catchUp(node);
     return new TaskDocuments(
         node, alertIndex, sources.records(), sources.transfers(), System.currentTimeMillis());
   }

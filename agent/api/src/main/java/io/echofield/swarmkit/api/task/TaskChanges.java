@@ -52,7 +52,7 @@ public final class TaskChanges {
   private static Optional<EntryId> readFirstEntryId(SwarmNode node) {
     LedgerReader reader = node.ledger().reader();
     // In a closed swarm, use the first roster entry: a floor may prune any other entry.
-    return (node.roster().open() ? reader.arrivals(0, 1) : reader.history(TaskKey.ROSTER, 0, 1))
+    return (node.roster().isOpen() ? reader.arrivals(0, 1) : reader.history(TaskKey.ROSTER, 0, 1))
         .stream().map(one -> one.entry().id()).findFirst();
   }
 
@@ -97,7 +97,7 @@ public final class TaskChanges {
       Optional<Transition> transition = transitionOf(entry.body());
       Optional<TaskView> task =
           transition.isEmpty() ? Optional.empty() : entry.key().flatMap(node.ledger()::task);
-      if (task.filter(TaskChanges::isShown).isPresent() && node.ledger().counts(entry)) {
+      if (task.filter(TaskChanges::isShown).isPresent() && node.ledger().isAccepted(entry)) {
         TaskKey key = task.get().id().key();
         last.putIfAbsent(key, task.get().status());
         if (transition.get().gen() == task.get().gen()) {
@@ -119,7 +119,7 @@ public final class TaskChanges {
   }
 
   private static boolean isShown(TaskView task) {
-    return task.counts() && !InternalTasks.isPart(task);
+    return task.accepted() && !InternalTasks.isPart(task);
   }
 
   private static Row document(

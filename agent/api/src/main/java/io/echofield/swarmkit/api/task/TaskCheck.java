@@ -106,7 +106,7 @@ public final class TaskCheck {
 
   private Result checkAgainstProfile(Command.AddTask task, Author target) {
     String name = node.nameOf(target);
-    if (RemoteCommands.is(task.action(), task.spec().parameters())) {
+    if (RemoteCommands.isRemoteCommand(task.action(), task.spec().parameters())) {
       if (new PeerAbilities(node, target).isFirstRelease()) {
         return Result.invalid(
             name + " has an earlier release, which runs no commands", "upgrade it first");
@@ -119,7 +119,7 @@ public final class TaskCheck {
             "on " + name + ", run sudo echofield config accept scripts");
       } else if (CommandInput.isRequired(task.spec().parameters())
           && !new PeerAbilities(node, target)
-              .takes(task.action(), CommandInput.PARAMETER)
+              .acceptsParameter(task.action(), CommandInput.PARAMETER)
               .orElse(true)) {
         return Result.invalid(name + " has an earlier release without --stdin", "upgrade it first");
       }
@@ -127,7 +127,7 @@ public final class TaskCheck {
     if (target.equals(node.self())) {
       return OrderAdvice.forThisNode(task, name, ownActions)
           .orElseGet(() -> withModeNotice(checkAction(task, name, ownActions, ""), task, target));
-    } else if (node.roster().open()) {
+    } else if (node.roster().isOpen()) {
       return deniedInOpenSwarm(name + " will refuse it");
     }
     Optional<NodeProfile> profile = node.profile(target);
@@ -141,7 +141,7 @@ public final class TaskCheck {
   }
 
   private boolean isAway(Author target) {
-    return node.board().viewIfThere(target, node.now().wallMillis()).isEmpty();
+    return node.board().viewIfReachable(target, node.now().wallMillis()).isEmpty();
   }
 
   private boolean isPaused(Author target) {
@@ -173,7 +173,7 @@ public final class TaskCheck {
     boolean changes = isOrder || hasSideEffects(task.action(), profile.get());
     if (isPaused(target)) {
       return Result.notice(name + " is paused: the task waits until the pause ends");
-    } else if (changes && node.roster().paused()) {
+    } else if (changes && node.roster().isPaused()) {
       return Result.notice("the swarm is paused: the task waits until the pause ends");
     }
     return switch (mode.get()) {
@@ -210,7 +210,8 @@ public final class TaskCheck {
         .orElseGet(
             () ->
                 profile.actions().stream()
-                    .anyMatch(reported -> reported.name().equals(action) && reported.operators()));
+                    .anyMatch(
+                        reported -> reported.name().equals(action) && reported.operatorsOnly()));
   }
 
   /**
@@ -260,7 +261,7 @@ public final class TaskCheck {
     Optional<String> refusing =
         node.board().peers().stream()
             .map(Peer::author)
-            .filter(peer -> node.roster().open() && !peer.equals(node.self()))
+            .filter(peer -> node.roster().isOpen() && !peer.equals(node.self()))
             .filter(peer -> hasLabels(task, peer, node.profile(peer).orElse(NodeProfile.BLANK)))
             .map(node::nameOf)
             .findFirst();
@@ -270,7 +271,7 @@ public final class TaskCheck {
   }
 
   private static String noCandidateMessage(List<String> labels) {
-    return NodeSettings.namedBy(labels)
+    return NodeSettings.nodeNamedBy(labels)
         .map(name -> name + " has not been reachable yet: the task waits for it")
         .orElse(
             "no known node has " + String.join(" and ", labels) + ": the task waits until one has");
@@ -281,7 +282,7 @@ public final class TaskCheck {
    */
   private List<Author> candidates() {
     TreeSet<Author> candidates = new TreeSet<>();
-    if (!node.roster().open()) {
+    if (!node.roster().isOpen()) {
       node.roster().members().forEach(member -> candidates.add(member.author()));
       node.board().peers().stream().map(Peer::author).forEach(candidates::add);
     }
@@ -390,7 +391,7 @@ public final class TaskCheck {
   /** Returns the end of the advice "ask ...", naming an operator if one is known. */
   private String operatorAdvice() {
     return node.roster().members().stream()
-        .filter(member -> member.may(Capability.OPERATOR))
+        .filter(member -> member.hasCapability(Capability.OPERATOR))
         .map(member -> node.nameOf(member.author()))
         .sorted(NaturalOrder.NAMES)
         .findFirst()
@@ -400,6 +401,6 @@ public final class TaskCheck {
 
   private boolean isOperator() {
     Optional<Member> self = node.roster().member(node.self());
-    return self.filter(member -> member.may(Capability.OPERATOR)).isPresent();
+    return self.filter(member -> member.hasCapability(Capability.OPERATOR)).isPresent();
   }
 }

@@ -52,7 +52,7 @@ public record TaskCounts(
             .filter(TaskSortKey::unsettled)
             .flatMap(sortKey -> node.ledger().task(sortKey.task()).stream())
             .filter(task -> ACTIVE_STATUSES.contains(task.status()))
-            .filter(task -> internal || !InternalTasks.has(task))
+            .filter(task -> internal || !InternalTasks.isInternal(task))
             .toList();
     TaskOrder order = new TaskOrder(node, nowMillis);
     long expired = newest.stream().filter(order::isExpired).count();
@@ -67,7 +67,7 @@ public record TaskCounts(
         countByStatus.get(TaskStatus.FAILED),
         countByStatus.get(TaskStatus.DONE),
         countByStatus.get(TaskStatus.CANCELLED),
-        node.ledger().index().givenUpTasks(),
+        node.ledger().index().permanentlyFailedCount(),
         expired,
         blocked,
         Optional.of(

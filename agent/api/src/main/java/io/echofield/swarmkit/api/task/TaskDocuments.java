@@ -64,7 +64,7 @@ public final class TaskDocuments {
     for (TaskSortKey sortKey : sortKeys) {
       node.ledger()
           .task(sortKey.task())
-          .filter(filter::fits)
+          .filter(filter::matches)
           .filter(task -> !isFromRemovedMember(task))
           .filter(task -> filter.action().isPresent() || !InternalTasks.isPart(task))
           .map(this::row)
@@ -103,14 +103,16 @@ public final class TaskDocuments {
         Documents.time(task.create().hlc().wallMillis()),
         Documents.time(task.updated().wallMillis()),
         task.reason(),
-        InternalTasks.has(task) ? Optional.of(records.summary(node, task)) : Optional.empty(),
+        InternalTasks.isInternal(task)
+            ? Optional.of(records.summary(node, task))
+            : Optional.empty(),
         progress.orElse(why),
         parts.code(),
         Optional.of(
             new TaskRow.Findings(
                 parts.fields(),
                 parts.command(),
-                task.counts(),
+                task.accepted(),
                 task.doubleRun(),
                 order.isExpired(task))),
         Optional.empty(),
@@ -152,7 +154,7 @@ public final class TaskDocuments {
    * Returns whether a removed member added the task after its removal. No node runs such a task.
    */
   private boolean isFromRemovedMember(TaskView task) {
-    return !task.counts() && node.roster().revoked().containsKey(task.creator());
+    return !task.accepted() && node.roster().revoked().containsKey(task.creator());
   }
 
   /** Returns the progress of a task that is a running file transfer. */
@@ -169,7 +171,7 @@ public final class TaskDocuments {
                 .map(Documents::time),
             task.spec().attemptsMax(),
             task.body().exclusive(),
-            task.after().map(TaskId::toString),
+            task.prerequisite().map(TaskId::toString),
             task.starters().stream().map(names::forJson).toList(),
             lease(task).map(TaskWhy.Lease::leaseUntil));
     TaskShow.Details details =
@@ -222,7 +224,7 @@ public final class TaskDocuments {
         Optional.of(new TaskSentences(names).describe(task.create())),
         Documents.knownTime(task.updated().wallMillis()),
         lease(task),
-        node.waitingFor(task.id().key()).map(MessageCatalog::of),
+        node.waitReason(task.id().key()).map(MessageCatalog::of),
         rule.flatMap(state -> ReasonParts.part(state, "next"))
             .orElse(next.isEmpty() ? "nothing" : next),
         next.isEmpty(),
@@ -252,7 +254,7 @@ public final class TaskDocuments {
   }
 
   private Optional<Boolean> cancellingFlag(TaskView task) {
-    return Documents.unlessFalse(Cancelling.is(task, node.roster(), nowMillis));
+    return Documents.unlessFalse(Cancelling.isInProgress(task, node.roster(), nowMillis));
   }
 
   private Optional<Reason> doubleRun(TaskView task) {

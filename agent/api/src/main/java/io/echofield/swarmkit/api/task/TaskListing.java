@@ -56,7 +56,7 @@ final class TaskListing {
       return fromArchive(arguments, limit);
     }
     // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
-    client.repeatUntilIndexed(node -> node.ledger().index().listNext());
+    client.repeatUntilIndexed(node -> node.ledger().index().advanceAll());
     Optional<String> after = arguments.optionalText("after");
     boolean internal = !arguments.flag("hide_internal");
     boolean collapsesGroups =
@@ -82,7 +82,7 @@ final class TaskListing {
         sources
             .archive()
             .page(
-                task -> filter.fits(task) && words.areIn(task),
+                task -> filter.matches(task) && words.matches(task),
                 arguments.optionalText("after"),
                 limit);
     List<TaskRow> rows = new ArrayList<>();
@@ -145,7 +145,7 @@ final class TaskListing {
   /** Parses a page cursor. Earlier releases used the key of the page's last task as the cursor. */
   private static TaskSortKey parseCursor(String text, SwarmNode node) {
     return TaskSortKey.parse(text)
-        .or(() -> node.ledger().index().place(new Lookup(node).task(text).id().key()))
+        .or(() -> node.ledger().index().sortKey(new Lookup(node).task(text).id().key()))
         .orElseThrow(
             () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
   }

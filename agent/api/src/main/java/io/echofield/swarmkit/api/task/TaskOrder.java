@@ -24,7 +24,7 @@ final class TaskOrder {
   /** Returns whether the task's time ran out before it was done, so that no node starts it. */
   boolean isExpired(TaskView task) {
     return node.isExpired(task, nowMillis)
-        && !task.settled()
+        && !task.isSettled()
         && task.status() != TaskStatus.RUNNING;
   }
 
@@ -38,7 +38,7 @@ final class TaskOrder {
       TaskView found = earlier.get();
       if (found.status() == TaskStatus.DONE) {
         return Optional.empty();
-      } else if (found.settled() || isExpired(found)) {
+      } else if (found.isSettled() || isExpired(found)) {
         return earlier;
       }
       earlier = predecessor(found);
@@ -48,12 +48,12 @@ final class TaskOrder {
 
   /** Returns whether a node still has to start the task, or to try it again. */
   static boolean awaitsStart(TaskView task) {
-    return !task.settled() && !task.isTaken();
+    return !task.isSettled() && !task.isTaken();
   }
 
   /** Returns the task that must be done first; empty if there is none, or if it is unknown here. */
   Optional<TaskView> predecessor(TaskView task) {
-    return task.after()
+    return task.prerequisite()
         .flatMap(id -> node.ledger().task(id.key()).filter(found -> found.id().equals(id)));
   }
 }

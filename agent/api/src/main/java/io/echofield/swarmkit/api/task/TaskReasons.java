@@ -68,13 +68,13 @@ final class TaskReasons {
   Reason of(TaskView task) {
     if (task.collision()) {
       return TaskCode.TASK_SAME_ID.reason();
-    } else if (!task.counts()) {
+    } else if (!task.accepted()) {
       return TaskCode.TASK_OF_STRANGER.reason().with("creator", names.of(task.creator()));
     } else if (task.status() == TaskStatus.CANCELLED) {
       return explainCancelled(task).with("text", task.reason());
     } else if (task.status() == TaskStatus.DONE) {
       return explainDone(task).with("node", task.holder().map(names::of).orElse("A node"));
-    } else if (task.settled()) {
+    } else if (task.isSettled()) {
       return explainFailed(task, TaskCode.TASK_GIVEN_UP)
           .with("cause", classifyFailure(task, task.reason()));
     } else if (order.isExpired(task)) {
@@ -106,37 +106,39 @@ final class TaskReasons {
 
   /** Returns the task's creator if this node may not change it; otherwise an empty string. */
   private String nodeToChangeOn(TaskView task) {
-    return node.ledger().governs(node.self(), task) ? "" : names.of(task.creator());
+    return node.ledger().mayManage(node.self(), task) ? "" : names.of(task.creator());
   }
 
   private Reason explainCancelled(TaskView task) {
     Optional<PeerView> peer =
         task.target().or(task::holder).flatMap(machine -> node.board().view(machine, nowMillis));
-    if (Cancelling.is(task, node.roster(), nowMillis)) {
+    if (Cancelling.isInProgress(task, node.roster(), nowMillis)) {
       return withTaskFields(
               task,
-              Cancelling.runsOn(node, task) ? TaskCode.TASK_RUNS_ON : TaskCode.TASK_CANCELLING)
+              Cancelling.keepsRunning(node, task)
+                  ? TaskCode.TASK_RUNS_ON
+                  : TaskCode.TASK_CANCELLING)
           .with(
               "absent",
-              peer.filter(view -> !view.state().isThere()).map(PeerView::label).orElse(""));
+              peer.filter(view -> !view.state().isReachable()).map(PeerView::label).orElse(""));
     }
     // A peer that has been silent since the cancellation may have received and started the task.
     Optional<PeerView> unaware =
         peer.filter(
                 view ->
-                    !task.phase().started()
+                    !task.phase().isStarted()
                         && task.updated().wallMillis()
-                            > view.peer().map(Peer::heardWallMillis).orElse(Long.MAX_VALUE))
+                            > view.peer().map(Peer::lastSeenWallMillis).orElse(Long.MAX_VALUE))
             .filter(
                 view ->
-                    view.state().isThere()
+                    view.state().isReachable()
                         || view.sinceWallMillis() >= task.create().hlc().wallMillis());
     return TaskCode.TASK_CANCELLED
         .reason()
         .with("unaware", unaware.map(PeerView::label).orElse(""))
         .with(
             "absent",
-            unaware.filter(view -> !view.state().isThere()).map(PeerView::label).orElse(""));
+            unaware.filter(view -> !view.state().isReachable()).map(PeerView::label).orElse(""));
   }
 
   /** Adds the script that runs on a task's node, if there is one. */
@@ -145,7 +147,7 @@ final class TaskReasons {
       return reason;
     }
     return task.target()
-        .flatMap(jobs::ahead)
+        .flatMap(jobs::blockingJobOn)
         .map(
             job ->
                 reason
@@ -156,13 +158,16 @@ final class TaskReasons {
 
   private Reason explainDone(TaskView task) {
 
-    return RepairNote.cured(task)
+    return RepairNote.cureText(task)
         .map(seen -> TaskCode.TASK_HELPED.reason().with("seen", seen))
         .or(
             () ->
-                RepairNote.back(task)
+                RepairNote.recurrenceText(task)
                     .map(seen -> TaskCode.TASK_HELPED_BRIEFLY.reason().with("seen", seen)))
-        .or(() -> RepairNote.wouldDo(task).map(would -> explainDryRun(task).with("would", would)))
+        .or(
+            () ->
+                RepairNote.dryRunResult(task)
+                    .map(would -> explainDryRun(task).with("would", would)))
         .orElseGet(TaskCode.TASK_DONE::reason);
   }
 
@@ -172,7 +177,7 @@ final class TaskReasons {
    */
   private Reason explainDryRun(TaskView task) {
     Reason reason = TaskCode.TASK_REHEARSED.reason();
-    Optional<Reason> mode = node.healer().of(task.id().key()).flatMap(node::whyPassive);
+    Optional<Reason> mode = node.healer().episodeOf(task.id().key()).flatMap(node::whyPassive);
     return RepairNote.of(task).isEmpty()
         ? reason
         : reason.with("mode", mode.orElseGet(WaitCode.DRY_RUN_OF_NODE::reason));
@@ -253,7 +258,7 @@ final class TaskReasons {
 
   /** Returns a reason if a task that must be done first is not done. */
   private Optional<Reason> explainDependency(TaskView task) {
-    Optional<TaskId> id = task.after();
+    Optional<TaskId> id = task.prerequisite();
     Optional<TaskStatus> status = order.predecessor(task).map(TaskView::status);
     if (id.isEmpty() || status.equals(Optional.of(TaskStatus.DONE))) {
       return Optional.empty();
@@ -274,7 +279,7 @@ final class TaskReasons {
           case FAILED -> TaskCode.AFTER_FAILED;
           case OPEN, CLAIMED, RUNNING, DONE -> TaskCode.AFTER_EXPIRED;
         };
-    Optional<TaskId> between = task.after().filter(id -> !id.equals(blocker.id()));
+    Optional<TaskId> between = task.prerequisite().filter(id -> !id.equals(blocker.id()));
     return withTaskFields(task, code)
         .with("earlier", between.map(id -> id.key().brief()).orElse(""))
         .with("blocker", blocker.id().key().brief())
@@ -282,15 +287,15 @@ final class TaskReasons {
   }
 
   private Reason explainWaiting(TaskView task) {
-    Optional<Reason> localReason = node.waitingFor(task.id().key());
+    Optional<Reason> localReason = node.waitReason(task.id().key());
     if (task.target().isEmpty()) {
-      return NodeSettings.namedBy(task.body().labels())
+      return NodeSettings.nodeNamedBy(task.body().labels())
           .flatMap(name -> explainNamedTarget(task, name))
           .orElseGet(() -> explainUnclaimed(task, localReason));
     } else if (!task.target().get().equals(node.self())) {
       return withTaskFields(task, explainPeerTarget(task, task.target().get()));
     } else if (localReason.isEmpty()) {
-      return node.busy()
+      return node.hasActiveWork()
           ? withJobAhead(task, withTaskFields(task, TaskCode.TASK_QUEUED))
           : withTaskFields(task, TaskCode.TASK_NEXT);
     }
@@ -300,11 +305,11 @@ final class TaskReasons {
   }
 
   private Reason explainPeerTarget(TaskView task, Author target) {
-    if (node.roster().open() && !task.creator().equals(target)) {
+    if (node.roster().isOpen() && !task.creator().equals(target)) {
       return TaskCode.TARGET_REFUSES.reason();
     } else if (node.roster().revoked().containsKey(target)) {
       return TaskCode.TARGET_REMOVED.reason();
-    } else if (!node.roster().open() && node.roster().member(target).isEmpty()) {
+    } else if (!node.roster().isOpen() && node.roster().member(target).isEmpty()) {
       return TaskCode.TARGET_NO_MEMBER.reason();
     } else if (waitsForTime(task, target)) {
       return TaskCode.TARGET_CLOCK.reason().with("creator", names.of(task.creator()));
@@ -321,9 +326,9 @@ final class TaskReasons {
   private boolean waitsForTime(TaskView task, Author target) {
     return ClockNotes.awaitsAnswer(task, target)
         || (ClockNotes.hasAsked(task, target)
-            && !node.reach().hears(target, node.now().monoMillis())
+            && !node.reachability().isReachable(target, node.now().monoMillis())
             && node.board()
-                .viewIfThere(target, nowMillis)
+                .viewIfReachable(target, nowMillis)
                 .flatMap(peer -> explainDeferral(task, peer))
                 .isEmpty());
   }
@@ -335,14 +340,14 @@ final class TaskReasons {
     Optional<Reason> pause = pauses.ofMachine(peer);
     if (pause.isPresent()) {
       return Optional.of(new Reason(TaskCode.TARGET_PAUSED, pause.get().fields()));
-    } else if (changes && node.roster().paused()) {
+    } else if (changes && node.roster().isPaused()) {
       String resumeOn = NodeNames.authorities(node);
       return Optional.of(TaskCode.TARGET_SWARM_PAUSED.reason().with("operators", resumeOn));
     } else if (mode.equals(RemedyMode.OFF.word())) {
       return Optional.of(TaskCode.TARGET_OFF.reason());
     }
     boolean mayAsk = changes && mode.equals(RemedyMode.APPROVE.word()) && !task.approved();
-    if (mayAsk || RepairNote.isWaiting(task)) {
+    if (mayAsk || RepairNote.awaitsApproval(task)) {
       return Optional.of(TaskCode.TARGET_ASKS.reason());
     }
     return Optional.empty();
@@ -353,7 +358,7 @@ final class TaskReasons {
       Optional<PeerView> view, TaskCode unseen, TaskCode gone) {
     return view.isEmpty()
         ? Optional.of(unseen.reason())
-        : view.filter(peer -> !peer.state().isThere())
+        : view.filter(peer -> !peer.state().isReachable())
             .map(
                 peer ->
                     gone.reason()
@@ -368,7 +373,7 @@ final class TaskReasons {
       return Optional.empty();
     }
     Optional<PeerView> view = peers.stream().filter(peer -> peer.label().equals(name)).findFirst();
-    String invite = node.roster().open() || view.isPresent() || !NodeId.isLegal(name) ? "" : name;
+    String invite = node.roster().isOpen() || view.isPresent() || !NodeId.isLegal(name) ? "" : name;
     return explainAbsence(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
         .or(() -> view.flatMap(peer -> explainDeferral(task, peer)))
         .map(reason -> withTaskFields(task, reason).with("node", name).with("invite", invite));
@@ -380,7 +385,7 @@ final class TaskReasons {
             task,
             withTaskFields(task, TaskCode.TASK_UNCLAIMED).with("labels", task.body().labels()),
             localReason);
-    boolean isAlone = peers.stream().noneMatch(peer -> peer.state().isThere());
+    boolean isAlone = peers.stream().noneMatch(peer -> peer.state().isReachable());
     Reason reason = isAlone ? open.with("peers", 0) : open.with("paused", pausedCandidates(task));
     Reason known = localReason.map(why -> reason.with("here", why)).orElse(reason);
     return localReason
@@ -400,7 +405,7 @@ final class TaskReasons {
   /** Returns the reachable peers with a task's labels, if all of them are paused. */
   private List<String> pausedCandidates(TaskView task) {
     List<PeerView> reachable =
-        peersWithLabels(task).stream().filter(view -> view.state().isThere()).toList();
+        peersWithLabels(task).stream().filter(view -> view.state().isReachable()).toList();
     return reachable.stream().allMatch(view -> pauses.ofMachine(view).isPresent())
         ? reachable.stream().map(PeerView::label).toList()
         : List.of();
@@ -415,7 +420,7 @@ final class TaskReasons {
     return candidates.isEmpty()
         ? open.with("unlabelled", task.body().labels())
         : candidates.stream()
-            .filter(view -> view.state().isThere() && pauses.ofMachine(view).isEmpty())
+            .filter(view -> view.state().isReachable() && pauses.ofMachine(view).isEmpty())
             .findFirst()
             .map(view -> open.with("able", view.label()))
             .orElse(open);
@@ -447,7 +452,7 @@ final class TaskReasons {
             .reason()
             .with("node", names.of(lease.holder()))
             .with("until", Documents.time(lease.untilWallMillis() / 1_000 * 1_000));
-    return node.waitingFor(task.id().key())
+    return node.waitReason(task.id().key())
         .filter(localReason -> !localReason.is(WaitCode.WAIT_OTHER_HOLDER))
         .map(localReason -> reason.with("here", localReason))
         .orElse(reason);

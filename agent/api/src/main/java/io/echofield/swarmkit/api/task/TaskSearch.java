@@ -67,7 +67,7 @@ final class TaskSearch {
   private static List<TaskSortKey> filterByTerms(
       SearchTerms words, List<TaskSortKey> sortKeys, SwarmNode node) {
     return sortKeys.stream()
-        .filter(sortKey -> node.ledger().task(sortKey.task()).filter(words::areIn).isPresent())
+        .filter(sortKey -> node.ledger().task(sortKey.task()).filter(words::matches).isPresent())
         .toList();
   }
 

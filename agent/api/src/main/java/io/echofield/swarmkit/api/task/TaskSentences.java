@@ -59,7 +59,7 @@ final class TaskSentences implements Body.Visitor<String> {
   }
 
   @Override
-  public String life(Body.Life life) {
+  public String phaseChangeOf(Body.Life life) {
     Optional<Entry> last = lastLifecycleEntry;
     lastLifecycleEntry = life.phase() == Phase.OPEN ? Optional.empty() : Optional.of(entry);
     return switch (life.phase()) {
@@ -68,7 +68,7 @@ final class TaskSentences implements Body.Visitor<String> {
       case RUNNING -> "started it" + (isRepeated(last, life) ? " again" : "");
       case FAILED ->
           (isSameAttempt(last, life) ? "failed" : "refused it")
-              + Texts.afterColon(RepairNote.plain(life.reason()));
+              + Texts.afterColon(RepairNote.toDisplayText(life.reason()));
       case DONE -> "completed it" + Texts.afterColon(life.reason());
     };
   }
@@ -145,6 +145,7 @@ final class TaskSentences implements Body.Visitor<String> {
    * Makes a stored note human-readable: replaces node keys by names, and spells out its reading.
    */
   static String formatNote(String note, NodeNames names) {
-    return RecordFacts.withNames(AlertTasks.plain(RepairNote.plain(note)), names);
+    return RecordFacts.withNames(
+        AlertTasks.stripMachineLists(RepairNote.toDisplayText(note)), names);
   }
 }

@@ -65,7 +65,7 @@ class HealthReasonsTest {
     }
 
     @Override
-    public boolean carriesOut(Job.RunRemedy job) {
+    public boolean carriesOut(Job.RunAction job) {
       up |= curable;
       return true;
     }

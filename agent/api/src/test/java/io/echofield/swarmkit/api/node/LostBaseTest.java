@@ -82,12 +82,12 @@ class LostBaseTest {
             "swarm",
             Path.of("/"),
             true,
-            IncidentSettings.USUAL,
+            IncidentSettings.DEFAULT,
             () -> "",
             List::of,
             any -> Optional.empty());
     FleetHistory memory = new FleetHistory();
-    while (!van.core().ledger().index().listNext() || !memory.alertIndex().follow(van.core())) {
+    while (!van.core().ledger().index().advanceAll() || !memory.alertIndex().catchUp(van.core())) {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(van.core(), info, List.of(), memory, van.wallMillis());

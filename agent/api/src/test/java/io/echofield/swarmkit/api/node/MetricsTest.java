@@ -37,7 +37,7 @@ class MetricsTest {
           "swarm",
           Path.of("/data"),
           true,
-          IncidentSettings.USUAL,
+          IncidentSettings.DEFAULT,
           () -> "",
           List::of,
           link -> Optional.empty());

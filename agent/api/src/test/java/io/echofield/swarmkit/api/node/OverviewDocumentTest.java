@@ -35,7 +35,7 @@ class OverviewDocumentTest {
             "swarm",
             Path.of("/"),
             true,
-            IncidentSettings.USUAL,
+            IncidentSettings.DEFAULT,
             () -> "",
             List::of,
             any -> Optional.empty());

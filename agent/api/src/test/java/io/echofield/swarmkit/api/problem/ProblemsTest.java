@@ -139,11 +139,12 @@ class ProblemsTest {
             "swarm",
             Path.of("/"),
             true,
-            IncidentSettings.USUAL,
+            IncidentSettings.DEFAULT,
             () -> "",
             List::of,
             any -> Optional.empty());
-    while (!base.core().ledger().index().listNext() || !memory.alertIndex().follow(base.core())) {
+    while (!base.core().ledger().index().advanceAll()
+        || !memory.alertIndex().catchUp(base.core())) {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(base.core(), info, links, memory, base.wallMillis());
@@ -245,7 +246,8 @@ class ProblemsTest {
 
   private void know(VirtualNode node, String about, HealthState level, long minutes) {
     long until = minutes == 0 ? 0 : base.wallMillis() + minutes * MINUTE;
-    node.command(AlertTasks.known(node.author(), about, level, until, "parts are ordered"));
+    node.command(
+        AlertTasks.acknowledgement(node.author(), about, level, until, "parts are ordered"));
     run(1);
   }
 
@@ -363,7 +365,7 @@ class ProblemsTest {
           }
 
           @Override
-          public boolean carriesOut(Job.RunRemedy remedy) {
+          public boolean carriesOut(Job.RunAction remedy) {
             return false;
           }
         };
@@ -694,7 +696,7 @@ class ProblemsTest {
     assertThat(brief()).contains("disk-low [hut-1] on-site");
     assertThat(rows())
         .anyMatch(row -> row.get("details") instanceof List<?> all && all.contains("last-report"));
-    assertThat(base.core().board().peer(station.author()).orElseThrow().heardWallMillis())
+    assertThat(base.core().board().peer(station.author()).orElseThrow().lastSeenWallMillis())
         .isBetween(left - 5 * MINUTE, left + 1_000);
   }
 
@@ -760,7 +762,8 @@ class ProblemsTest {
     for (VirtualNode hut : huts) {
       assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] you");
       base.command(
-          AlertTasks.known(hut.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
+          AlertTasks.acknowledgement(
+              hut.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     }
     assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] nobody");
     ridge.appear();

@@ -62,10 +62,10 @@ class RefusedFramesTest {
   @Test
   void aRefusedMemberIsForgottenWhenItsNextFrameIsAccepted() {
     read(frameOfMember());
-    assertThat(reader.core().rejections().since(FrameCodec.WRONG_MAC, 0)).isTrue();
+    assertThat(reader.core().rejections().occurredSince(FrameCodec.WRONG_MAC, 0)).isTrue();
     swarm.run(600_000);
     assertThat(refused(0).code()).isEqualTo(ProblemCode.FRAMES_REFUSED);
-    assertThat(reader.core().rejections().since(FrameCodec.WRONG_MAC, 0)).isFalse();
+    assertThat(reader.core().rejections().occurredSince(FrameCodec.WRONG_MAC, 0)).isFalse();
   }
 
   @Test

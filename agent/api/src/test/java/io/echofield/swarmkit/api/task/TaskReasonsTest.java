@@ -74,7 +74,7 @@ class TaskReasonsTest {
 
   private TaskDocuments documents(VirtualNode node) {
     AlertIndex alertIndex = new AlertIndex();
-    while (!node.core().ledger().index().listNext() || !alertIndex.follow(node.core())) {
+    while (!node.core().ledger().index().advanceAll() || !alertIndex.catchUp(node.core())) {
       // continues
     }
     return new TaskDocuments(
@@ -91,10 +91,10 @@ class TaskReasonsTest {
 
   /** Returns the task as lists show it. */
   private Map<String, Object> row(VirtualNode node, TaskId task) {
-    while (!node.core().ledger().index().listNext()) {
+    while (!node.core().ledger().index().advanceAll()) {
       // continues
     }
-    TaskSortKey place = node.core().ledger().index().place(task.key()).orElseThrow();
+    TaskSortKey place = node.core().ledger().index().sortKey(task.key()).orElseThrow();
     return JsonRecords.write(documents(node).rows(List.of(place), TaskFilter.ALL).get(0));
   }
 

@@ -69,7 +69,7 @@ public final class AgentJobs {
       }
 
       @Override
-      public List<Job.RunRemedy> resumable() {
+      public List<Job.RunAction> resumable() {
         return Stream.concat(scripts.resumable().stream(), machine.resumable().stream()).toList();
       }
     };

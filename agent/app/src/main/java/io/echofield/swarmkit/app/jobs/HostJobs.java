@@ -54,21 +54,21 @@ public final class HostJobs implements Jobs {
 
   /** Looks up the handler of an action. */
   public interface Handlers {
-    Optional<RemediationHandler> of(Action action, Job.RunRemedy job);
+    Optional<RemediationHandler> of(Action action, Job.RunAction job);
 
     /**
      * Returns a handler that waits for an action which an earlier session delegated to the root
      * process.
      */
-    default RemediationHandler ofResumed(Job.RunRemedy job) {
+    default RemediationHandler ofResumed(Job.RunAction job) {
       return (parameters, dryRun, deadlineNanos) -> new RootResults(Path.of("/")).await(job);
     }
   }
 
   /** The result of an action. */
-  record Result(Job.RunRemedy job, boolean done, String text, boolean untried) {
+  record Result(Job.RunAction job, boolean done, String text, boolean untried) {
     Event event(Now now) {
-      return new Event.RemedyFinished(
+      return new Event.ActionFinished(
           now, job.task().key(), job.gen(), job.term(), done, text, untried);
     }
   }
@@ -111,7 +111,7 @@ public final class HostJobs implements Jobs {
   public void start(Job job, Consumer<Function<Now, Event>> onFinished) {
     if (job instanceof Job.Stop stop) {
       scripts.stop(stop.run());
-    } else if (job instanceof Job.RunRemedy remedy) {
+    } else if (job instanceof Job.RunAction remedy) {
       Optional<Action> action =
           remedy.order()
               ? catalog.orders().action(remedy.action())
@@ -136,7 +136,7 @@ public final class HostJobs implements Jobs {
     cycles.stop();
   }
 
-  private Result runAction(Job.RunRemedy job, Optional<Action> action) {
+  private Result runAction(Job.RunAction job, Optional<Action> action) {
     String text;
     boolean done = false;
     boolean untried = false;
@@ -160,8 +160,8 @@ public final class HostJobs implements Jobs {
     return new Result(job, done, result, untried);
   }
 
-  private static String logSubject(Job.RunRemedy job) {
-    if (job.term() != Job.RunRemedy.NO_TASK) {
+  private static String logSubject(Job.RunAction job) {
+    if (job.term() != Job.RunAction.NO_TASK_TERM) {
       return "task=" + job.task();
     }
     return job.resumed() ? "run=earlier" : "run=scheduled";
@@ -171,11 +171,11 @@ public final class HostJobs implements Jobs {
    * Waits for a job of an earlier session. Does not look up the action, because an upgrade may have
    * removed its script.
    */
-  private String resume(Job.RunRemedy job) throws ExecutionException {
+  private String resume(Job.RunAction job) throws ExecutionException {
     return call(job, "resumed " + job.task(), handlers.ofResumed(job), 0);
   }
 
-  private String run(Job.RunRemedy job, Optional<Action> action) throws ExecutionException {
+  private String run(Job.RunAction job, Optional<Action> action) throws ExecutionException {
     Optional<RemediationHandler> handler = action.flatMap(known -> handlers.of(known, job));
     if (handler.isEmpty()) {
       throw new ExecutionException(new RemedyException(ActionCatalog.UNSUPPORTED));
@@ -184,7 +184,7 @@ public final class HostJobs implements Jobs {
     return call(job, name, handler.get(), ScriptHandler.extraNanos(action.get()));
   }
 
-  private String call(Job.RunRemedy job, String name, RemediationHandler handler, long extraNanos)
+  private String call(Job.RunAction job, String name, RemediationHandler handler, long extraNanos)
       throws ExecutionException {
     long deadline = System.nanoTime() + actionTimeoutNanos + extraNanos;
     Callable<String> call = () -> handler.run(job.parameters(), job.dryRun(), deadline);

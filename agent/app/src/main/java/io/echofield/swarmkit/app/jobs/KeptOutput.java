@@ -16,13 +16,13 @@ import java.util.Optional;
  */
 public final class KeptOutput {
   private final TaskOutputs outputs;
-  private final Job.RunRemedy job;
+  private final Job.RunAction job;
 
   // Confined to the action's thread.
   private Optional<Path> report = Optional.empty();
   private String text = "";
 
-  public KeptOutput(TaskOutputs outputs, Job.RunRemedy job) {
+  public KeptOutput(TaskOutputs outputs, Job.RunAction job) {
     this.outputs = outputs;
     this.job = job;
   }
@@ -53,7 +53,7 @@ public final class KeptOutput {
         // Clear the interrupt that stopped the script: it would close the output file.
         boolean unused = Thread.interrupted();
         // Successful scheduled runs are not stored, to limit disk wear.
-        if (!dryRun && (failed || job.term() != Job.RunRemedy.NO_TASK)) {
+        if (!dryRun && (failed || job.term() != Job.RunAction.NO_TASK_TERM)) {
           store(restarts ? parameters.getOrDefault("service", "") : "");
         }
       }
@@ -66,7 +66,7 @@ public final class KeptOutput {
         report.map(file -> appendToReport(file, service.isEmpty() ? "" : own)).orElse("");
     if (!own.isEmpty() || !machine.isEmpty()) {
       outputs.keep(
-          job.term() == Job.RunRemedy.NO_TASK
+          job.term() == Job.RunAction.NO_TASK_TERM
               ? TaskOutputs.ofSchedule(job.action())
               : TaskOutputs.ofAttempt(job.task(), job.gen(), job.term()),
           service.isEmpty()

@@ -31,14 +31,14 @@ public final class RunningScripts {
 
   /** One run of a script. Its thread is interrupted only if the agent stops the script. */
   private static final class Script {
-    private final Job.RunRemedy job;
+    private final Job.RunAction job;
     private final boolean runsAsRoot;
     private final CompletableFuture<Function<Now, Event>> completion = new CompletableFuture<>();
     private Thread thread;
     private boolean stopped;
     private volatile boolean abandoned;
 
-    private Script(Job.RunRemedy job, boolean runsAsRoot) {
+    private Script(Job.RunAction job, boolean runsAsRoot) {
       this.job = job;
       this.runsAsRoot = runsAsRoot;
     }
@@ -51,7 +51,7 @@ public final class RunningScripts {
    * @param run returns within the script's timeout, or once an interrupt has ended the script
    */
   synchronized void start(
-      Job.RunRemedy job,
+      Job.RunAction job,
       boolean runsAsRoot,
       Supplier<HostJobs.Result> run,
       Consumer<Function<Now, Event>> onFinished) {
@@ -62,7 +62,7 @@ public final class RunningScripts {
     CompletableFuture<Void> unused = script.completion.thenAccept(onFinished);
   }
 
-  private Script launch(Job.RunRemedy job, boolean runsAsRoot, Supplier<HostJobs.Result> run) {
+  private Script launch(Job.RunAction job, boolean runsAsRoot, Supplier<HostJobs.Result> run) {
     scripts.removeIf(
         old -> !job.resumed() && old.completion.isDone() && old.job.lane().equals(job.lane()));
     Script script = new Script(job, runsAsRoot);
@@ -82,12 +82,12 @@ public final class RunningScripts {
     return script;
   }
 
-  private Optional<Script> find(Job.RunRemedy job) {
+  private Optional<Script> find(Job.RunAction job) {
     return scripts.stream().filter(script -> script.job.isSameAttempt(job)).findFirst();
   }
 
   /** Ends a cancelled script; returns immediately. */
-  synchronized void stop(Job.RunRemedy job) {
+  synchronized void stop(Job.RunAction job) {
     find(job)
         .filter(script -> !script.stopped)
         .ifPresent(
@@ -105,7 +105,7 @@ public final class RunningScripts {
    * Returns the jobs with which a restarted node resumes waiting for the scripts that were started
    * before the restart.
    */
-  public synchronized List<Job.RunRemedy> resumable() {
+  public synchronized List<Job.RunAction> resumable() {
     return scripts.stream().map(script -> script.job.asResumed()).toList();
   }
 

@@ -103,7 +103,7 @@ public final class ContinuityFile implements ContinuityStore {
 
   @Override
   public ContinuityFound look() {
-    return readRecord().entered(readJoinTimeMillis());
+    return readRecord().withEnteredTime(readJoinTimeMillis());
   }
 
   private long readJoinTimeMillis() {
@@ -119,7 +119,7 @@ public final class ContinuityFile implements ContinuityStore {
 
   private ContinuityFound readRecord() {
     if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-      return ContinuityFound.nothing();
+      return ContinuityFound.none();
     }
     try {
       return ContinuityText.parse(PrivateText.read(file, ContinuityText.BYTES_MAX))

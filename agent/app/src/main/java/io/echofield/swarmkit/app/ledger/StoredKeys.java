@@ -24,7 +24,7 @@ record StoredKeys(Identity identity, KeyChain chain, boolean encrypts) {
             new Ed25519Verifier(),
             identity.swarm().authorityPublicKey(),
             identity.signer());
-    RosterEntries.after(0, view.reader()).forEach(roster::add);
+    RosterEntries.arrivedAfter(0, view.reader()).forEach(roster::add);
     roster.update();
     return new StoredKeys(
         identity,

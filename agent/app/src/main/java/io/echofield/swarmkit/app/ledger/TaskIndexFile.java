@@ -69,8 +69,8 @@ public final class TaskIndexFile implements AutoCloseable {
       return new SavedState(
           arrivals,
           ledger.removedEntries(),
-          ledger.standing(),
-          ledger.memory().taskFiles(),
+          ledger.trustFingerprint(),
+          ledger.indexSnapshots().taskFiles(),
           ledger.index().hashCost() == 0);
     }
   }
@@ -78,7 +78,8 @@ public final class TaskIndexFile implements AutoCloseable {
   private record Snapshot(SavedState savedState, ByteBuffer memory) {
     static Snapshot of(SwarmNode node) {
       Ledger ledger = node.ledger();
-      return new Snapshot(SavedState.of(ledger, ledger.arrivals()), ledger.memory().remember());
+      return new Snapshot(
+          SavedState.of(ledger, ledger.arrivals()), ledger.indexSnapshots().snapshot());
     }
   }
 
@@ -102,7 +103,7 @@ public final class TaskIndexFile implements AutoCloseable {
   }
 
   private long load(SwarmNode node) {
-    savedState = SavedState.of(node.ledger(), node.ledger().memory().use(files));
+    savedState = SavedState.of(node.ledger(), node.ledger().indexSnapshots().attachFiles(files));
     LOG.debug("folded-tasks=recalled arrivals={}", savedState.arrivals());
     return savedState.arrivals();
   }

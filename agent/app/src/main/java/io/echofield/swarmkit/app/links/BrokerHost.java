@@ -334,7 +334,7 @@ public final class BrokerHost implements AutoCloseable {
       SortedMap<NodeId, Bytes> members = new TreeMap<>();
       roster.members().forEach(member -> members.put(member.name(), member.publicKey()));
       return new RosterSnapshot(
-          members, roster.open(), removed, roster.revoked().containsKey(node.self()));
+          members, roster.isOpen(), removed, roster.revoked().containsKey(node.self()));
     }
   }
 

@@ -60,7 +60,7 @@ public final class Contact {
             .toList();
     return link ->
         names.contains(link)
-            || OwnLinks.has(link.text())
+            || OwnLinks.isBuiltIn(link.text())
             || link.text().startsWith(BrokerSelection.PREFIX);
   }
 
@@ -86,9 +86,9 @@ public final class Contact {
 
   /** Returns the members of which this node must reach at least one to have contact. */
   public static Stream<Author> contactTargets(SwarmNode node) {
-    boolean operates = node.ledger().operator(node.self());
+    boolean operates = node.ledger().isOperator(node.self());
     return node.roster().members().stream()
-        .filter(member -> operates || member.may(Capability.OPERATOR))
+        .filter(member -> operates || member.hasCapability(Capability.OPERATOR))
         .map(Member::author)
         .filter(member -> !member.equals(node.self()));
   }
@@ -141,6 +141,6 @@ public final class Contact {
   public static Optional<PeerView> viewIfReachable(SwarmNode node, Author member) {
     return node.board()
         .view(member, node.now().wallMillis())
-        .filter(view -> view.state().isThere());
+        .filter(view -> view.state().isReachable());
   }
 }

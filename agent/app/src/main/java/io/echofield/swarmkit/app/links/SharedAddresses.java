@@ -55,7 +55,7 @@ record SharedAddresses(List<String> urls, boolean replace) {
 
   /** Returns the address lists in the ledger, the current one first. */
   static List<StoredRecord<SharedAddresses>> lists(NodeClient client) {
-    client.repeatUntilDone(node -> node.ledger().index().recentNext());
+    client.repeatUntilDone(node -> node.ledger().index().advanceRecent());
     return client.query(node -> TYPE.recent(node, TASKS_MAX));
   }
 

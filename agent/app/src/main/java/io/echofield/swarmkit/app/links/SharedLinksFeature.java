@@ -188,7 +188,7 @@ public final class SharedLinksFeature implements Feature {
   }
 
   private Map<String, Object> share(List<String> input, boolean replace) {
-    if (!client.query(node -> !node.roster().open() && node.ledger().operator(node.self()))) {
+    if (!client.query(node -> !node.roster().isOpen() && node.ledger().isOperator(node.self()))) {
       throw new CallRefusal(
           Exit.DENIED,
           "only an operator of a closed swarm can share addresses",

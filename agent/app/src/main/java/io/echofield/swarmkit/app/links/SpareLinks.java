@@ -240,7 +240,7 @@ final class SpareLinks {
     return node.roster().members().stream()
         .anyMatch(
             member ->
-                member.may(Capability.OPERATOR)
+                member.hasCapability(Capability.OPERATOR)
                     && node.hopTo(member.author(), link::equals).isPresent());
   }
 

@@ -157,7 +157,10 @@ public final class Authority {
   boolean wasOperator(Author author) {
     return driver
         .query(
-            node -> node.roster().formerMember(author).filter(one -> one.may(Capability.OPERATOR)))
+            node ->
+                node.roster()
+                    .formerMember(author)
+                    .filter(one -> one.hasCapability(Capability.OPERATOR)))
         .join()
         .isPresent();
   }
@@ -247,8 +250,8 @@ public final class Authority {
         node ->
             RosterChange.remove(
                 lost
-                    ? RemovalCut.open(node.ledger(), author)
-                    : RemovalCut.now(node.ledger(), author)));
+                    ? RemovalCut.openEnded(node.ledger(), author)
+                    : RemovalCut.atCurrentEntries(node.ledger(), author)));
   }
 
   /** Changes the swarm's key and returns the new version of the roster. */

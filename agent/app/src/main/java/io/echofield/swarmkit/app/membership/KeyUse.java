@@ -31,7 +31,7 @@ enum KeyUse {
    * @param watchedMillis the time since the first request
    */
   static KeyUse of(PeerView member, Optional<Long> session, long watchedMillis) {
-    boolean reachable = member.state().isThere();
+    boolean reachable = member.state().isReachable();
     boolean otherSession = session.isPresent() && !session.equals(member.peer().map(Peer::session));
     if (reachable && (otherSession || member.readings().contains(IncarnationDetector.DUPLICATE))) {
       return ELSEWHERE;

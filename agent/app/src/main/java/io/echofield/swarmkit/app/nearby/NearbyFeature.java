@@ -223,7 +223,7 @@ public final class NearbyFeature implements Feature {
             .filter(
                 read ->
                     !read.member().equals(identity.signer().author())
-                        && datagramLimiter.take(1, monoMillis()));
+                        && datagramLimiter.tryAcquire(1, monoMillis()));
     SwarmId swarm = identity.swarm().swarmId();
     boolean valid =
         announcement

@@ -238,7 +238,7 @@ public final class Neighbours {
     boolean hubOpen = contact.isCutOff();
     boolean reachesOperator =
         hubOpen
-            && !node.ledger().operator(node.self())
+            && !node.ledger().isOperator(node.self())
             && Contact.contactTargets(node)
                 .anyMatch(one -> Contact.viewIfReachable(node, one).isPresent());
     return new Step(
@@ -351,7 +351,7 @@ public final class Neighbours {
       return !(hub.announcement.linked() && contact.reachesDirectly(node, member));
     }
     // Every node that connects uploads what it receives from the hub.
-    boolean pays = metered && !contact.isCutOff() && !node.ledger().operator(member);
+    boolean pays = metered && !contact.isCutOff() && !node.ledger().isOperator(member);
     long waitMillis =
         Long.remainderUnsigned(node.rank(member.bytes(), node.self()), METERED_WAIT_MILLIS);
     return !(hub.announcement.linked() && contact.reaches(node, member))

@@ -46,8 +46,8 @@ final class NodeCarryKeys implements CarryKeys {
     return new NodeClient(node.driver())
         .query(
             core -> {
-              if (core.roster().items() != rosterItems) {
-                rosterItems = core.roster().items();
+              if (core.roster().itemCount() != rosterItems) {
+                rosterItems = core.roster().itemCount();
                 chain = Optional.of(node.identity().keyChain(core.roster()));
               }
               return chain.orElseThrow();

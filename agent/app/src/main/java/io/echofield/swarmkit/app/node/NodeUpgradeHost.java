@@ -24,7 +24,7 @@ final class NodeUpgradeHost implements UpgradeHost {
   }
 
   @Override
-  public List<Job.RunRemedy> scripts() {
+  public List<Job.RunAction> scripts() {
     return node.jobs().scripts().resumable();
   }
 

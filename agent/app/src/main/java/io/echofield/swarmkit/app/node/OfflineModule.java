@@ -46,7 +46,7 @@ final class OfflineModule extends AbstractModule {
   ExecutionGate gate() {
     return new ExecutionGate() {
       @Override
-      public Verdict judge(Asked asked, Author self, Roster roster, long wallMillis) {
+      public Verdict judge(Request asked, Author self, Roster roster, long wallMillis) {
         return new Wait(WaitCode.WAIT_NO_AGENT.reason());
       }
 
@@ -55,9 +55,9 @@ final class OfflineModule extends AbstractModule {
        * mark them as interrupted.
        */
       @Override
-      public List<Job.RunRemedy> resumable() {
+      public List<Job.RunAction> resumableJobs() {
         return new RootResults(Path.of("/"))
-            .latestJobs().stream().filter(Job.RunRemedy::order).toList();
+            .latestJobs().stream().filter(Job.RunAction::order).toList();
       }
     };
   }

@@ -211,12 +211,12 @@ final class RemedyModule extends AbstractModule {
     HostJobs.Handlers all =
         new HostJobs.Handlers() {
           @Override
-          public Optional<RemediationHandler> of(Action action, Job.RunRemedy job) {
+          public Optional<RemediationHandler> of(Action action, Job.RunAction job) {
             return handler(action, job, handlers, hooks);
           }
 
           @Override
-          public RemediationHandler ofResumed(Job.RunRemedy job) {
+          public RemediationHandler ofResumed(Job.RunAction job) {
             RemediationHandler waiting = HostJobs.Handlers.super.ofResumed(job);
             // Keep only a script's output: a resumed job no longer names the service, so consent to
             // report on it cannot be checked.
@@ -234,7 +234,7 @@ final class RemedyModule extends AbstractModule {
 
   private Optional<RemediationHandler> handler(
       Action action,
-      Job.RunRemedy job,
+      Job.RunAction job,
       Map<String, RemediationHandler> handlers,
       Set<ExecutionHook> hooks) {
     KeptOutput output = output(job);
@@ -266,7 +266,7 @@ final class RemedyModule extends AbstractModule {
         .map(handler -> output.wrap(handler, restarts));
   }
 
-  private RemediationHandler scriptHandler(Job.RunRemedy job, KeptOutput output) {
+  private RemediationHandler scriptHandler(Job.RunAction job, KeptOutput output) {
     RunningOutputs running = machineState.jobs.outputs();
     Optional<Path> input = CommandInputs.file(settings.dataDir(), job.task(), job.parameters());
     return (parameters, dryRun, deadlineNanos) -> {
@@ -279,12 +279,12 @@ final class RemedyModule extends AbstractModule {
     };
   }
 
-  private KeptOutput output(Job.RunRemedy job) {
+  private KeptOutput output(Job.RunAction job) {
     return new KeptOutput(new TaskOutputs(settings.dataDir()), job);
   }
 
   private static RemediationHandler applyHooks(
-      Action action, Job.RunRemedy job, RemediationHandler handler, Set<ExecutionHook> hooks) {
+      Action action, Job.RunAction job, RemediationHandler handler, Set<ExecutionHook> hooks) {
     RemediationHandler hooked = handler;
     for (ExecutionHook hook : hooks) {
       hooked = hook.handler(action, job, hooked);

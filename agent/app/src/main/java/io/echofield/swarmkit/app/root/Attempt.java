@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 record Attempt(TaskId task, int gen, int term) {
   private static final Pattern TEXT = Pattern.compile("([0-9a-f]{32}) ([0-9]{1,10}) ([0-9]{1,10})");
 
-  static Attempt of(Job.RunRemedy job) {
+  static Attempt of(Job.RunAction job) {
     return new Attempt(job.task(), job.gen(), job.term());
   }
 

@@ -104,7 +104,7 @@ public final class MachineBusy implements SafetyGate.Machine {
       return Optional.empty();
     }
     long missingUptimeMillis = UPTIME_MILLIS_MIN - uptimeMillis.get().orElse(UPTIME_MILLIS_MIN);
-    long delayMillis = precautions.restarts() ? Math.max(0, missingUptimeMillis) : 0;
+    long delayMillis = precautions.restartsMachine() ? Math.max(0, missingUptimeMillis) : 0;
     return new RootUsageCounter(root.resolve(RootUsageCounter.FOLDER), InstantSource.system())
         .limitReachedAfter(delayMillis, action.name(), precautions.limits())
         .map(limit -> RootUsageCounter.refusal(action.name(), limit));
@@ -132,7 +132,7 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   @Override
-  public List<Job.RunRemedy> resumable() {
+  public List<Job.RunAction> resumable() {
     return new RootResults(root).latestJobs();
   }
 

@@ -83,7 +83,7 @@ public final class RootActions {
    * @param unprivileged the handler that runs the action with this process's privileges
    */
   public RemediationHandler handler(
-      Action action, Job.RunRemedy job, RemediationHandler unprivileged) {
+      Action action, Job.RunAction job, RemediationHandler unprivileged) {
     RemediationHandler local =
         action.handler().equals(RestartHandler.NAME)
             ? withServiceCheck(action, job, unprivileged)
@@ -122,7 +122,7 @@ public final class RootActions {
    * the root process.
    */
   private RemediationHandler withServiceCheck(
-      Action action, Job.RunRemedy job, RemediationHandler restart) {
+      Action action, Job.RunAction job, RemediationHandler restart) {
     return (parameters, dryRun, deadlineNanos) -> {
       Action unused =
           dryRun ? action : allServices.check(action, parameters, job.order(), deadlineNanos);
@@ -152,7 +152,7 @@ public final class RootActions {
   }
 
   private RootRequest request(
-      Action action, Job.RunRemedy job, SortedMap<String, String> parameters) {
+      Action action, Job.RunAction job, SortedMap<String, String> parameters) {
     SortedMap<String, String> values = new TreeMap<>(parameters);
     if (job.order()
         || !action.handler().equals(RestartHandler.NAME)

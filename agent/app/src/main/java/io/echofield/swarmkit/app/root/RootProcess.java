@@ -230,7 +230,7 @@ public final class RootProcess {
         new PrecautionPolicy(settings.remediation().repairs().limits()).precautions(action);
     Optional<String> held =
         new MachineBusy(Path.of("/"), settings.remediation().repairs().hold())
-            .held(precautions.restarts());
+            .held(precautions.restartsMachine());
     if (held.isPresent()) {
       throw refusal(held.get());
     }
@@ -310,7 +310,7 @@ public final class RootProcess {
     try {
       exceededLimit = usageCounter(STATE_DIR).add(action.name(), precautions.limits());
     } catch (IOException e) {
-      if (precautions.restarts()) {
+      if (precautions.restartsMachine()) {
         throw e; // The usage count must survive a reboot.
       }
       // Count in memory instead: a full disk must not block the repair of a service or of the disk

@@ -41,7 +41,7 @@ record RootRequest(
   }
 
   String lane() {
-    return Job.RunRemedy.lane(action, order, parallel);
+    return Job.RunAction.lane(action, order, parallel);
   }
 
   String text() {

@@ -142,7 +142,7 @@ public final class RootResults {
   }
 
   /** Returns the whole output of a script, or the report before a restart, if root has one. */
-  public Optional<String> output(Job.RunRemedy job) {
+  public Optional<String> output(Job.RunAction job) {
     UpgradeGuard guard = new UpgradeGuard(root);
     return guard.has(Attempt.of(job).text())
         ? guard.output()
@@ -153,8 +153,8 @@ public final class RootResults {
    * Returns the latest attempts that the root process started for this user, whether or not they
    * have ended.
    */
-  public List<Job.RunRemedy> latestJobs() {
-    List<Job.RunRemedy> jobs = new ArrayList<>();
+  public List<Job.RunAction> latestJobs() {
+    List<Job.RunAction> jobs = new ArrayList<>();
     for (String folder : FOLDERS) {
       Stream.ofNullable(root.resolve(folder).toFile().list())
           .flatMap(Stream::of)
@@ -165,7 +165,7 @@ public final class RootResults {
     return jobs;
   }
 
-  private static Optional<Job.RunRemedy> readJob(Path file, String lane) {
+  private static Optional<Job.RunAction> readJob(Path file, String lane) {
     if (!file.toFile().canRead()) {
       return Optional.empty();
     }
@@ -179,7 +179,7 @@ public final class RootResults {
     }
   }
 
-  private static Optional<Job.RunRemedy> readJob(List<String> lines, String lane) {
+  private static Optional<Job.RunAction> readJob(List<String> lines, String lane) {
     String title = lines.isEmpty() ? "" : lines.get(0);
     int end = title.lastIndexOf(' ');
     String action = title.substring(end + 1);
@@ -187,7 +187,7 @@ public final class RootResults {
         .filter(attempt -> ActionName.isLegal(action))
         .map(
             attempt ->
-                new Job.RunRemedy(
+                new Job.RunAction(
                     attempt.task(),
                     attempt.gen(),
                     attempt.term(),
@@ -205,11 +205,11 @@ public final class RootResults {
    * @return the result text of the successful action
    * @throws RemedyException if it failed, or has no result
    */
-  public String await(Job.RunRemedy job) throws RemedyException {
+  public String await(Job.RunAction job) throws RemedyException {
     return orGuardResult(root, job, () -> awaitProcess(job));
   }
 
-  private String awaitProcess(Job.RunRemedy job) throws RemedyException {
+  private String awaitProcess(Job.RunAction job) throws RemedyException {
     for (Path file : files(job.lane())) {
       if (readJob(file, job.lane()).filter(job::isSameAttempt).isPresent()) {
         try (FileChannel channel = FileChannel.open(file)) {
@@ -251,7 +251,7 @@ public final class RootResults {
    * Returns the text of a job that is done. If the upgrade guard has taken it over, the guard
    * decides, however root's process has ended.
    */
-  static String orGuardResult(Path root, Job.RunRemedy job, Answer ofProcess)
+  static String orGuardResult(Path root, Job.RunAction job, Answer ofProcess)
       throws RemedyException {
     UpgradeGuard guard = new UpgradeGuard(root);
     String attempt = Attempt.of(job).text();

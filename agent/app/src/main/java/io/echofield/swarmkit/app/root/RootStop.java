@@ -44,7 +44,7 @@ public final class RootStop {
    * Asks the root process to stop a job, and retries until the thread that waits for the job has
    * ended.
    */
-  public static void requestStop(Job.RunRemedy job, Thread waiting) {
+  public static void requestStop(Job.RunAction job, Thread waiting) {
     try {
       while (waiting.isAlive()) {
         sendStopRequest(job);
@@ -55,7 +55,7 @@ public final class RootStop {
     }
   }
 
-  private static void sendStopRequest(Job.RunRemedy job) {
+  private static void sendStopRequest(Job.RunAction job) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
     try {
       String unused =

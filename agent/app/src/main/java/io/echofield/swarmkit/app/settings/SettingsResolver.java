@@ -266,13 +266,13 @@ public final class SettingsResolver {
 
   /** Resolves the lease duration, which must outlast a few lost beacons. */
   private long lease(long syncMillis) {
-    long lease = choices.choose(SettingKey.LEASE, NodeSettings.usualLeaseMillis(syncMillis));
-    long min = NodeSettings.BEACONS_A_LEASE * syncMillis;
+    long lease = choices.choose(SettingKey.LEASE, NodeSettings.defaultLeaseMillis(syncMillis));
+    long min = NodeSettings.BEACONS_PER_LEASE * syncMillis;
     if (lease < min) {
       choices.refuse(
           SettingKey.LEASE,
           "must be "
-              + NodeSettings.BEACONS_A_LEASE
+              + NodeSettings.BEACONS_PER_LEASE
               + " times sync.interval ("
               + Spans.text(syncMillis)
               + ") or more, not `"

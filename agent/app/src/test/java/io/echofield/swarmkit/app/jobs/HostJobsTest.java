@@ -81,17 +81,17 @@ class HostJobsTest {
                 },
                 fresh -> hasBegun.get() && results.get(0).findings().readings().contains(FLOW));
     assertThat(results).hasSize(2);
-    assertThat(results.get(0).faults()).isEmpty();
+    assertThat(results.get(0).checkErrors()).isEmpty();
     Event.CheckFinished first = results.get(1);
     assertThat(first.findings().readings())
         .containsExactly(new Reading("a_share_check_failed", 1_000, HealthState.DEGRADED), FLOW);
-    assertThat(first.faults())
+    assertThat(first.checkErrors())
         .containsExactly("check a-share: did not end in time, and may still run");
     assertThat(first.findings().reasons())
         .containsEntry("a_share_check_failed", "did not end in time, and may still run");
     Event.CheckFinished second = cycleWithFlow(jobs);
     assertThat(second.findings().readings()).isEqualTo(first.findings().readings());
-    assertThat(second.faults())
+    assertThat(second.checkErrors())
         .singleElement()
         .asString()
         .contains("has not ended for", "it is started again once it has");
@@ -117,13 +117,14 @@ class HostJobsTest {
     for (int cycle = 0; cycle < 3; cycle++) {
       Event.CheckFinished end = cycleWithFlow(jobs);
       assertThat(end.findings().readings()).containsExactly(FLOW);
-      assertThat(end.faults()).isEmpty();
+      assertThat(end.checkErrors()).isEmpty();
       assertThat(end.late()).isFalse();
       assertThat(end.complete()).isFalse();
     }
     freed.countDown();
     Event.CheckFinished late = (Event.CheckFinished) end();
-    assertThat(late.fresh().readings()).containsExactly(new Reading("slow", 7_000, HealthState.OK));
+    assertThat(late.newFindings().readings())
+        .containsExactly(new Reading("slow", 7_000, HealthState.OK));
     assertThat(late.findings().readings()).hasSize(2);
     assertThat(late.late()).isTrue();
     assertThat(late.complete()).isTrue();
@@ -177,18 +178,18 @@ class HostJobsTest {
     RemediationHandler works = (parameters, dryRun, deadline) -> "done it";
     HostJobs jobs = jobs(Map.of(), Map.of("hangs", hangs, "works", works), 200);
     jobs.start(remedy("hangs"), ended::add);
-    Event.RemedyFinished first = (Event.RemedyFinished) end();
+    Event.ActionFinished first = (Event.ActionFinished) end();
     assertThat(first.done()).isFalse();
     assertThat(first.text()).isEqualTo("did not end in time, and may still run");
     // The short time limit applies to this one too.
-    Event.RemedyFinished second =
+    Event.ActionFinished second =
         await()
             .until(
                 () -> {
                   jobs.start(remedy("works"), ended::add);
-                  return (Event.RemedyFinished) end();
+                  return (Event.ActionFinished) end();
                 },
-                Event.RemedyFinished::done);
+                Event.ActionFinished::done);
     assertThat(second.text()).isEqualTo("done it");
     jobs.stop(0);
   }
@@ -200,7 +201,7 @@ class HostJobsTest {
 
     jobs.start(remedy("mute"), ended::add);
 
-    assertThat(((Event.RemedyFinished) end()).done()).isFalse();
+    assertThat(((Event.ActionFinished) end()).done()).isFalse();
     jobs.stop(0);
   }
 
@@ -215,7 +216,7 @@ class HostJobsTest {
 
     for (int i = 0; i < 2; i++) {
       jobs.start(remedy("broken"), ended::add);
-      assertThat(((Event.RemedyFinished) end()).text())
+      assertThat(((Event.ActionFinished) end()).text())
           .startsWith("java.lang.NumberFormatException: ");
     }
 
@@ -234,12 +235,13 @@ class HostJobsTest {
             () -> {
               jobs.start(new Job.RunChecks(), ended::add);
               Event.CheckFinished cycle = (Event.CheckFinished) end();
-              if (cycle.fresh().readings().stream().noneMatch(r -> r.name().startsWith("flow"))) {
+              if (cycle.newFindings().readings().stream()
+                  .noneMatch(r -> r.name().startsWith("flow"))) {
                 assertThat(((Event.CheckFinished) end()).late()).isTrue();
               }
               return cycle;
             },
-            cycle -> cycle.fresh().readings().contains(FLOW));
+            cycle -> cycle.newFindings().readings().contains(FLOW));
   }
 
   private Event end() throws InterruptedException {
@@ -265,7 +267,7 @@ class HostJobsTest {
 
   private static Job remedy(String action) {
     TaskId task = new TaskId(Bytes.copyOf(new byte[TaskId.BYTES]));
-    return new Job.RunRemedy(
+    return new Job.RunAction(
         task, 1, 1, new ActionName(action), new TreeMap<>(), false, false, false, false);
   }
 

@@ -52,7 +52,7 @@ class ContinuityFileTest {
         .isEqualTo(new ContinuityFound(false, Optional.of(RECORD), Place.SAME, ""));
     Continuity later = new Continuity(AUTHOR, 1, 18, 2, 3, Optional.empty());
     kept.keep(later);
-    assertThat(kept.look().kept()).contains(later);
+    assertThat(kept.look().savedRecord()).contains(later);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file(data))))
         .isEqualTo("rw-------");
     try (var files = Files.list(data)) {
@@ -63,7 +63,7 @@ class ContinuityFileTest {
   @Test
   void aMissingFileGivesNoRecord() throws IOException {
     Files.delete(file(data));
-    assertThat(kept.look()).isEqualTo(ContinuityFound.nothing());
+    assertThat(kept.look()).isEqualTo(ContinuityFound.none());
   }
 
   @Test
@@ -95,7 +95,7 @@ class ContinuityFileTest {
     Files.move(data, folder.resolve("away"));
     Files.move(copy, data);
     assertThat(kept.look().place()).isEqualTo(Place.PUT_BACK);
-    assertThat(kept.look().kept()).contains(RECORD);
+    assertThat(kept.look().savedRecord()).contains(RECORD);
     kept.keep(RECORD);
     assertThat(kept.look().place()).isEqualTo(Place.SAME);
   }

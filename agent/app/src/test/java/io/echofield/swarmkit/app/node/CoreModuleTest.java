@@ -35,6 +35,6 @@ class CoreModuleTest {
 
   private boolean everyDocument(String yaml) {
     Settings settings = new SettingsFixture(folder).settings(yaml);
-    return new CoreModule().nodeSettings(settings, NodeProfile.BLANK).sync().everyDocument();
+    return new CoreModule().nodeSettings(settings, NodeProfile.BLANK).sync().publishEveryCheck();
   }
 }

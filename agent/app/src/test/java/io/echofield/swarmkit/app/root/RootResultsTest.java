@@ -31,7 +31,7 @@ class RootResultsTest {
     RootResults results = new RootResults(root);
     assertThat(results.latestJobs()).isEmpty();
     end(1, true, RootAnswer.Outcome.DONE, "earlier");
-    Job.RunRemedy earlier = results.latestJobs().get(0);
+    Job.RunAction earlier = results.latestJobs().get(0);
     end(2, true, RootAnswer.Outcome.DONE, "upgraded\nKüste");
     end(3, false, RootAnswer.Outcome.FAILED, "exit code 3\nno disk");
 
@@ -70,7 +70,7 @@ class RootResultsTest {
     guard("result", "failed went back to 1: 2 ended 3 times\n[...] last line");
     guard("output", "all lines");
     begin(1, true).close(); // as after a power cut
-    Job.RunRemedy job = results.latestJobs().get(0);
+    Job.RunAction job = results.latestJobs().get(0);
     assertThatThrownBy(() -> results.await(job))
         .hasMessage("went back to 1: 2 ended 3 times\n[...] last line");
     assertThat(results.output(job)).contains("all lines");
@@ -87,7 +87,7 @@ class RootResultsTest {
     guard("result", "done EchoField 2 is installed and runs");
     guard("output", "all lines");
     begin(2, true).close();
-    Job.RunRemedy retry = results.latestJobs().get(0);
+    Job.RunAction retry = results.latestJobs().get(0);
     assertThatThrownBy(() -> results.await(retry)).hasMessageEndingWith("outcome unknown");
     assertThat(results.output(retry)).isEmpty();
   }

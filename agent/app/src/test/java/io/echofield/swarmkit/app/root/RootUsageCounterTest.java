@@ -57,7 +57,7 @@ class RootUsageCounterTest {
   }
 
   private boolean add(ActionName action) throws IOException {
-    return uses().add(action, Precautions.USUAL).isEmpty();
+    return uses().add(action, Precautions.DEFAULT_LIMITS).isEmpty();
   }
 
   /** Each use is counted by a process of its own. */

@@ -13,25 +13,25 @@ import java.util.function.Predicate;
 /** Groups missing machines by cause: a broken link, or going silent at about the same time. */
 public final class Absences {
   /** Machines that go silent within this time of each other are assumed to share a cause. */
-  public static final long TOGETHER_MILLIS = 60_000;
+  public static final long SAME_CAUSE_MILLIS = 60_000;
 
   /**
-   * {@link #TOGETHER_MILLIS} for radio links, where machines report every 15 minutes and a report
+   * {@link #SAME_CAUSE_MILLIS} for radio links, where machines report every 15 minutes and a report
    * may be lost.
    */
-  static final long TOGETHER_RADIO_MILLIS = 30 * 60_000;
+  static final long SAME_CAUSE_RADIO_MILLIS = 30 * 60_000;
 
   private final LastLinks links;
-  private final Predicate<LinkName> broken;
+  private final Predicate<LinkName> isLinkDown;
 
   /**
    * Creates an instance.
    *
-   * @param broken whether a link has been down for longer than a brief interruption
+   * @param isLinkDown whether a link has been down for longer than a brief interruption
    */
-  public Absences(LastLinks links, Predicate<LinkName> broken) {
+  public Absences(LastLinks links, Predicate<LinkName> isLinkDown) {
     this.links = links;
-    this.broken = broken;
+    this.isLinkDown = isLinkDown;
   }
 
   /**
@@ -50,36 +50,36 @@ public final class Absences {
    * Groups the missing machines. Groups behind a broken link come first, by link name; the others
    * follow by time.
    */
-  public List<Group> byCause(List<PeerView> missing) {
+  public List<Group> groupByCause(List<PeerView> missing) {
     SortedMap<LinkName, List<PeerView>> cutOff = new TreeMap<>();
     List<PeerView> gone = new ArrayList<>();
-    for (PeerView view : byTime(missing)) {
+    for (PeerView view : sortByTime(missing)) {
       links
           .of(view)
-          .filter(broken)
+          .filter(isLinkDown)
           .map(link -> cutOff.computeIfAbsent(link, name -> new ArrayList<>()))
           .orElse(gone)
           .add(view);
     }
     List<Group> groups = new ArrayList<>();
     cutOff.forEach((link, views) -> groups.add(new Group(Optional.of(link), views)));
-    together(gone).forEach(views -> groups.add(new Group(Optional.empty(), views)));
+    groupByTime(gone).forEach(views -> groups.add(new Group(Optional.empty(), views)));
     return groups;
   }
 
   /** Whether two machines fell silent at about the same time. */
   boolean wentSilentTogether(PeerView one, PeerView other) {
     long apart = Math.abs(one.sinceWallMillis() - other.sinceWallMillis());
-    boolean radio = links.byRadio(one) && links.byRadio(other);
-    return apart <= (radio ? TOGETHER_RADIO_MILLIS : TOGETHER_MILLIS);
+    boolean radio = links.isOnRadio(one) && links.isOnRadio(other);
+    return apart <= (radio ? SAME_CAUSE_RADIO_MILLIS : SAME_CAUSE_MILLIS);
   }
 
-  private List<List<PeerView>> together(List<PeerView> byTime) {
+  private List<List<PeerView>> groupByTime(List<PeerView> byTime) {
     List<List<PeerView>> groups = new ArrayList<>();
     for (PeerView view : byTime) {
       // Radio and other machines may alternate, so the last group is not always the right one.
       groups.stream()
-          .filter(group -> isAlike(group.get(group.size() - 1), view))
+          .filter(group -> isSameGroup(group.get(group.size() - 1), view))
           .findFirst()
           .ifPresentOrElse(
               group -> group.add(view), () -> groups.add(new ArrayList<>(List.of(view))));
@@ -91,12 +91,12 @@ public final class Absences {
    * Whether two machines belong to one group. Members that have never reported form a separate
    * group, whenever they joined.
    */
-  private boolean isAlike(PeerView one, PeerView other) {
+  private boolean isSameGroup(PeerView one, PeerView other) {
     boolean never = one.peer().isEmpty();
     return never == other.peer().isEmpty() && (never || wentSilentTogether(one, other));
   }
 
-  private static List<PeerView> byTime(List<PeerView> views) {
+  private static List<PeerView> sortByTime(List<PeerView> views) {
     return views.stream().sorted(Comparator.comparingLong(PeerView::sinceWallMillis)).toList();
   }
 }

@@ -9,19 +9,25 @@ import io.echofield.swarmkit.core.time.HybridTime;
  * An acknowledgement of a machine's problem, which silences it for a while. A later one on the same
  * subject replaces it.
  *
- * @param about the subject: the name of a reading, {@link #MISSING}, {@link #task} or another word
+ * @param subject the subject: the name of a reading, {@link #MISSING}, {@link #taskSubject} or
+ *     another word
  * @param level the acknowledged severity; a more severe problem still raises an alert
  * @param untilMillis when the acknowledgement expires; 0 if it was withdrawn
  * @param note the user's comment; may be empty
- * @param by the node on which the problem was acknowledged
+ * @param author the node on which the problem was acknowledged
  */
 public record Acknowledgement(
-    String about, HealthState level, long untilMillis, String note, Author by, HybridTime at) {
+    String subject,
+    HealthState level,
+    long untilMillis,
+    String note,
+    Author author,
+    HybridTime time) {
   /** Subject for acknowledging that a machine is silent, unreachable or overdue. */
   public static final String MISSING = "is-missing";
 
   /** Returns the subject for acknowledging a task that needs manual intervention. */
-  public static String task(TaskKey task) {
+  public static String taskSubject(TaskKey task) {
     return "task-" + task.brief();
   }
 }

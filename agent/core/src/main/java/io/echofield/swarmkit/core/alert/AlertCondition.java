@@ -11,20 +11,20 @@ import java.util.Optional;
  * One problem of a machine that needs an alert, now or soon.
  *
  * @param sinceMillis when the problem began, by this node's wall clock
- * @param lasts whether the problem has lasted long enough for an alert
- * @param settled whether an alert is almost due, which rules out a brief interruption
+ * @param due whether the problem has lasted long enough for an alert
+ * @param almostDue whether an alert is almost due, which rules out a brief interruption
  * @param fault the critical reading, if the kind is {@link Kind#CRITICAL}
- * @param stalled the task of a {@link Kind#STUCK} condition, or the stalled repair of the critical
- *     reading
+ * @param stalledTask the task of a {@link Kind#STUCK} condition, or the stalled repair of the
+ *     critical reading
  */
 record AlertCondition(
     PeerView view,
     Kind kind,
     long sinceMillis,
-    boolean lasts,
-    boolean settled,
-    Optional<CriticalReadings.Fault> fault,
-    Optional<StalledTask> stalled) {
+    boolean due,
+    boolean almostDue,
+    Optional<CriticalReadings.Failure> fault,
+    Optional<StalledTask> stalledTask) {
   Author machine() {
     return AlertedMachine.idOf(view);
   }
@@ -36,24 +36,24 @@ record AlertCondition(
   String subject() {
     return fault
         .map(each -> each.reading().name())
-        .or(() -> stalled.map(StalledTask::subject))
+        .or(() -> stalledTask.map(StalledTask::subject))
         .orElse("");
   }
 
   /** Whether this condition is a failed task that belongs to a task group. */
-  boolean isOfGroup() {
-    return kind == Kind.STUCK && stalled.flatMap(StalledTask::group).isPresent();
+  boolean isGroupTask() {
+    return kind == Kind.STUCK && stalledTask.flatMap(StalledTask::group).isPresent();
   }
 
   /** Whether this condition is part of its machine's incident with the given kind and subject. */
   boolean belongsTo(Kind other, String subject) {
-    return kind.isLike(other)
+    return kind.isSameProblem(other)
         && switch (kind) {
           case CRITICAL -> subject.isEmpty() || Incident.readings(subject).contains(subject());
           // Earlier releases use the individual task as the subject, not its group.
           case STUCK ->
               subject.equals(subject())
-                  || (isOfGroup() && subject.startsWith(stalled.orElseThrow().task() + " "));
+                  || (isGroupTask() && subject.startsWith(stalledTask.orElseThrow().task() + " "));
           case SILENT, OFF, SHUTDOWN, LATE -> true;
         };
   }
@@ -63,10 +63,10 @@ record AlertCondition(
     String about =
         switch (kind) {
           case SILENT, OFF, SHUTDOWN, LATE -> Acknowledgement.MISSING;
-          case STUCK -> Acknowledgement.task(stalled.orElseThrow().task());
+          case STUCK -> Acknowledgement.taskSubject(stalledTask.orElseThrow().task());
           case CRITICAL -> subject();
         };
     HealthState level = kind == Kind.STUCK ? HealthState.DEGRADED : HealthState.CRITICAL;
-    return alertIndex.known(node, machine(), about, level, nowWallMillis).isPresent();
+    return alertIndex.findAcknowledged(node, machine(), about, level, nowWallMillis).isPresent();
   }
 }

@@ -19,48 +19,51 @@ final class AlertConditionFinder {
   static final long RESTART_MILLIS = 15 * 60_000;
 
   /** Grace period before a stalled task raises an alert, in which a user may still resolve it. */
-  private static final long STALLED_MILLIS = 5 * 60_000;
+  private static final long STALLED_GRACE_MILLIS = 5 * 60_000;
 
   /**
    * Maximum report interval of a machine that is reachable only through other nodes, possibly by
    * radio.
    */
-  private static final long FAR_MILLIS = 60 * 60_000;
+  private static final long RELAYED_INTERVAL_MILLIS_MAX = 60 * 60_000;
 
   /** Number of report intervals for which a machine may be silent. */
-  private static final long PAUSES = 4;
+  private static final long SILENT_INTERVALS_MAX = 4;
 
   /** Maximum time by which a machine's all-clear may follow its next shutdown. */
-  private static final long CROSSING_MILLIS = 2 * 60_000;
+  private static final long ALL_CLEAR_LAG_MILLIS = 2 * 60_000;
 
   /** A broken connection shows as offline within this time. */
-  private static final long NOTICED_MILLIS = 45_000;
+  private static final long DISCONNECT_DETECTION_MILLIS = 45_000;
 
   /** The longest pause between beacons while nothing changes, with default settings. */
-  private static final long CALM_MILLIS_MAX = 170_000;
+  private static final long IDLE_BEACON_MILLIS_MAX = 170_000;
 
   private final AlertIndex alertIndex;
   private final LastLinks links;
   private final IncidentSettings settings;
-  private final long usualMillis;
-  private final WatchedTime watched;
+  private final long silentAfterMillis;
+  private final WatchedTime watchedTime;
   private final CriticalReadings readings;
 
   /** Report intervals of the machines that are reachable only through other nodes. */
-  private final SortedMap<Author, Rhythm> rhythms = new TreeMap<>();
+  private final SortedMap<Author, ReportIntervals> intervalsByMachine = new TreeMap<>();
 
   /** When a machine last reported, and its last two intervals; 0 if unknown. */
-  private record Rhythm(long heardMillis, long pauseMillis, long pauseBeforeMillis) {
-    Rhythm next(Rhythm news) {
-      long pause = news.heardMillis - heardMillis;
-      return pause <= 0 || pause > FAR_MILLIS
-          ? new Rhythm(news.heardMillis, pauseMillis, pauseBeforeMillis)
-          : new Rhythm(news.heardMillis, pause, pauseMillis);
+  private record ReportIntervals(
+      long lastReportMillis, long intervalMillis, long previousIntervalMillis) {
+    ReportIntervals next(ReportIntervals latest) {
+      long pause = latest.lastReportMillis - lastReportMillis;
+      return pause <= 0 || pause > RELAYED_INTERVAL_MILLIS_MAX
+          ? new ReportIntervals(latest.lastReportMillis, intervalMillis, previousIntervalMillis)
+          : new ReportIntervals(latest.lastReportMillis, pause, intervalMillis);
     }
 
-    long patienceMillis() {
-      long usual = Math.max(pauseMillis, pauseBeforeMillis);
-      return usual == 0 ? FAR_MILLIS : Math.min(PAUSES * usual, FAR_MILLIS);
+    long silenceTimeoutMillis() {
+      long longest = Math.max(intervalMillis, previousIntervalMillis);
+      return longest == 0
+          ? RELAYED_INTERVAL_MILLIS_MAX
+          : Math.min(SILENT_INTERVALS_MAX * longest, RELAYED_INTERVAL_MILLIS_MAX);
     }
   }
 
@@ -68,13 +71,13 @@ final class AlertConditionFinder {
       AlertIndex alertIndex,
       LastLinks links,
       IncidentSettings settings,
-      WatchedTime watched,
+      WatchedTime watchedTime,
       CriticalReadings readings) {
     this.alertIndex = alertIndex;
     this.links = links;
     this.settings = settings;
-    this.usualMillis = settings.silentAfterMillis();
-    this.watched = watched;
+    this.silentAfterMillis = settings.silentAfterMillis();
+    this.watchedTime = watchedTime;
     this.readings = readings;
   }
 
@@ -88,55 +91,56 @@ final class AlertConditionFinder {
   List<AlertCondition> find(
       List<PeerView> views,
       List<Author> paused,
-      Repairing repairs,
+      RepairStatus repairs,
       List<StalledTask> stalledTasks,
       Now now) {
     List<AlertCondition> found = new ArrayList<>();
     for (PeerView view : views) {
-      follow(view);
+      recordReportInterval(view);
       Author machine = AlertedMachine.idOf(view);
       if (paused.contains(machine)) {
         continue;
-      } else if (!view.state().isThere()) {
-        missing(view, now).ifPresent(found::add);
+      } else if (!view.state().isReachable()) {
+        absenceCondition(view, now).ifPresent(found::add);
         continue;
       }
       List<StalledTask> stalled =
           stalledTasks.stream().filter(task -> task.machine().equals(machine)).toList();
-      for (CriticalReadings.Fault fault : readings.of(machine)) {
-        found.add(critical(view, fault, repairs, stalled, now));
+      for (CriticalReadings.Failure fault : readings.activeFailures(machine)) {
+        found.add(criticalCondition(view, fault, repairs, stalled, now));
       }
-      stalled.forEach(task -> found.add(stuck(view, task, now)));
+      stalled.forEach(task -> found.add(stuckCondition(view, task, now)));
     }
     return found;
   }
 
-  private AlertCondition critical(
+  private AlertCondition criticalCondition(
       PeerView view,
-      CriticalReadings.Fault fault,
-      Repairing repairs,
+      CriticalReadings.Failure fault,
+      RepairStatus repairs,
       List<StalledTask> stalled,
       Now now) {
     boolean due =
-        fault.fineMono().isEmpty()
+        fault.healthySinceMono().isEmpty()
             && view.report()
                 .filter(
                     report ->
                         DueRepairs.covers(
                             report, fault.reading(), now.wallMillis() - view.reportedWallMillis()))
                 .isPresent();
-    boolean alone = !due && !repairs.tries(AlertedMachine.idOf(view), fault.reading().name());
+    boolean noRepairPending =
+        !due && !repairs.isRepairing(AlertedMachine.idOf(view), fault.reading().name());
     return new AlertCondition(
         view,
         Kind.CRITICAL,
         now.wallMillis() - (now.monoMillis() - fault.sinceMono()),
-        alone && fault.filledMillis() >= usualMillis,
-        alone && fault.filledMillis() >= usualMillis / 4 * 3,
+        noRepairPending && fault.bucketLevelMillis() >= silentAfterMillis,
+        noRepairPending && fault.bucketLevelMillis() >= silentAfterMillis / 4 * 3,
         Optional.of(fault),
-        stalled.stream().filter(task -> repairs(task, fault)).findFirst());
+        stalled.stream().filter(task -> isRepairOf(task, fault)).findFirst());
   }
 
-  private static boolean repairs(StalledTask task, CriticalReadings.Fault fault) {
+  private static boolean isRepairOf(StalledTask task, CriticalReadings.Failure fault) {
     return task.repair().filter(note -> note.reading().equals(fault.reading().name())).isPresent();
   }
 
@@ -144,16 +148,16 @@ final class AlertConditionFinder {
    * Returns the condition for a stalled task. The repair of a critical reading is covered by the
    * alert about that reading, unless it later waits for an approval which that alert did not offer.
    */
-  private AlertCondition stuck(PeerView view, StalledTask task, Now now) {
-    boolean apart =
-        readings.of(task.machine()).stream()
-            .filter(fault -> repairs(task, fault))
+  private AlertCondition stuckCondition(PeerView view, StalledTask task, Now now) {
+    boolean needsOwnAlert =
+        readings.activeFailures(task.machine()).stream()
+            .filter(fault -> isRepairOf(task, fault))
             .allMatch(
                 fault ->
-                    task.kind() == StalledTask.For.APPROVAL
+                    task.kind() == StalledTask.Kind.APPROVAL
                         && alertIndex.isReported(task.machine(), fault.reading().name()));
-    long lasted = watched.within(now.wallMillis() - task.sinceMillis());
-    boolean lasts = apart && lasted >= Math.min(STALLED_MILLIS, usualMillis);
+    long lasted = watchedTime.observedWithin(now.wallMillis() - task.sinceMillis());
+    boolean lasts = needsOwnAlert && lasted >= Math.min(STALLED_GRACE_MILLIS, silentAfterMillis);
     return new AlertCondition(
         view, Kind.STUCK, task.sinceMillis(), lasts, lasts, Optional.empty(), Optional.of(task));
   }
@@ -161,13 +165,13 @@ final class AlertConditionFinder {
   /**
    * Returns the machines in a maintenance pause that has an end time.
    *
-   * @param all whether the whole swarm is paused
+   * @param swarmPaused whether the whole swarm is paused
    */
-  List<Author> paused(List<PeerView> views, boolean all, Now now) {
+  List<Author> pausedMachines(List<PeerView> views, boolean swarmPaused, Now now) {
     boolean ends =
-        all
+        swarmPaused
             && alertIndex
-                .pauseOfSwarm()
+                .swarmPause()
                 .filter(pause -> pause.getValue().untilMillis() > now.wallMillis())
                 .isPresent();
     return views.stream()
@@ -178,86 +182,96 @@ final class AlertConditionFinder {
 
   /** Tests whether a machine is still trying to repair a critical reading. */
   @FunctionalInterface
-  interface Repairing {
-    boolean tries(Author machine, String reading);
+  interface RepairStatus {
+    boolean isRepairing(Author machine, String reading);
   }
 
-  private Optional<AlertCondition> missing(PeerView view, Now now) {
+  private Optional<AlertCondition> absenceCondition(PeerView view, Now now) {
     Author id = AlertedMachine.idOf(view);
-    long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
+    long lastSeenLocally = view.peer().map(Peer::lastSeenWallMillis).orElse(view.sinceWallMillis());
     // An all-clear shows that another node saw the machine later. Ignore it if its time is in the
     // future.
-    long back = alertIndex.backMillis(id);
-    long heard = back > now.wallMillis() ? here : Math.max(here, back);
+    long back = alertIndex.lastAllClearMillis(id);
+    long lastSeen = back > now.wallMillis() ? lastSeenLocally : Math.max(lastSeenLocally, back);
     // An absence is over when the machine was reachable at its end or later.
     Optional<Announcement> away =
         alertIndex
-            .away(id)
-            .filter(each -> now.wallMillis() < each.untilMillis() || here < each.untilMillis());
+            .announcedAbsence(id)
+            .filter(
+                each ->
+                    now.wallMillis() < each.untilMillis() || lastSeenLocally < each.untilMillis());
     if (away.isPresent()) {
       long until = away.get().untilMillis();
       return now.wallMillis() < until
           ? Optional.empty()
-          : Optional.of(trouble(view, Kind.LATE, Math.max(until, heard), usualMillis, now));
+          : Optional.of(
+              newAbsence(view, Kind.LATE, Math.max(until, lastSeen), silentAfterMillis, now));
     }
     boolean expectedBack = settings.expectsBack(view);
-    if (alertIndex.comesAndGoes(id) || alertIndex.isShutDown(id, here, expectedBack)) {
+    if (alertIndex.isIntermittent(id) || alertIndex.isShutDown(id, lastSeenLocally, expectedBack)) {
       return Optional.empty();
     }
-    Optional<Peer> left = view.peer().filter(Peer::hasLeft);
-    Optional<Announcement> power = left.flatMap(alertIndex::power);
+    Optional<Peer> left = view.peer().filter(Peer::isShutDown);
+    Optional<Announcement> power = left.flatMap(alertIndex::powerAnnouncement);
     if (power.isPresent()) {
       return Optional.of(
           power.get().state() == Announcement.State.OFF
-              ? trouble(view, Kind.OFF, heard, 0, now)
-              : trouble(view, Kind.LATE, heard + RESTART_MILLIS, 0, now));
+              ? newAbsence(view, Kind.OFF, lastSeen, 0, now)
+              : newAbsence(view, Kind.LATE, lastSeen + RESTART_MILLIS, 0, now));
     } else if (left.isPresent() && !expectedBack) {
       return Optional.empty();
     }
     return Optional.of(
-        left.isPresent() && heard - here <= CROSSING_MILLIS
-            ? trouble(view, Kind.SHUTDOWN, here, patienceMillis(view), now)
-            : trouble(view, Kind.SILENT, heard, patienceMillis(view), now));
+        left.isPresent() && lastSeen - lastSeenLocally <= ALL_CLEAR_LAG_MILLIS
+            ? newAbsence(view, Kind.SHUTDOWN, lastSeenLocally, silenceTimeoutMillis(view), now)
+            : newAbsence(view, Kind.SILENT, lastSeen, silenceTimeoutMillis(view), now));
   }
 
-  private AlertCondition trouble(
-      PeerView view, Kind kind, long since, long patienceMillis, Now now) {
-    long lasted = kind == Kind.OFF ? 0 : watched.within(now.wallMillis() - since);
-    boolean sure = kind == Kind.OFF || !watched.isRecovering();
+  private AlertCondition newAbsence(
+      PeerView view, Kind kind, long since, long timeoutMillis, Now now) {
+    long lasted = kind == Kind.OFF ? 0 : watchedTime.observedWithin(now.wallMillis() - since);
+    boolean sure = kind == Kind.OFF || !watchedTime.isRecovering();
     return new AlertCondition(
         view,
         kind,
         since,
-        sure && lasted >= patienceMillis,
-        sure && lasted >= patienceMillis / 4 * 3,
+        sure && lasted >= timeoutMillis,
+        sure && lasted >= timeoutMillis / 4 * 3,
         Optional.empty(),
         Optional.empty());
   }
 
   /** Records the report interval of a machine that is reachable only through other nodes. */
-  private void follow(PeerView view) {
+  private void recordReportInterval(PeerView view) {
     view.peer()
         .filter(peer -> view.via().isPresent())
         .ifPresent(
             peer ->
-                rhythms.merge(
-                    peer.author(), new Rhythm(peer.heardWallMillis(), 0, 0), Rhythm::next));
+                intervalsByMachine.merge(
+                    peer.author(),
+                    new ReportIntervals(peer.lastSeenWallMillis(), 0, 0),
+                    ReportIntervals::next));
   }
 
-  private long patienceMillis(PeerView view) {
-    boolean maybeRadio = links.byRadio(view) || (links.anyRadio() && links.of(view).isEmpty());
+  private long silenceTimeoutMillis(PeerView view) {
+    boolean maybeRadio = links.isOnRadio(view) || (links.hasRadio() && links.of(view).isEmpty());
     // For a machine with a known link to this node, a gateway only confirms the loss.
     boolean isLost = view.state() == PeerState.OFFLINE && links.of(view).isPresent();
-    long least = 0;
-    if (view.via().isPresent() && !view.fed() && !isLost) {
-      least = view.peer().map(peer -> rhythms.get(peer.author()).patienceMillis()).orElse(0L);
+    long minimumMillis = 0;
+    if (view.via().isPresent() && !view.viaFeed() && !isLost) {
+      minimumMillis =
+          view.peer()
+              .map(peer -> intervalsByMachine.get(peer.author()).silenceTimeoutMillis())
+              .orElse(0L);
     } else if (maybeRadio) {
-      least = FAR_MILLIS;
+      minimumMillis = RELAYED_INTERVAL_MILLIS_MAX;
     }
     // An idle machine was reachable until its connection broke, which may be minutes after its last
     // beacon.
-    long heard = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
-    long calm = view.via().isEmpty() ? view.sinceWallMillis() - heard - NOTICED_MILLIS : 0;
-    return Math.max(usualMillis, least) + Math.max(0, Math.min(calm, CALM_MILLIS_MAX));
+    long lastSeen = view.peer().map(Peer::lastSeenWallMillis).orElse(view.sinceWallMillis());
+    long idleMillis =
+        view.via().isEmpty() ? view.sinceWallMillis() - lastSeen - DISCONNECT_DETECTION_MILLIS : 0;
+    return Math.max(silentAfterMillis, minimumMillis)
+        + Math.max(0, Math.min(idleMillis, IDLE_BEACON_MILLIS_MAX));
   }
 }

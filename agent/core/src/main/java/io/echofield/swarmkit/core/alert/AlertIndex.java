@@ -35,19 +35,19 @@ import java.util.TreeSet;
  */
 public final class AlertIndex {
   /** How long an incident is retained after it has ended. */
-  private static final long KEPT_MILLIS = 8 * 86_400_000L;
+  private static final long RETENTION_MILLIS = 8 * 86_400_000L;
 
   /** Maximum number of tasks listed per page. */
-  private static final int PAGE_TASKS = 2_000;
+  private static final int TASKS_PER_PAGE = 2_000;
 
   /** Maximum number of new entries to scan. Beyond that, listing tasks finds the changes faster. */
   private static final int ENTRIES_MAX = 500;
 
   /** Maximum number of tasks read per call. */
-  private static final int STEP_TASKS = 200;
+  private static final int TASKS_PER_STEP = 200;
 
   /** Maximum time between announcing a restart or power-off and shutting down. */
-  private static final long POWER_MILLIS = 15 * 60_000;
+  private static final long SHUTDOWN_WINDOW_MILLIS = 15 * 60_000;
 
   /** Maximum number of records listed per action; a {@link Floor} cannot keep more. */
   private static final int RECORDS_MAX = Floor.KEPT_MAX;
@@ -55,43 +55,44 @@ public final class AlertIndex {
   private static final int UNFINISHED_MAX = 1_000;
 
   private final SortedMap<TaskKey, Incident> incidents = new TreeMap<>();
-  private final SortedMap<Author, Boolean> senders = new TreeMap<>();
-  private final SortedMap<Author, SortedMap<Announcement.Subject, Announcement>> announced =
-      new TreeMap<>();
+  private final SortedMap<Author, Boolean> canSendByNode = new TreeMap<>();
+  private final SortedMap<Author, SortedMap<Announcement.Subject, Announcement>>
+      announcementsByMachine = new TreeMap<>();
 
-  private final SortedMap<Author, SortedMap<String, Acknowledgement>> known = new TreeMap<>();
-  private final NavigableSet<TaskKey> unfinished = new TreeSet<>();
+  private final SortedMap<Author, SortedMap<String, Acknowledgement>> acknowledgementsByMachine =
+      new TreeMap<>();
+  private final NavigableSet<TaskKey> unfinishedTasks = new TreeSet<>();
 
   // The index changes only once all changed tasks are read, so that no partial update is visible.
-  private final Deque<TaskKey> unread = new ArrayDeque<>();
-  private final List<TaskView> read = new ArrayList<>();
+  private final Deque<TaskKey> unreadTasks = new ArrayDeque<>();
+  private final List<TaskView> bufferedTasks = new ArrayList<>();
 
   /**
    * The new index during a full rebuild, which avoids buffering a very large number of tasks in
-   * {@link #read}.
+   * {@link #bufferedTasks}.
    */
-  private Optional<AlertIndex> draft = Optional.empty();
+  private Optional<AlertIndex> rebuiltIndex = Optional.empty();
 
   /**
-   * The actions whose tasks are still to be listed; {@link #listed} is the position within the
+   * The actions whose tasks are still to be listed; {@link #listCursor} is the position within the
    * first.
    */
-  private final Deque<ActionName> unlisted = new ArrayDeque<>();
+  private final Deque<ActionName> actionsToList = new ArrayDeque<>();
 
-  private Optional<TaskSortKey> listed = Optional.empty();
+  private Optional<TaskSortKey> listCursor = Optional.empty();
 
   /** Listed tasks are read if they changed after this arrival number. */
-  private long listedAfter;
+  private long changedAfterArrival;
 
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
-  private long arrival = -1;
+  private long lastArrival = -1;
 
   private long rosterVersion;
 
   /** Whether older tasks were not yet indexed when the tasks were listed. */
   private boolean partial;
 
-  private OutdatedRecords outdated = new OutdatedRecords(KEPT_MILLIS);
+  private OutdatedRecords outdatedRecords = new OutdatedRecords(RETENTION_MILLIS);
 
   /** Whether older records may be missing, because the node is still computing its older tasks. */
   public boolean isPartial() {
@@ -101,36 +102,40 @@ public final class AlertIndex {
   /**
    * Reads new alert records from the ledger. Returns false if another call is needed to catch up.
    */
-  public boolean follow(SwarmNode node) {
-    if (unread.isEmpty() && unlisted.isEmpty()) {
+  public boolean catchUp(SwarmNode node) {
+    if (unreadTasks.isEmpty() && actionsToList.isEmpty()) {
       findChanged(node);
     }
-    if (unread.isEmpty() && !unlisted.isEmpty() && node.ledger().index().recentNext()) {
+    if (unreadTasks.isEmpty()
+        && !actionsToList.isEmpty()
+        && node.ledger().index().advanceRecent()) {
       list(node);
     }
-    for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
+    for (int i = 0; i < TASKS_PER_STEP && !unreadTasks.isEmpty(); i++) {
       node.ledger()
-          .task(unread.removeFirst())
+          .task(unreadTasks.removeFirst())
           .ifPresent(
-              task -> draft.ifPresentOrElse(all -> all.take(node, task), () -> read.add(task)));
+              task ->
+                  rebuiltIndex.ifPresentOrElse(
+                      all -> all.indexTask(node, task), () -> bufferedTasks.add(task)));
     }
-    if (!unread.isEmpty() || !unlisted.isEmpty()) {
+    if (!unreadTasks.isEmpty() || !actionsToList.isEmpty()) {
       return false;
     }
-    draft.ifPresent(this::replaceWith);
-    draft = Optional.empty();
-    read.forEach(task -> take(node, task));
-    read.clear();
+    rebuiltIndex.ifPresent(this::replaceWith);
+    rebuiltIndex = Optional.empty();
+    bufferedTasks.forEach(task -> indexTask(node, task));
+    bufferedTasks.clear();
     return true;
   }
 
   private void replaceWith(AlertIndex other) {
     replace(incidents, other.incidents);
-    replace(senders, other.senders);
-    replace(announced, other.announced);
-    replace(known, other.known);
-    unfinished.addAll(other.unfinished);
-    outdated = other.outdated;
+    replace(canSendByNode, other.canSendByNode);
+    replace(announcementsByMachine, other.announcementsByMachine);
+    replace(acknowledgementsByMachine, other.acknowledgementsByMachine);
+    unfinishedTasks.addAll(other.unfinishedTasks);
+    outdatedRecords = other.outdatedRecords;
   }
 
   private static <K, V> void replace(Map<K, V> old, Map<K, V> next) {
@@ -143,85 +148,87 @@ public final class AlertIndex {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
     // After a failure of the store, there may also be fewer entries than before.
-    if (arrival > newest
+    if (lastArrival > newest
         || rosterVersion != node.roster().version()
         || (partial && ledger.index().unreadEntries() == 0)) {
-      arrival = -1;
+      lastArrival = -1;
       partial = false;
     }
-    if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
-      draft = arrival < 0 ? Optional.of(new AlertIndex()) : Optional.empty();
+    if (lastArrival < 0 || newest - lastArrival > ENTRIES_MAX) {
+      rebuiltIndex = lastArrival < 0 ? Optional.of(new AlertIndex()) : Optional.empty();
       rosterVersion = node.roster().version();
-      listedAfter = arrival;
-      unlisted.addAll(AlertTasks.ACTIONS);
-    } else if (newest > arrival) {
+      changedAfterArrival = lastArrival;
+      actionsToList.addAll(AlertTasks.ACTIONS);
+    } else if (newest > lastArrival) {
       NavigableSet<TaskKey> changed = new TreeSet<>();
-      List<StoredEntry> entries = ledger.reader().arrivals(arrival, ENTRIES_MAX);
-      entries.forEach(stored -> key(stored.entry()).ifPresent(changed::add));
-      unread.addAll(changed);
+      List<StoredEntry> entries = ledger.reader().arrivals(lastArrival, ENTRIES_MAX);
+      entries.forEach(stored -> relevantTaskKey(stored.entry()).ifPresent(changed::add));
+      unreadTasks.addAll(changed);
     }
-    arrival = newest;
+    lastArrival = newest;
   }
 
   /** Returns the key of an entry's task; empty if the entry cannot affect this index. */
-  private Optional<TaskKey> key(Entry entry) {
+  private Optional<TaskKey> relevantTaskKey(Entry entry) {
     return entry
         .key()
         .filter(
             key ->
                 entry.body() instanceof Body.Create create
                     ? AlertTasks.ACTIONS.contains(create.action())
-                    : incidents.containsKey(key) || unfinished.contains(key));
+                    : incidents.containsKey(key) || unfinishedTasks.contains(key));
   }
 
   /** Lists tasks until a page is full or none is left. */
   private void list(SwarmNode node) {
     partial |= node.ledger().index().unreadEntries() > 0;
-    while (!unlisted.isEmpty()) {
-      TaskFilter filter = TaskFilter.of(unlisted.getFirst());
-      List<TaskSortKey> page = node.ledger().index().records(filter, listed, PAGE_TASKS);
+    while (!actionsToList.isEmpty()) {
+      TaskFilter filter = TaskFilter.of(actionsToList.getFirst());
+      List<TaskSortKey> page = node.ledger().index().records(filter, listCursor, TASKS_PER_PAGE);
       page.stream()
           .map(TaskSortKey::task)
           .filter(
               key ->
-                  node.ledger().index().changedAt(key) > listedAfter || incidents.containsKey(key))
-          .forEach(unread::add);
-      if (page.size() == PAGE_TASKS) {
-        listed = Optional.of(page.get(PAGE_TASKS - 1));
+                  node.ledger().index().changedAt(key) > changedAfterArrival
+                      || incidents.containsKey(key))
+          .forEach(unreadTasks::add);
+      if (page.size() == TASKS_PER_PAGE) {
+        listCursor = Optional.of(page.get(TASKS_PER_PAGE - 1));
         return;
       }
-      listed = Optional.empty();
-      unlisted.removeFirst();
+      listCursor = Optional.empty();
+      actionsToList.removeFirst();
     }
   }
 
-  private void take(SwarmNode node, TaskView task) {
+  private void indexTask(SwarmNode node, TaskView task) {
     TaskKey key = task.id().key();
-    if (!AlertTasks.ACTIONS.contains(task.body().action()) || !task.counts()) {
+    if (!AlertTasks.ACTIONS.contains(task.body().action()) || !task.accepted()) {
       return;
     }
     if (task.status() != TaskStatus.DONE) {
       // Remember the task: the entry that finishes it should arrive shortly.
-      if (unfinished.size() < UNFINISHED_MAX) {
-        unfinished.add(key);
+      if (unfinishedTasks.size() < UNFINISHED_MAX) {
+        unfinishedTasks.add(key);
       }
       return;
     }
-    unfinished.remove(key);
+    unfinishedTasks.remove(key);
     ActionName action = task.body().action();
     if (action.equals(AlertTasks.INCIDENT)) {
       Optional<Incident> incident = AlertTasks.incident(task);
       incident.ifPresent(each -> incidents.put(key, each));
-      incident.ifPresent(each -> outdated.incident(node, task, each));
+      incident.ifPresent(each -> outdatedRecords.registerIncident(node, task, each));
       incidents.computeIfPresent(
           key, (same, each) -> isOld(each, node.now().wallMillis()) ? null : each);
     } else if (action.equals(AlertTasks.NOTICES)) {
-      Optional<Boolean> sends = AlertTasks.notices(task);
-      if (sends.isPresent() && outdated.latest(node, task, "notices " + task.creator())) {
-        senders.put(task.creator(), sends.get());
+      Optional<Boolean> sends = AlertTasks.senderDeclaration(task);
+      if (sends.isPresent()
+          && outdatedRecords.registerIfLatest(node, task, "notices " + task.creator())) {
+        canSendByNode.put(task.creator(), sends.get());
       }
     } else {
-      announced(node, task);
+      indexAnnouncement(node, task);
     }
   }
 
@@ -229,33 +236,41 @@ public final class AlertIndex {
    * Indexes an announcement or acknowledgement. A closed swarm accepts it only from the machine
    * itself or an operator.
    */
-  private void announced(SwarmNode node, TaskView task) {
+  private void indexAnnouncement(SwarmNode node, TaskView task) {
     Optional<Author> named =
         AlertTasks.machine(task)
             .filter(
-                about ->
-                    about.equals(task.creator())
-                        || node.roster().open()
-                        || node.ledger().operator(task.creator()));
+                subject ->
+                    subject.equals(task.creator())
+                        || node.roster().isOpen()
+                        || node.ledger().isOperator(task.creator()));
     if (named.isEmpty()) {
       return;
     }
     Author machine = named.get();
-    AlertTasks.known(task)
-        .filter(word -> outdated.latest(node, task, "known " + machine + " " + word.about()))
+    AlertTasks.acknowledgement(task)
+        .filter(
+            acknowledgement ->
+                outdatedRecords.registerIfLatest(
+                    node, task, "known " + machine + " " + acknowledgement.subject()))
         .ifPresent(
-            word ->
-                known.computeIfAbsent(machine, each -> new TreeMap<>()).put(word.about(), word));
+            acknowledgement ->
+                acknowledgementsByMachine
+                    .computeIfAbsent(machine, each -> new TreeMap<>())
+                    .put(acknowledgement.subject(), acknowledgement));
     AlertTasks.presence(task)
-        .filter(what -> outdated.latest(node, task, "is " + machine + " " + what.state().subject()))
+        .filter(
+            what ->
+                outdatedRecords.registerIfLatest(
+                    node, task, "is " + machine + " " + what.state().subject()))
         .ifPresent(
             what ->
-                announced
+                announcementsByMachine
                     .computeIfAbsent(machine, each -> new TreeMap<>())
                     .put(what.state().subject(), what));
   }
 
-  /** Returns the records that still apply; call when {@link #follow} has returned true. */
+  /** Returns the records that still apply; call when {@link #catchUp} has returned true. */
   public static List<TaskKey> records(Ledger ledger) {
     return AlertTasks.ACTIONS.stream()
         .map(action -> TaskFilter.of(action))
@@ -265,12 +280,12 @@ public final class AlertIndex {
   }
 
   /** Forgets incidents that ended long ago. */
-  void forget(long nowWallMillis) {
+  void removeExpired(long nowWallMillis) {
     incidents.values().removeIf(each -> isOld(each, nowWallMillis));
   }
 
   private static boolean isOld(Incident incident, long nowWallMillis) {
-    return incident.isOver() && nowWallMillis - incident.overMillis() > KEPT_MILLIS;
+    return incident.isResolved() && nowWallMillis - incident.resolvedMillis() > RETENTION_MILLIS;
   }
 
   /** Returns all reported incidents, also those that ended recently. */
@@ -279,7 +294,7 @@ public final class AlertIndex {
   }
 
   /** Returns when the last all-clear for a machine was sent; 0 if none was. */
-  public long backMillis(Author machine) {
+  public long lastAllClearMillis(Author machine) {
     return incidents.values().stream()
         .mapToLong(each -> each.machines().getOrDefault(machine, 0L))
         .max()
@@ -287,15 +302,15 @@ public final class AlertIndex {
   }
 
   /** Whether a machine was reported missing and has had no all-clear since. */
-  public boolean isMissed(Author machine) {
+  public boolean isReportedMissing(Author machine) {
     return incidents.values().stream()
-        .anyMatch(each -> each.kind().isAbsence() && each.isMissing(machine));
+        .anyMatch(each -> each.kind().isAbsence() && each.isOpenFor(machine));
   }
 
   /** Whether an open incident names this reading of a machine. */
   boolean isReported(Author machine, String reading) {
     return incidents.values().stream()
-        .filter(each -> each.kind() == Kind.CRITICAL && each.isMissing(machine))
+        .filter(each -> each.kind() == Kind.CRITICAL && each.isOpenFor(machine))
         .anyMatch(each -> Incident.readings(each.subject()).contains(reading));
   }
 
@@ -311,14 +326,15 @@ public final class AlertIndex {
         .filter(each -> !unplanned || each.kind() == Kind.SHUTDOWN)
         .anyMatch(
             each ->
-                each.shutDown().contains(machine) && each.machines().get(machine) >= sinceMillis);
+                each.shutDownMachines().contains(machine)
+                    && each.machines().get(machine) >= sinceMillis);
   }
 
   /** Returns how many incidents of a machine began within a day. */
-  int timesLately(Author machine, Kind kind, String subject, long nowWallMillis) {
+  int countRecentIncidents(Author machine, Kind kind, String subject, long nowWallMillis) {
     return (int)
         incidents.values().stream()
-            .filter(each -> each.kind().isLike(kind) && each.machines().containsKey(machine))
+            .filter(each -> each.kind().isSameProblem(kind) && each.machines().containsKey(machine))
             .filter(each -> kind.isAbsence() || each.subject().equals(subject))
             .filter(each -> nowWallMillis - each.sinceMillis() < 86_400_000L)
             // Two nodes may have reported one incident.
@@ -329,15 +345,15 @@ public final class AlertIndex {
 
   /** Returns the nodes that can send alerts, in the order of key IDs. */
   public List<Author> senders() {
-    return senders.entrySet().stream()
+    return canSendByNode.entrySet().stream()
         .filter(each -> each.getValue())
         .map(each -> each.getKey())
         .toList();
   }
 
   /** Returns whether a node has declared that it can or cannot send alerts; empty if neither. */
-  Optional<Boolean> speaks(Author author) {
-    return Optional.ofNullable(senders.get(author));
+  Optional<Boolean> canSend(Author author) {
+    return Optional.ofNullable(canSendByNode.get(author));
   }
 
   /**
@@ -345,37 +361,40 @@ public final class AlertIndex {
    * first by key ID, with senders sorted last. Two senders that have lost the same machines may
    * also have lost each other.
    */
-  Author first(Collection<Author> machines) {
-    List<Author> speaking = senders();
+  Author representativeOf(Collection<Author> machines) {
+    List<Author> senderNodes = senders();
     return machines.stream()
         .min(
-            Comparator.comparing((Author each) -> speaking.contains(each))
+            Comparator.comparing((Author each) -> senderNodes.contains(each))
                 .thenComparing(each -> each))
         .orElseThrow();
   }
 
   /** Whether a machine was declared to be away or only intermittently online. */
-  boolean isAnnounced(Author machine) {
-    return away(machine).isPresent() || comesAndGoes(machine);
+  boolean isAbsenceAnnounced(Author machine) {
+    return announcedAbsence(machine).isPresent() || isIntermittent(machine);
   }
 
   /** Whether a machine was declared to be only intermittently online. */
-  public boolean comesAndGoes(Author machine) {
-    return on(machine, Announcement.Subject.HABIT)
+  public boolean isIntermittent(Author machine) {
+    return latestAnnouncement(machine, Announcement.Subject.AVAILABILITY)
         .filter(each -> each.state() == Announcement.State.SOMETIMES)
         .isPresent();
   }
 
   /** Returns the announcement that a machine is away; empty if it is not. */
-  public Optional<Announcement> away(Author machine) {
-    return on(machine, Announcement.Subject.JOURNEY)
+  public Optional<Announcement> announcedAbsence(Author machine) {
+    return latestAnnouncement(machine, Announcement.Subject.ABSENCE)
         .filter(each -> each.state() == Announcement.State.AWAY);
   }
 
   /** Returns the unexpired acknowledgements of a machine's problems. */
-  public List<Acknowledgement> known(Author machine, long nowWallMillis) {
-    return known.getOrDefault(machine, Collections.emptySortedMap()).values().stream()
-        .filter(word -> nowWallMillis < word.untilMillis())
+  public List<Acknowledgement> findAcknowledged(Author machine, long nowWallMillis) {
+    return acknowledgementsByMachine
+        .getOrDefault(machine, Collections.emptySortedMap())
+        .values()
+        .stream()
+        .filter(acknowledgement -> nowWallMillis < acknowledgement.untilMillis())
         .toList();
   }
 
@@ -383,40 +402,50 @@ public final class AlertIndex {
    * Returns a problem's acknowledgement, if it applies now and the problem is no worse. If a
    * machine was reachable after its absence was acknowledged, its next silence is a new one.
    */
-  public Optional<Acknowledgement> known(
-      SwarmNode node, Author machine, String about, HealthState level, long nowWallMillis) {
-    long heard = node.board().peer(machine).map(Peer::heardWallMillis).orElse(0L);
-    return known(machine, nowWallMillis).stream()
-        .filter(word -> word.about().equals(about) && level.compareTo(word.level()) <= 0)
-        .filter(word -> !about.equals(Acknowledgement.MISSING) || heard <= word.at().wallMillis())
+  public Optional<Acknowledgement> findAcknowledged(
+      SwarmNode node, Author machine, String subject, HealthState level, long nowWallMillis) {
+    long lastSeen = node.board().peer(machine).map(Peer::lastSeenWallMillis).orElse(0L);
+    return findAcknowledged(machine, nowWallMillis).stream()
+        .filter(
+            acknowledgement ->
+                acknowledgement.subject().equals(subject)
+                    && level.compareTo(acknowledgement.level()) <= 0)
+        .filter(
+            acknowledgement ->
+                !subject.equals(Acknowledgement.MISSING)
+                    || lastSeen <= acknowledgement.time().wallMillis())
         .findFirst();
   }
 
   /** Returns the last announced pause of a machine; it may be over. */
   public Optional<Announcement> pause(Author machine) {
-    return on(machine, Announcement.Subject.PAUSE);
+    return latestAnnouncement(machine, Announcement.Subject.PAUSE);
   }
 
   /** Returns the last announced pause of the swarm; it may be over. */
-  public Optional<Map.Entry<Author, Announcement>> pauseOfSwarm() {
-    return announced.entrySet().stream()
-        .filter(each -> each.getValue().containsKey(Announcement.Subject.SWARM))
-        .map(each -> Map.entry(each.getKey(), each.getValue().get(Announcement.Subject.SWARM)))
-        .max(Comparator.comparing(each -> each.getValue().at()));
+  public Optional<Map.Entry<Author, Announcement>> swarmPause() {
+    return announcementsByMachine.entrySet().stream()
+        .filter(each -> each.getValue().containsKey(Announcement.Subject.SWARM_PAUSE))
+        .map(
+            each -> Map.entry(each.getKey(), each.getValue().get(Announcement.Subject.SWARM_PAUSE)))
+        .max(Comparator.comparing(each -> each.getValue().time()));
   }
 
   /**
    * Returns the announcement that a machine restarts or goes off, if that explains why it left;
    * empty if a person shut it down.
    */
-  Optional<Announcement> power(Peer left) {
-    return on(left.author(), Announcement.Subject.POWER)
+  Optional<Announcement> powerAnnouncement(Peer stoppedPeer) {
+    return latestAnnouncement(stoppedPeer.author(), Announcement.Subject.POWER)
         .filter(each -> each.state() != Announcement.State.STAYS)
-        .filter(each -> each.session() == left.session())
-        .filter(each -> left.heardWallMillis() - each.at().wallMillis() < POWER_MILLIS);
+        .filter(each -> each.session() == stoppedPeer.session())
+        .filter(
+            each ->
+                stoppedPeer.lastSeenWallMillis() - each.time().wallMillis()
+                    < SHUTDOWN_WINDOW_MILLIS);
   }
 
-  private Optional<Announcement> on(Author machine, Announcement.Subject subject) {
-    return Optional.ofNullable(announced.get(machine)).map(all -> all.get(subject));
+  private Optional<Announcement> latestAnnouncement(Author machine, Announcement.Subject subject) {
+    return Optional.ofNullable(announcementsByMachine.get(machine)).map(all -> all.get(subject));
   }
 }

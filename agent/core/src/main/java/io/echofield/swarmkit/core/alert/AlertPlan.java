@@ -9,13 +9,15 @@ import java.util.TreeMap;
 /**
  * The alerts that this node must send, and the records that it must write.
  *
- * @param alerts the alerts to send now; report each success with {@link AlertWatch#sent}
+ * @param alerts the alerts to send now; report each success with {@link AlertWatch#markSent}
  * @param records the commands to write to the ledger; report each success with {@link
- *     AlertWatch#recorded}
- * @param waits whether an alert may be due soon, so that the caller should probe the destinations
+ *     AlertWatch#markRecorded}
+ * @param hasWaitingAlerts whether an alert may be due soon, so that the caller should probe the
+ *     destinations
  */
-public record AlertPlan(List<DueAlert> alerts, SortedMap<String, Command> records, boolean waits) {
-  static final AlertPlan NOTHING = new AlertPlan(List.of(), new TreeMap<>(), false);
+public record AlertPlan(
+    List<DueAlert> alerts, SortedMap<String, Command> records, boolean hasWaitingAlerts) {
+  static final AlertPlan EMPTY = new AlertPlan(List.of(), new TreeMap<>(), false);
 
   public AlertPlan {
     alerts = List.copyOf(alerts);

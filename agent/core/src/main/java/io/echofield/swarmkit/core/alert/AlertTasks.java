@@ -46,17 +46,17 @@ public final class AlertTasks {
 
   private static final int TEXT_BYTES_MAX = 200;
 
-  private static final String JOINED = "joined ";
-  private static final String BACK = "back ";
-  private static final String SHUT_DOWN = "shut down ";
-  private static final String LASTS = "lasts";
+  private static final String JOINED_PREFIX = "joined ";
+  private static final String ALL_CLEAR_PREFIX = "back ";
+  private static final String SHUT_DOWN_PREFIX = "shut down ";
+  private static final String REMINDER_PREFIX = "lasts";
 
-  private static final String KNOWN = "known";
+  private static final String ACKNOWLEDGED_STATE = "known";
 
-  private static final Pattern BEFORE_ALERT =
+  private static final Pattern MACHINE_LISTS_PREFIX =
       Pattern.compile(
           "^(?:(?:"
-              + LASTS
+              + REMINDER_PREFIX
               + "|[a-z ]{1,20}(?: [0-9a-f]{"
               + 2 * Author.BYTES
               + "}){1,99}); ){1,4}(?=.)");
@@ -65,7 +65,7 @@ public final class AlertTasks {
 
   // ------------------------------------------------------------- writing
 
-  static Command notices(boolean sends) {
+  static Command senderDeclaration(boolean sends) {
     return new Command.RecordTask(
         NOTICES, new TreeMap<>(Collections.singletonMap("sends", sends ? "yes" : "no")));
   }
@@ -73,83 +73,86 @@ public final class AlertTasks {
   /** Returns the announcement of a machine's presence; {@code until}: 0 if unknown. */
   public static Command presence(
       Author machine, Announcement.State state, long untilMillis, long session) {
-    return new Command.RecordTask(PRESENCE, facts(machine, state.word(), untilMillis, session));
+    return new Command.RecordTask(
+        PRESENCE, presenceParameters(machine, state.word(), untilMillis, session));
   }
 
   /** Returns the announcement of a pause; {@code until}: 0 if it has no end. */
   public static Command pause(
       Author machine, Announcement.State state, long untilMillis, String reason) {
-    return withReason(facts(machine, state.word(), untilMillis, 0), reason);
+    return withReason(presenceParameters(machine, state.word(), untilMillis, 0), reason);
   }
 
   /** Returns the record of an {@link Acknowledgement}; {@code until}: 0 withdraws it. */
-  public static Command known(
+  public static Command acknowledgement(
       Author machine, String about, HealthState level, long untilMillis, String reason) {
-    SortedMap<String, String> facts = facts(machine, KNOWN, untilMillis, 0);
-    facts.put("about", about);
-    facts.put("level", level.word());
-    return withReason(facts, reason);
+    SortedMap<String, String> parameters =
+        presenceParameters(machine, ACKNOWLEDGED_STATE, untilMillis, 0);
+    parameters.put("about", about);
+    parameters.put("level", level.word());
+    return withReason(parameters, reason);
   }
 
-  private static Command withReason(SortedMap<String, String> facts, String reason) {
+  private static Command withReason(SortedMap<String, String> parameters, String reason) {
     if (!reason.isEmpty()) {
-      facts.put("reason", Utf8.clip(reason, TEXT_BYTES_MAX));
+      parameters.put("reason", Utf8.clip(reason, TEXT_BYTES_MAX));
     }
-    return new Command.RecordTask(PRESENCE, facts);
+    return new Command.RecordTask(PRESENCE, parameters);
   }
 
-  private static SortedMap<String, String> facts(
-      Author machine, String is, long untilMillis, long session) {
-    SortedMap<String, String> facts = new TreeMap<>();
-    facts.put("machine", machine.toString());
-    facts.put("is", is);
+  private static SortedMap<String, String> presenceParameters(
+      Author machine, String stateWord, long untilMillis, long session) {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    parameters.put("machine", machine.toString());
+    parameters.put("is", stateWord);
     if (untilMillis > 0) {
-      facts.put("until", String.valueOf(untilMillis / 1_000));
+      parameters.put("until", String.valueOf(untilMillis / 1_000));
     }
     if (session > 0) {
-      facts.put("session", String.valueOf(session));
+      parameters.put("session", String.valueOf(session));
     }
-    return facts;
+    return parameters;
   }
 
   /**
    * Returns the record of a reported incident with its first machines.
    *
-   * @param over whether the alert also reported that the machines have recovered
+   * @param resolved whether the alert also reported that the machines have recovered
    */
   static Command incident(
       String number,
       Kind kind,
       String subject,
-      String offered,
+      String offeredRepair,
       long sinceMillis,
       List<Author> machines,
-      boolean over,
+      boolean resolved,
       String text) {
-    SortedMap<String, String> facts = new TreeMap<>();
-    facts.put("incident", number);
-    facts.put("kind", kind.word());
-    facts.put("machines", text(machines.subList(0, Math.min(MACHINES_MAX, machines.size()))));
-    facts.put("since", String.valueOf(sinceMillis / 1_000));
-    facts.put("alarm", Utf8.clip(text, TEXT_BYTES_MAX));
+    SortedMap<String, String> parameters = new TreeMap<>();
+    parameters.put("incident", number);
+    parameters.put("kind", kind.word());
+    parameters.put(
+        "machines", formatMachines(machines.subList(0, Math.min(MACHINES_MAX, machines.size()))));
+    parameters.put("since", String.valueOf(sinceMillis / 1_000));
+    parameters.put("alarm", Utf8.clip(text, TEXT_BYTES_MAX));
     if (!subject.isEmpty()) {
-      facts.put(subjectKey(kind), subject);
+      parameters.put(subjectKey(kind), subject);
     }
-    if (!offered.isEmpty()) {
-      facts.put("offered", offered);
+    if (!offeredRepair.isEmpty()) {
+      parameters.put("offered", offeredRepair);
     }
-    if (over) {
-      facts.put("over", "yes");
+    if (resolved) {
+      parameters.put("over", "yes");
     }
-    return new Command.RecordTask(INCIDENT, facts);
+    return new Command.RecordTask(INCIDENT, parameters);
   }
 
   private static String subjectKey(Kind kind) {
     return kind == Kind.CRITICAL ? "readings" : "link";
   }
 
-  static Command joined(TaskKey incidentTask, List<Author> machines) {
-    return new Command.AddNote(incidentTask, JOINED + text(machines));
+  static Command joinNote(TaskKey incidentTask, List<Author> machines) {
+    return new Command.AddNote(incidentTask, JOINED_PREFIX + formatMachines(machines));
   }
 
   /**
@@ -157,96 +160,99 @@ public final class AlertTasks {
    *
    * @param shutDown the machines that have since been shut down, which only this node may know
    */
-  static Command back(
+  static Command allClearNote(
       TaskKey incidentTask, List<Author> machines, Collection<Author> shutDown, String text) {
-    String left = shutDown.isEmpty() ? "" : "; " + SHUT_DOWN + text(shutDown);
+    String left = shutDown.isEmpty() ? "" : "; " + SHUT_DOWN_PREFIX + formatMachines(shutDown);
     return new Command.AddNote(
-        incidentTask, BACK + text(machines) + left + (text.isEmpty() ? "" : "; " + text));
+        incidentTask,
+        ALL_CLEAR_PREFIX + formatMachines(machines) + left + (text.isEmpty() ? "" : "; " + text));
   }
 
-  static Command lasts(TaskKey incidentTask, String text) {
-    return new Command.AddNote(incidentTask, LASTS + "; " + text);
+  static Command reminderNote(TaskKey incidentTask, String text) {
+    return new Command.AddNote(incidentTask, REMINDER_PREFIX + "; " + text);
   }
 
   /** Returns a list of machines as records store it. */
-  public static String text(Collection<Author> machines) {
+  public static String formatMachines(Collection<Author> machines) {
     return String.join(" ", machines.stream().map(Author::toString).toList());
   }
 
   // ------------------------------------------------------------- reading
 
   /** Strips the machine lists from an incident note, provided that an alert text follows them. */
-  public static String plain(String note) {
-    return BEFORE_ALERT.matcher(note).replaceFirst("");
+  public static String stripMachineLists(String note) {
+    return MACHINE_LISTS_PREFIX.matcher(note).replaceFirst("");
   }
 
-  public static Optional<Boolean> notices(TaskView task) {
+  public static Optional<Boolean> senderDeclaration(TaskView task) {
     return Optional.ofNullable(task.spec().parameters().get("sends")).map("yes"::equals);
   }
 
   /** Returns the machine that an announcement is about. */
   static Optional<Author> machine(TaskView task) {
-    List<Author> named = machines(task.spec().parameters().getOrDefault("machine", ""));
+    List<Author> named = parseMachines(task.spec().parameters().getOrDefault("machine", ""));
     return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
   }
 
   public static Optional<Announcement> presence(TaskView task) {
-    SortedMap<String, String> facts = task.spec().parameters();
-    return Announcement.State.of(facts.getOrDefault("is", ""))
+    SortedMap<String, String> parameters = task.spec().parameters();
+    return Announcement.State.of(parameters.getOrDefault("is", ""))
         .map(
             state ->
                 new Announcement(
                     state,
-                    number(facts, "until") * 1_000,
-                    number(facts, "session"),
-                    facts.getOrDefault("reason", ""),
+                    parseNumber(parameters, "until") * 1_000,
+                    parseNumber(parameters, "session"),
+                    parameters.getOrDefault("reason", ""),
                     task.create().hlc()));
   }
 
-  static Optional<Acknowledgement> known(TaskView task) {
-    SortedMap<String, String> facts = task.spec().parameters();
-    boolean critical = HealthState.CRITICAL.word().equals(facts.get("level"));
-    return Optional.ofNullable(facts.get("about"))
-        .filter(about -> KNOWN.equals(facts.get("is")))
+  static Optional<Acknowledgement> acknowledgement(TaskView task) {
+    SortedMap<String, String> parameters = task.spec().parameters();
+    boolean critical = HealthState.CRITICAL.word().equals(parameters.get("level"));
+    return Optional.ofNullable(parameters.get("about"))
+        .filter(about -> ACKNOWLEDGED_STATE.equals(parameters.get("is")))
         .map(
             about ->
                 new Acknowledgement(
                     about,
                     critical ? HealthState.CRITICAL : HealthState.DEGRADED,
-                    number(facts, "until") * 1_000,
-                    facts.getOrDefault("reason", ""),
+                    parseNumber(parameters, "until") * 1_000,
+                    parameters.getOrDefault("reason", ""),
                     task.creator(),
                     task.create().hlc()));
   }
 
   public static Optional<Incident> incident(TaskView task) {
-    SortedMap<String, String> facts = task.spec().parameters();
+    SortedMap<String, String> parameters = task.spec().parameters();
     Optional<Kind> kind =
         List.of(Kind.values()).stream()
-            .filter(each -> each.word().equals(facts.get("kind")))
+            .filter(each -> each.word().equals(parameters.get("kind")))
             .findFirst();
-    long over = facts.containsKey("over") ? task.create().hlc().wallMillis() : 0;
+    long resolved = parameters.containsKey("over") ? task.create().hlc().wallMillis() : 0;
     SortedMap<Author, Long> machines = new TreeMap<>();
-    machines(facts.getOrDefault("machines", "")).forEach(each -> machines.put(each, over));
+    parseMachines(parameters.getOrDefault("machines", ""))
+        .forEach(each -> machines.put(each, resolved));
     if (kind.isEmpty() || machines.isEmpty()) {
       return Optional.empty();
     }
     List<Author> shutDown = new ArrayList<>();
-    HybridTime told = task.create().hlc();
+    HybridTime lastAlertTime = task.create().hlc();
     for (Entry remark : task.remarks()) {
       String[] parts = remark.noteText().split("; ", 3);
       String list = parts[0];
-      if (list.startsWith(JOINED)) {
-        machines(list.substring(JOINED.length())).forEach(each -> machines.put(each, 0L));
-      } else if (list.startsWith(BACK)) {
+      if (list.startsWith(JOINED_PREFIX)) {
+        parseMachines(list.substring(JOINED_PREFIX.length()))
+            .forEach(each -> machines.put(each, 0L));
+      } else if (list.startsWith(ALL_CLEAR_PREFIX)) {
         long back = remark.hlc().wallMillis();
-        machines(list.substring(BACK.length()))
+        parseMachines(list.substring(ALL_CLEAR_PREFIX.length()))
             .forEach(each -> machines.computeIfPresent(each, (same, before) -> back));
-        if (parts.length > 1 && parts[1].startsWith(SHUT_DOWN)) {
-          shutDown.addAll(machines(parts[1].substring(SHUT_DOWN.length())));
+        if (parts.length > 1 && parts[1].startsWith(SHUT_DOWN_PREFIX)) {
+          shutDown.addAll(parseMachines(parts[1].substring(SHUT_DOWN_PREFIX.length())));
         }
-      } else if (list.equals(LASTS)) {
-        told = remark.hlc();
+      } else if (list.equals(REMINDER_PREFIX)) {
+        lastAlertTime = remark.hlc();
       }
     }
     // The note that added a machine to the incident may still be in transit.
@@ -255,27 +261,27 @@ public final class AlertTasks {
         new Incident(
             task.id().key(),
             task.creator(),
-            facts.getOrDefault("incident", ""),
+            parameters.getOrDefault("incident", ""),
             kind.get(),
-            facts.getOrDefault(subjectKey(kind.get()), ""),
-            facts.getOrDefault("offered", ""),
-            number(facts, "since") * 1_000,
+            parameters.getOrDefault(subjectKey(kind.get()), ""),
+            parameters.getOrDefault("offered", ""),
+            parseNumber(parameters, "since") * 1_000,
             task.create().hlc().wallMillis(),
-            told.wallMillis(),
+            lastAlertTime.wallMillis(),
             machines,
             shutDown));
   }
 
   /** Returns the key IDs in a text; anything else in it is ignored. */
-  public static List<Author> machines(String text) {
+  public static List<Author> parseMachines(String text) {
     return Stream.of(text.split(" ", -1))
         .filter(word -> word.matches("[0-9a-f]{" + 2 * Author.BYTES + "}"))
         .map(word -> new Author(Bytes.ofHex(word)))
         .toList();
   }
 
-  private static long number(SortedMap<String, String> facts, String name) {
-    String text = facts.getOrDefault(name, "");
+  private static long parseNumber(SortedMap<String, String> parameters, String name) {
+    String text = parameters.getOrDefault(name, "");
     return text.matches("[0-9]{1,15}") ? Long.parseLong(text) : 0;
   }
 }

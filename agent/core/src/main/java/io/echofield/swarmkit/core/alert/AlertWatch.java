@@ -33,103 +33,104 @@ import java.util.stream.Stream;
  *
  * <p>Each incident causes one alert, whichever node sends it: alerts are recorded in the ledger,
  * and the senders take turns (see {@link SenderOrder}). Unsent alerts stay pending. Confined to the
- * driver thread. Call {@link #look} every few seconds.
+ * driver thread. Call {@link #poll} every few seconds.
  */
 public final class AlertWatch {
   /** A failed task is reported for this long. */
-  private static final long FAILED_MILLIS = 86_400_000;
+  private static final long FAILURE_AGE_MILLIS_MAX = 86_400_000;
 
   // Set at construction.
   private final long silentAfterMillis;
   private final LastLinks links = new LastLinks();
   private final AlertIndex alertIndex = new AlertIndex();
-  private final WatchedTime watched;
+  private final WatchedTime watchedTime;
   private final CriticalReadings readings;
   private final AlertConditionFinder finder;
-  private final SendDelay patience;
-  private final PendingIncidents unreported;
-  private final OpenIncidents reported;
+  private final SendDelay sendDelay;
+  private final PendingIncidents pendingIncidents;
+  private final OpenIncidents openIncidents;
 
   // In-memory state, lost on restart.
-  private final ReturnTracker returns = new ReturnTracker();
+  private final ReturnTracker returnTracker = new ReturnTracker();
   private final SortedMap<String, Command> records = new TreeMap<>();
-  private boolean sendsStops;
+  private boolean reportsRollStops;
 
   /** Creates a watch that resumes the incidents that an earlier process could not report. */
   public AlertWatch(IncidentSettings settings, Collection<PendingIncident> waiting) {
     this.silentAfterMillis = settings.silentAfterMillis();
     SenderOrder order = new SenderOrder(alertIndex, links);
-    this.watched = new WatchedTime(settings.settleMillis());
+    this.watchedTime = new WatchedTime(settings.settleMillis());
     this.readings = new CriticalReadings(settings.silentAfterMillis());
-    this.finder = new AlertConditionFinder(alertIndex, links, settings, watched, readings);
-    this.patience = new SendDelay(order, settings.settleMillis());
-    this.unreported = new PendingIncidents(alertIndex, links, patience, waiting);
-    this.reported = new OpenIncidents(alertIndex, patience, settings.silentAfterMillis());
+    this.finder = new AlertConditionFinder(alertIndex, links, settings, watchedTime, readings);
+    this.sendDelay = new SendDelay(order, settings.settleMillis());
+    this.pendingIncidents = new PendingIncidents(alertIndex, links, sendDelay, waiting);
+    this.openIncidents = new OpenIncidents(alertIndex, sendDelay, settings.silentAfterMillis());
   }
 
   /**
    * Returns the alerts to send and the records to write now.
    *
-   * @param broken whether a link has been down for longer than a moment
+   * @param isLinkDown whether a link has been down for longer than a moment
    * @param waitsForBroker whether this node's own broker is starting, so that no peer is reachable
    *     there
-   * @param openSinceMono since when this node can send alerts; empty if it cannot, or if that is
+   * @param canSendSinceMono since when this node can send alerts; empty if it cannot, or if that is
    *     unknown
    */
-  public AlertPlan look(
+  public AlertPlan poll(
       SwarmNode node,
-      Predicate<LinkName> broken,
+      Predicate<LinkName> isLinkDown,
       boolean waitsForBroker,
-      OptionalLong openSinceMono,
+      OptionalLong canSendSinceMono,
       Now now) {
-    links.follow(node);
+    links.update(node);
     if (!catchUp(node)) {
-      return AlertPlan.NOTHING;
+      return AlertPlan.EMPTY;
     }
-    alertIndex.forget(now.wallMillis());
-    if (alertIndex.speaks(node.self()).filter(sends -> sends).isEmpty()) {
-      records.put("", AlertTasks.notices(true));
+    alertIndex.removeExpired(now.wallMillis());
+    if (alertIndex.canSend(node.self()).filter(sends -> sends).isEmpty()) {
+      records.put("", AlertTasks.senderDeclaration(true));
     }
     List<PeerView> views = new ArrayList<>(node.board().views(now.wallMillis()));
     views.removeIf(node::needsNoReport);
-    own(node, now).ifPresent(views::add);
-    watched.look(now, waitsForBroker);
-    readings.follow(views, now, watched.stepMillis());
-    List<Author> paused = finder.paused(views, node.roster().paused(), now);
-    List<AlertCondition> troubles =
-        finder.find(views, paused, repairing(node, views, now), stalledTasks(node, now), now);
-    returns.follow(views, now.wallMillis());
-    FleetSnapshot fleet = FleetSnapshot.of(node, now, views, troubles, paused, returns, readings);
-    patience.at(node, now, openSinceMono);
+    selfView(node, now).ifPresent(views::add);
+    watchedTime.update(now, waitsForBroker);
+    readings.update(views, now, watchedTime.stepMillis());
+    List<Author> paused = finder.pausedMachines(views, node.roster().isPaused(), now);
+    List<AlertCondition> conditions =
+        finder.find(views, paused, repairStatus(node, views, now), stalledTasks(node, now), now);
+    returnTracker.update(views, now.wallMillis());
+    FleetSnapshot fleet =
+        FleetSnapshot.of(node, now, views, conditions, paused, returnTracker, readings);
+    sendDelay.beginPoll(node, now, canSendSinceMono);
     List<DueAlert> alerts = new ArrayList<>();
-    unreported.look(fleet, new Absences(links, broken), alerts, records);
-    reported.look(fleet, alerts, records);
+    pendingIncidents.collectDue(fleet, new Absences(links, isLinkDown), alerts, records);
+    openIncidents.collectDue(fleet, alerts, records);
     alerts.removeIf(each -> records.containsKey(each.key()));
-    if (watched.isRecovering()) {
+    if (watchedTime.isRecovering()) {
       // During this node's stall, peers may have come back, or another node may have sent the
       // alert.
-      alerts.removeIf(each -> !isOwnMatter(each, node));
+      alerts.removeIf(each -> !concernsOnlyThisNode(each, node));
     }
-    return new AlertPlan(alerts, records, patience.asked());
+    return new AlertPlan(alerts, records, sendDelay.hasDeferredAlert());
   }
 
-  private boolean isOwnMatter(DueAlert alert, SwarmNode node) {
+  private boolean concernsOnlyThisNode(DueAlert alert, SwarmNode node) {
     return alertIndex.senders().size() <= 1
         && alert.machines().stream().allMatch(each -> each.id().equals(node.self()));
   }
 
   /**
-   * Reads a batch of new ledger entries. Returns whether the index is up to date for {@link #look}.
+   * Reads a batch of new ledger entries. Returns whether the index is up to date for {@link #poll}.
    */
   public boolean catchUp(SwarmNode node) {
-    return node.ledger().index().recentNext() && alertIndex.follow(node);
+    return node.ledger().index().advanceRecent() && alertIndex.catchUp(node);
   }
 
   /**
    * Returns which machines are still trying to repair themselves. Reads no tasks if no machine is
    * critical.
    */
-  private static AlertConditionFinder.Repairing repairing(
+  private static AlertConditionFinder.RepairStatus repairStatus(
       SwarmNode node, List<PeerView> views, Now now) {
     SortedMap<Author, List<RepairInProgress>> repairs =
         views.stream().anyMatch(view -> view.state() == PeerState.CRITICAL)
@@ -138,14 +139,14 @@ public final class AlertWatch {
     return (machine, reading) ->
         repairs.getOrDefault(machine, List.of()).stream()
             .filter(repair -> repair.reading().equals(reading))
-            .anyMatch(repair -> repair.isFresh(now.wallMillis()));
+            .anyMatch(repair -> repair.maySelfHeal(now.wallMillis()));
   }
 
   /**
    * Returns the tasks that need manual intervention. Reads no tasks if all are done or cancelled.
    */
   private List<StalledTask> stalledTasks(SwarmNode node, Now now) {
-    boolean any =
+    boolean hasUnfinished =
         node.ledger().index().statuses().entrySet().stream()
             .anyMatch(
                 each ->
@@ -153,20 +154,27 @@ public final class AlertWatch {
                         && each.getKey() != TaskStatus.CANCELLED
                         && each.getValue() > 0);
     List<StalledTask> all =
-        any ? StalledTask.all(node, now.wallMillis() - FAILED_MILLIS) : List.of();
-    List<TaskKey> told =
+        hasUnfinished
+            ? StalledTask.all(node, now.wallMillis() - FAILURE_AGE_MILLIS_MAX)
+            : List.of();
+    List<TaskKey> stoppedRolls =
         all.stream()
             .flatMap(task -> task.group().stream())
             .distinct()
             .filter(
                 head ->
-                    sendsStops
-                        && node.ledger().task(head).filter(RollStop::isByFailure).isPresent())
+                    reportsRollStops
+                        && node.ledger()
+                            .task(head)
+                            .filter(RollStop::isStoppedByFailure)
+                            .isPresent())
             .toList();
     List<StalledTask> blocking =
-        any ? new BlockingJobs(node, now.wallMillis()).stalled(silentAfterMillis) : List.of();
+        hasUnfinished
+            ? new BlockingJobs(node, now.wallMillis()).stalled(silentAfterMillis)
+            : List.of();
     return Stream.concat(
-            all.stream().filter(task -> task.group().filter(told::contains).isEmpty()),
+            all.stream().filter(task -> task.group().filter(stoppedRolls::contains).isEmpty()),
             blocking.stream())
         .toList();
   }
@@ -175,16 +183,16 @@ public final class AlertWatch {
    * Sets whether this node sends alerts for stopped rollouts. These replace the alerts for their
    * failed tasks.
    */
-  public void sendsStops(boolean sends) {
-    sendsStops = sends;
+  public void setReportsRollStops(boolean sends) {
+    reportsRollStops = sends;
   }
 
   /** Returns this node as the others see it; empty before its first health report. */
-  private static Optional<PeerView> own(SwarmNode node, Now now) {
-    return node.report().map(report -> own(node, report, now.wallMillis()));
+  private static Optional<PeerView> selfView(SwarmNode node, Now now) {
+    return node.report().map(report -> selfView(node, report, now.wallMillis()));
   }
 
-  private static PeerView own(SwarmNode node, HealthReport report, long nowMillis) {
+  private static PeerView selfView(SwarmNode node, HealthReport report, long nowMillis) {
     boolean critical = report.state() == HealthState.CRITICAL;
     String name = node.nameOf(node.self());
     Peer self =
@@ -211,14 +219,14 @@ public final class AlertWatch {
    *
    * @param text the text of the sent message
    * @return the alert's record, which must be written immediately, or other nodes resend the alert.
-   *     It stays in {@link AlertPlan#records} until {@link #recorded} is called
+   *     It stays in {@link AlertPlan#records} until {@link #markRecorded} is called
    */
-  public Command sent(DueAlert alert, String text) {
+  public Command markSent(DueAlert alert, String text) {
     List<Author> machines = alert.machines().stream().map(AlertedMachine::id).toList();
     Command record =
         switch (alert.stage()) {
           case BEGUN -> {
-            unreported.sent(alert.number());
+            pendingIncidents.markSent(alert.number());
             yield AlertTasks.incident(
                 alert.number(),
                 alert.kind(),
@@ -229,13 +237,13 @@ public final class AlertWatch {
                 alert.untilMillis() > 0,
                 text);
           }
-          case LASTS -> AlertTasks.lasts(alert.incidentTask().orElseThrow(), text);
+          case LASTS -> AlertTasks.reminderNote(alert.incidentTask().orElseThrow(), text);
           case BACK, REMOVED ->
-              AlertTasks.back(
+              AlertTasks.allClearNote(
                   alert.incidentTask().orElseThrow(),
                   machines,
                   alert.machines().stream()
-                      .filter(AlertedMachine::hasLeft)
+                      .filter(AlertedMachine::isShutDown)
                       .map(AlertedMachine::id)
                       .toList(),
                   text);
@@ -245,18 +253,18 @@ public final class AlertWatch {
   }
 
   /** Call when a command of {@link AlertPlan#records} was carried out. */
-  public void recorded(String record) {
+  public void markRecorded(String record) {
     records.remove(record);
   }
 
   /** Returns the unreported incidents, to be saved across a restart. */
-  public List<PendingIncident> waiting() {
-    return unreported.waiting();
+  public List<PendingIncident> pendingIncidents() {
+    return pendingIncidents.snapshot();
   }
 
   /** Restores each machine's last link, as saved by an earlier process. Call before polling. */
-  public void recall(Map<Author, LinkName> lastLinks) {
-    links.recall(lastLinks);
+  public void restoreLinks(Map<Author, LinkName> lastLinks) {
+    links.restore(lastLinks);
   }
 
   /** Returns the index of the ledger's alert records. */
@@ -269,6 +277,6 @@ public final class AlertWatch {
     if (alert.kind() != Kind.CRITICAL || alert.machines().isEmpty()) {
       return "";
     }
-    return alert.machines().get(0).stalled().map(StalledTask::subject).orElse("");
+    return alert.machines().get(0).stalledTask().map(StalledTask::subject).orElse("");
   }
 }

@@ -19,20 +19,21 @@ import java.util.Optional;
  * @param id the machine's key ID, or a hash of its name if the key is unknown
  * @param session the session number of its agent; 0 if unknown
  * @param report its last health report
- * @param faults the readings that the alert is about, with their last critical values
- * @param flaps whether any of the critical readings is flapping
- * @param stalled the task that the alert is about, or the stalled repair of one of these readings
+ * @param criticalReadings the readings that the alert is about, with their last critical values
+ * @param flapping whether any of the critical readings is flapping
+ * @param stalledTask the task that the alert is about, or the stalled repair of one of these
+ *     readings
  */
 public record AlertedMachine(
     Author id,
     long session,
     String name,
     Optional<HealthReport> report,
-    List<Reading> faults,
-    boolean flaps,
-    Optional<StalledTask> stalled) {
+    List<Reading> criticalReadings,
+    boolean flapping,
+    Optional<StalledTask> stalledTask) {
   public AlertedMachine {
-    faults = List.copyOf(faults);
+    criticalReadings = List.copyOf(criticalReadings);
   }
 
   /** Creates a machine without critical readings or a stalled task. */
@@ -46,7 +47,7 @@ public record AlertedMachine(
   }
 
   /** Whether the machine was shut down cleanly. */
-  public boolean hasLeft() {
+  public boolean isShutDown() {
     return report.filter(last -> last.state() == HealthState.OFFLINE).isPresent();
   }
 
@@ -56,11 +57,11 @@ public record AlertedMachine(
         .orElseGet(() -> new AlertedMachine(idOf(view), 0, view.label(), Optional.empty()));
   }
 
-  AlertedMachine with(List<AlertCondition> troubles) {
+  AlertedMachine withConditions(List<AlertCondition> conditions) {
     // The reading whose repair is offered comes first.
-    List<CriticalReadings.Fault> all =
-        troubles.stream()
-            .sorted(Comparator.comparing(each -> each.stalled().isEmpty()))
+    List<CriticalReadings.Failure> all =
+        conditions.stream()
+            .sorted(Comparator.comparing(each -> each.stalledTask().isEmpty()))
             .flatMap(each -> each.fault().stream())
             .toList();
     return new AlertedMachine(
@@ -68,9 +69,9 @@ public record AlertedMachine(
         session,
         name,
         report,
-        all.stream().map(CriticalReadings.Fault::reading).toList(),
-        all.stream().anyMatch(CriticalReadings.Fault::flaps),
-        troubles.stream().flatMap(each -> each.stalled().stream()).findFirst());
+        all.stream().map(CriticalReadings.Failure::reading).toList(),
+        all.stream().anyMatch(CriticalReadings.Failure::flapping),
+        conditions.stream().flatMap(each -> each.stalledTask().stream()).findFirst());
   }
 
   /** Returns the {@link #id} of a machine. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param reason the user's explanation; may be empty
  */
 public record Announcement(
-    State state, long untilMillis, long session, String reason, HybridTime at) {
+    State state, long untilMillis, long session, String reason, HybridTime time) {
   /** The announced state of a machine. */
   public enum State {
     /** The machine is expected to be always online. */
@@ -46,21 +46,21 @@ public record Announcement(
     /** Returns this state's subject. Only the latest announcement on each subject applies. */
     Subject subject() {
       return switch (this) {
-        case ALWAYS, SOMETIMES -> Subject.HABIT;
-        case AWAY, HERE -> Subject.JOURNEY;
+        case ALWAYS, SOMETIMES -> Subject.AVAILABILITY;
+        case AWAY, HERE -> Subject.ABSENCE;
         case OFF, RESTART, STAYS -> Subject.POWER;
         case PAUSED -> Subject.PAUSE;
-        case PAUSED_SWARM -> Subject.SWARM;
+        case PAUSED_SWARM -> Subject.SWARM_PAUSE;
       };
     }
   }
 
   /** What an announcement is about. An announcement replaces the earlier one on its subject. */
   enum Subject {
-    HABIT,
-    JOURNEY,
+    AVAILABILITY,
+    ABSENCE,
     POWER,
     PAUSE,
-    SWARM
+    SWARM_PAUSE
   }
 }

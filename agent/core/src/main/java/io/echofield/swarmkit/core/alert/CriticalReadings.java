@@ -23,114 +23,119 @@ import java.util.TreeSet;
  * half of the time in under three times that, and one below a fifth of the time never.
  */
 final class CriticalReadings {
-  private static final long DRAIN_PARTS = 4;
+  private static final long DRAIN_DIVISOR = 4;
 
   /** How long the end of a failure is remembered for its all-clear. */
-  private static final long KEPT_MILLIS = 8 * 86_400_000L;
+  private static final long RETENTION_MILLIS = 8 * 86_400_000L;
 
   /** Stands in for the reading if a critical report names none. */
   private static final Reading UNNAMED = new Reading("health", 0, HealthState.CRITICAL);
 
-  private final long fullMillis;
-  private final SortedMap<Author, SortedMap<String, Fault>> faults = new TreeMap<>();
+  private final long capacityMillis;
+  private final SortedMap<Author, SortedMap<String, Failure>> failuresByMachine = new TreeMap<>();
 
   /** When each reading was last found to have recovered, by machine and name; monotonic. */
-  private final SortedMap<String, Long> endedMono = new TreeMap<>();
+  private final SortedMap<String, Long> recoveredMonoByReading = new TreeMap<>();
 
   /**
    * A reading that is critical now or was recently.
    *
    * @param reading its last critical value
-   * @param inherited whether it was critical when this process first saw the machine
+   * @param preexisting whether it was critical when this process first saw the machine
    * @param healthyMillis how long the reading was healthy since its previous failure; 0 if unknown
    *     or less than {@code silent_after}
-   * @param filledMillis the fill level of the leaky bucket
-   * @param fineMono when the reading stopped being critical; empty while it is critical
-   * @param flaps whether the reading has become critical again after a brief recovery
+   * @param bucketLevelMillis the fill level of the leaky bucket
+   * @param healthySinceMono when the reading stopped being critical; empty while it is critical
+   * @param flapping whether the reading has become critical again after a brief recovery
    */
-  record Fault(
+  record Failure(
       Reading reading,
       long sinceMono,
-      boolean inherited,
+      boolean preexisting,
       long healthyMillis,
-      long filledMillis,
-      OptionalLong fineMono,
-      boolean flaps) {
-    Fault critical(Reading value, long filled) {
-      return new Fault(
+      long bucketLevelMillis,
+      OptionalLong healthySinceMono,
+      boolean flapping) {
+    Failure critical(Reading value, long filled) {
+      return new Failure(
           value,
           sinceMono,
-          inherited,
+          preexisting,
           healthyMillis,
           filled,
           OptionalLong.empty(),
-          flaps || fineMono.isPresent());
+          flapping || healthySinceMono.isPresent());
     }
 
-    Fault fine(long nowMono, long filled) {
-      return new Fault(
+    Failure asHealthy(long nowMono, long filled) {
+      return new Failure(
           reading,
           sinceMono,
-          inherited,
+          preexisting,
           healthyMillis,
           filled,
-          OptionalLong.of(fineMono.orElse(nowMono)),
-          flaps);
+          OptionalLong.of(healthySinceMono.orElse(nowMono)),
+          flapping);
     }
 
     /** Whether the reading is critical now or is flapping. */
     boolean isActive() {
-      return fineMono.isEmpty() || flaps;
+      return healthySinceMono.isEmpty() || flapping;
     }
   }
 
-  CriticalReadings(long fullMillis) {
-    this.fullMillis = fullMillis;
+  CriticalReadings(long capacityMillis) {
+    this.capacityMillis = capacityMillis;
   }
 
   /** Applies the latest reports. The critical readings of a missing machine stay as they are. */
-  void follow(List<PeerView> views, Now now, long stepMillis) {
+  void update(List<PeerView> views, Now now, long stepMillis) {
     SortedSet<Author> known = new TreeSet<>();
     for (PeerView view : views) {
       known.add(AlertedMachine.idOf(view));
-      if (view.state().isThere()) {
-        follow(view, now, stepMillis);
+      if (view.state().isReachable()) {
+        update(view, now, stepMillis);
       }
     }
-    faults.keySet().retainAll(known);
-    endedMono.values().removeIf(ended -> now.monoMillis() - ended > KEPT_MILLIS);
+    failuresByMachine.keySet().retainAll(known);
+    recoveredMonoByReading.values().removeIf(ended -> now.monoMillis() - ended > RETENTION_MILLIS);
   }
 
-  private void follow(PeerView view, Now now, long stepMillis) {
+  private void update(PeerView view, Now now, long stepMillis) {
     Author machine = AlertedMachine.idOf(view);
-    boolean first = !faults.containsKey(machine);
-    SortedMap<String, Fault> own = faults.computeIfAbsent(machine, any -> new TreeMap<>());
+    boolean first = !failuresByMachine.containsKey(machine);
+    SortedMap<String, Failure> own =
+        failuresByMachine.computeIfAbsent(machine, any -> new TreeMap<>());
     SortedMap<String, Reading> critical = critical(view);
     long mono = now.monoMillis();
-    for (Map.Entry<String, Fault> each : own.entrySet()) {
-      Fault fault = each.getValue();
+    for (Map.Entry<String, Failure> each : own.entrySet()) {
+      Failure fault = each.getValue();
       Reading value = critical.remove(each.getKey());
       if (value != null) {
         each.setValue(
-            fault.critical(value, Math.min(fullMillis, fault.filledMillis() + stepMillis)));
+            fault.critical(
+                value, Math.min(capacityMillis, fault.bucketLevelMillis() + stepMillis)));
       } else {
-        each.setValue(fault.fine(mono, fault.filledMillis() - stepMillis / DRAIN_PARTS));
-        endedMono.put(key(machine, each.getKey()), each.getValue().fineMono().getAsLong());
+        each.setValue(
+            fault.asHealthy(mono, fault.bucketLevelMillis() - stepMillis / DRAIN_DIVISOR));
+        recoveredMonoByReading.put(
+            key(machine, each.getKey()), each.getValue().healthySinceMono().getAsLong());
       }
     }
-    own.values().removeIf(fault -> isOver(fault, mono));
+    own.values().removeIf(fault -> hasEnded(fault, mono));
     long age = first ? Math.max(0, now.wallMillis() - view.sinceWallMillis()) : 0;
     critical.forEach(
         (name, value) -> {
-          long fine = mono - endedMono.getOrDefault(key(machine, name), mono);
-          long healthy = fine >= fullMillis ? fine : 0;
+          long fine = mono - recoveredMonoByReading.getOrDefault(key(machine, name), mono);
+          long healthy = fine >= capacityMillis ? fine : 0;
           own.put(
-              name, new Fault(value, mono - age, first, healthy, 0, OptionalLong.empty(), false));
+              name, new Failure(value, mono - age, first, healthy, 0, OptionalLong.empty(), false));
         });
   }
 
-  private boolean isOver(Fault fault, long nowMono) {
-    return fault.filledMillis() < 0 || nowMono - fault.fineMono().orElse(nowMono) >= fullMillis;
+  private boolean hasEnded(Failure fault, long nowMono) {
+    return fault.bucketLevelMillis() < 0
+        || nowMono - fault.healthySinceMono().orElse(nowMono) >= capacityMillis;
   }
 
   private static SortedMap<String, Reading> critical(PeerView view) {
@@ -147,9 +152,9 @@ final class CriticalReadings {
   }
 
   /** Returns the active failures of a machine, by name. */
-  List<Fault> of(Author machine) {
-    return faults.getOrDefault(machine, Collections.emptySortedMap()).values().stream()
-        .filter(Fault::isActive)
+  List<Failure> activeFailures(Author machine) {
+    return failuresByMachine.getOrDefault(machine, Collections.emptySortedMap()).values().stream()
+        .filter(Failure::isActive)
         .toList();
   }
 
@@ -162,7 +167,7 @@ final class CriticalReadings {
     long ended = Long.MIN_VALUE;
     for (String name : names.isEmpty() ? List.of("") : names) {
       long mono =
-          endedMono.merge(
+          recoveredMonoByReading.merge(
               key(machine, name), now.monoMillis(), (old, next) -> old > sinceMono ? old : next);
       ended = Math.max(ended, mono);
     }

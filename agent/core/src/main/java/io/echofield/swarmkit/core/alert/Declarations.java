@@ -17,20 +17,21 @@ public final class Declarations {
    * Returns the declarations that are missing from the ledger; empty until the ledger has been
    * read.
    *
-   * @param sends whether this node can send alerts
-   * @param comesAndGoes whether its silence should raise no alert
+   * @param canSend whether this node can send alerts
+   * @param intermittent whether its silence should raise no alert
    */
-  public Optional<List<Command>> missing(SwarmNode node, boolean sends, boolean comesAndGoes) {
-    if (!alertIndex.follow(node) || alertIndex.isPartial()) {
+  public Optional<List<Command>> findMissing(
+      SwarmNode node, boolean canSend, boolean intermittent) {
+    if (!alertIndex.catchUp(node) || alertIndex.isPartial()) {
       return Optional.empty();
     }
     List<Command> missing = new ArrayList<>();
-    if (sends != alertIndex.speaks(node.self()).orElse(false)) {
-      missing.add(AlertTasks.notices(sends));
+    if (canSend != alertIndex.canSend(node.self()).orElse(false)) {
+      missing.add(AlertTasks.senderDeclaration(canSend));
     }
-    if (comesAndGoes != alertIndex.comesAndGoes(node.self())) {
+    if (intermittent != alertIndex.isIntermittent(node.self())) {
       Announcement.State state =
-          comesAndGoes ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
+          intermittent ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
       missing.add(AlertTasks.presence(node.self(), state, 0, 0));
     }
     return Optional.of(missing);

@@ -12,12 +12,12 @@ import java.util.Optional;
  * @param subject the broken link that caused an absence, the critical readings, or the stalled
  *     task; may be empty
  * @param machines the machines that the alert is about
- * @param others the incident's other machines: in a first alert those already back, in an all-clear
- *     those still missing
- * @param over where the machine was last reachable: a link or another machine; may be empty
+ * @param otherMachines the incident's other machines: in a first alert those already back, in an
+ *     all-clear those still missing
+ * @param lastRoute where the machine was last reachable: a link or another machine; may be empty
  * @param sinceMillis when the incident began
  * @param untilMillis when the incident ended; 0 if it is still open
- * @param times number of such incidents of the machine within a day, including this one
+ * @param occurrences number of such incidents of the machine within a day, including this one
  */
 public record DueAlert(
     Stage stage,
@@ -26,11 +26,11 @@ public record DueAlert(
     Kind kind,
     String subject,
     List<AlertedMachine> machines,
-    List<AlertedMachine> others,
-    String over,
+    List<AlertedMachine> otherMachines,
+    String lastRoute,
     long sinceMillis,
     long untilMillis,
-    int times) {
+    int occurrences) {
   /** The stage of an incident that an alert reports. */
   public enum Stage {
     /** The first alert about the incident, which may be over already. */
@@ -45,7 +45,7 @@ public record DueAlert(
 
   public DueAlert {
     machines = List.copyOf(machines);
-    others = List.copyOf(others);
+    otherMachines = List.copyOf(otherMachines);
   }
 
   /** Returns the key that identifies this alert. */

@@ -18,32 +18,32 @@ final class FleetSnapshot {
   private final SwarmNode node;
   private final Now now;
   private final SortedMap<Author, PeerView> views;
-  private final SortedMap<Author, List<AlertCondition>> troubles;
-  private final List<Author> paused;
-  private final ReturnTracker returns;
+  private final SortedMap<Author, List<AlertCondition>> conditions;
+  private final List<Author> pausedMachines;
+  private final ReturnTracker returnTracker;
   private final CriticalReadings readings;
 
   /**
    * Creates an instance.
    *
    * @param views all machines, by ID
-   * @param troubles the alert conditions of each machine
-   * @param paused machines in maintenance; they raise no alerts meanwhile
+   * @param conditions the alert conditions of each machine
+   * @param pausedMachines machines in maintenance; they raise no alerts meanwhile
    */
   FleetSnapshot(
       SwarmNode node,
       Now now,
       SortedMap<Author, PeerView> views,
-      SortedMap<Author, List<AlertCondition>> troubles,
-      List<Author> paused,
-      ReturnTracker returns,
+      SortedMap<Author, List<AlertCondition>> conditions,
+      List<Author> pausedMachines,
+      ReturnTracker returnTracker,
       CriticalReadings readings) {
     this.node = node;
     this.now = now;
     this.views = views;
-    this.troubles = troubles;
-    this.paused = paused;
-    this.returns = returns;
+    this.conditions = conditions;
+    this.pausedMachines = pausedMachines;
+    this.returnTracker = returnTracker;
     this.readings = readings;
   }
 
@@ -59,40 +59,44 @@ final class FleetSnapshot {
     return views;
   }
 
-  SortedMap<Author, List<AlertCondition>> troubles() {
-    return troubles;
+  SortedMap<Author, List<AlertCondition>> conditions() {
+    return conditions;
   }
 
-  List<Author> paused() {
-    return paused;
+  List<Author> pausedMachines() {
+    return pausedMachines;
   }
 
   static FleetSnapshot of(
       SwarmNode node,
       Now now,
       List<PeerView> views,
-      List<AlertCondition> troubles,
-      List<Author> paused,
-      ReturnTracker returns,
+      List<AlertCondition> conditions,
+      List<Author> pausedMachines,
+      ReturnTracker returnTracker,
       CriticalReadings readings) {
     SortedMap<Author, PeerView> byId = new TreeMap<>();
     views.forEach(view -> byId.put(AlertedMachine.idOf(view), view));
-    SortedMap<Author, List<AlertCondition>> ill = new TreeMap<>();
-    troubles.forEach(
-        each -> ill.computeIfAbsent(each.machine(), any -> new ArrayList<>()).add(each));
-    return new FleetSnapshot(node, now, byId, ill, paused, returns, readings);
+    SortedMap<Author, List<AlertCondition>> conditionsByMachine = new TreeMap<>();
+    conditions.forEach(
+        each ->
+            conditionsByMachine
+                .computeIfAbsent(each.machine(), any -> new ArrayList<>())
+                .add(each));
+    return new FleetSnapshot(
+        node, now, byId, conditionsByMachine, pausedMachines, returnTracker, readings);
   }
 
   /** Returns the problems of a machine that keep an incident open. */
   private List<AlertCondition> matchingConditions(Author machine, Kind kind, String subject) {
-    return troubles.getOrDefault(machine, List.of()).stream()
+    return conditions.getOrDefault(machine, List.of()).stream()
         // It is unknown whether a missing machine still needs help.
-        .filter(trouble -> trouble.kind().isAbsence() || trouble.belongsTo(kind, subject))
+        .filter(condition -> condition.kind().isAbsence() || condition.belongsTo(kind, subject))
         .toList();
   }
 
   /** Whether a machine still has a problem that keeps the incident open. */
-  boolean lasts(Author machine, Kind kind, String subject) {
+  boolean isOngoing(Author machine, Kind kind, String subject) {
     return !matchingConditions(machine, kind, subject).isEmpty();
   }
 
@@ -100,17 +104,19 @@ final class FleetSnapshot {
    * Returns when a machine came back or recovered, by this node's wall clock; empty if it did not.
    * A planned shutdown after the incident began shows that the machine was back.
    */
-  Optional<Long> backMillis(Author machine, Kind kind, String subject, long sinceMillis) {
+  Optional<Long> recoveryTimeMillis(Author machine, Kind kind, String subject, long sinceMillis) {
     PeerView view = views.get(machine);
     if (view == null
-        || lasts(machine, kind, subject)
-        || (kind == Kind.CRITICAL && Maintenance.hidesFault(view))) {
+        || isOngoing(machine, kind, subject)
+        || (kind == Kind.CRITICAL && Maintenance.hasPausedService(view))) {
       return Optional.empty();
-    } else if (!view.state().isThere()) {
-      return staysDown(machine, kind) ? Optional.empty() : left(view, sinceMillis);
+    } else if (!view.state().isReachable()) {
+      return isStillShutDown(machine, kind)
+          ? Optional.empty()
+          : shutdownTimeAfter(view, sinceMillis);
     }
-    return returns
-        .since(view)
+    return returnTracker
+        .reachableSince(view)
         .map(
             there ->
                 kind == Kind.CRITICAL
@@ -121,10 +127,10 @@ final class FleetSnapshot {
   }
 
   /** Whether a machine seems reachable again, but this is not certain yet. */
-  boolean seemsBack(Author machine, Kind kind, String subject) {
-    return !lasts(machine, kind, subject)
+  boolean appearsRecovered(Author machine, Kind kind, String subject) {
+    return !isOngoing(machine, kind, subject)
         && Optional.ofNullable(views.get(machine))
-            .filter(view -> view.state().isThere())
+            .filter(view -> view.state().isReachable())
             .isPresent();
   }
 
@@ -132,7 +138,7 @@ final class FleetSnapshot {
    * Whether a machine that was reported as shut down is still down, even if this node would not
    * have reported it.
    */
-  boolean staysDown(Author machine, Kind kind) {
+  boolean isStillShutDown(Author machine, Kind kind) {
     return kind == Kind.SHUTDOWN
         && machine(machine).report().filter(HealthReport::isUnplannedStop).isPresent();
   }
@@ -145,25 +151,25 @@ final class FleetSnapshot {
     return incident.kind().isAbsence()
         && incident.reportedMillis() <= now.wallMillis()
         && Optional.ofNullable(views.get(machine))
-            .filter(view -> view.state().isThere())
+            .filter(view -> view.state().isReachable())
             .flatMap(PeerView::peer)
-            .filter(peer -> peer.heardWallMillis() < incident.reportedMillis())
+            .filter(peer -> peer.lastSeenWallMillis() < incident.reportedMillis())
             .isPresent();
   }
 
   /** Whether this node last saw a machine before its critical incident began. */
-  boolean predates(Author machine, Incident incident) {
-    long heard = node.board().peer(machine).map(Peer::heardWallMillis).orElse(Long.MAX_VALUE);
+  boolean wasLastSeenBefore(Author machine, Incident incident) {
+    long lastSeen = node.board().peer(machine).map(Peer::lastSeenWallMillis).orElse(Long.MAX_VALUE);
     // This time is from the reporter's clock, which may be ahead.
     long since = incident.sinceMillis();
-    return incident.kind() == Kind.CRITICAL && heard < since && since <= now.wallMillis();
+    return incident.kind() == Kind.CRITICAL && lastSeen < since && since <= now.wallMillis();
   }
 
-  private static Optional<Long> left(PeerView view, long sinceMillis) {
+  private static Optional<Long> shutdownTimeAfter(PeerView view, long sinceMillis) {
     return view.peer()
-        .filter(Peer::hasLeft)
-        .map(Peer::heardWallMillis)
-        .filter(heard -> heard > sinceMillis);
+        .filter(Peer::isShutDown)
+        .map(Peer::lastSeenWallMillis)
+        .filter(lastSeen -> lastSeen > sinceMillis);
   }
 
   /**
@@ -191,6 +197,8 @@ final class FleetSnapshot {
 
   /** Returns the given machines with their readings and tasks that belong to the incident. */
   List<AlertedMachine> machines(Collection<Author> ids, Kind kind, String subject) {
-    return ids.stream().map(id -> machine(id).with(matchingConditions(id, kind, subject))).toList();
+    return ids.stream()
+        .map(id -> machine(id).withConditions(matchingConditions(id, kind, subject)))
+        .toList();
   }
 }

@@ -18,7 +18,8 @@ public record IncidentSettings(
   public static final long SETTLE_MILLIS = 60_000;
 
   /** The defaults: alert after ten minutes, including for unplanned shutdowns. */
-  public static final IncidentSettings USUAL = new IncidentSettings(600_000, false, SETTLE_MILLIS);
+  public static final IncidentSettings DEFAULT =
+      new IncidentSettings(600_000, false, SETTLE_MILLIS);
 
   /** Whether a machine had an unplanned shutdown and is therefore expected back. */
   public boolean expectsBack(PeerView view) {

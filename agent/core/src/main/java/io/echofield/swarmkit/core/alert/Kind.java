@@ -22,7 +22,7 @@ public enum Kind {
   }
 
   /** Whether two kinds describe the same problem. All kinds of absence do. */
-  boolean isLike(Kind other) {
+  boolean isSameProblem(Kind other) {
     return this == other || (isAbsence() && other.isAbsence());
   }
 

@@ -14,32 +14,32 @@ import java.util.TreeSet;
 
 /** Remembers on which link each machine was last reachable. Confined to the driver thread. */
 public final class LastLinks {
-  private final SortedMap<Author, LinkName> links = new TreeMap<>();
+  private final SortedMap<Author, LinkName> linkByMachine = new TreeMap<>();
   private final NavigableSet<LinkName> radios = new TreeSet<>();
 
   /** Restores the links saved by an earlier process. Call before any other method. */
-  public void recall(Map<Author, LinkName> earlier) {
-    links.putAll(earlier);
+  public void restore(Map<Author, LinkName> earlier) {
+    linkByMachine.putAll(earlier);
   }
 
   /** Returns the last link of each machine. */
   public SortedMap<Author, LinkName> all() {
-    return new TreeMap<>(links);
+    return new TreeMap<>(linkByMachine);
   }
 
   /** Records the machines that are reachable now. */
-  public void follow(SwarmNode node) {
+  public void update(SwarmNode node) {
     for (LinkView link : node.links()) {
       if (node.isRadio(link.name())) {
         radios.add(link.name());
       }
-      link.peers().forEach(author -> links.put(author, link.name()));
+      link.peers().forEach(author -> linkByMachine.put(author, link.name()));
     }
   }
 
   /** Returns the last link on which a machine was reachable; empty if none is known. */
   public Optional<LinkName> of(Author author) {
-    return Optional.ofNullable(links.get(author));
+    return Optional.ofNullable(linkByMachine.get(author));
   }
 
   /** Returns the last link on which a peer was reachable; empty if none is known. */
@@ -48,12 +48,12 @@ public final class LastLinks {
   }
 
   /** Whether any link was a radio. */
-  boolean anyRadio() {
+  boolean hasRadio() {
     return !radios.isEmpty();
   }
 
   /** Whether a machine was last reachable by radio. */
-  public boolean byRadio(PeerView view) {
+  public boolean isOnRadio(PeerView view) {
     return of(view).filter(radios::contains).isPresent();
   }
 }

@@ -16,7 +16,7 @@ public final class Maintenance {
   private Maintenance() {}
 
   /** Whether a service of the machine is paused, so that its failure does not show. */
-  static boolean hidesFault(PeerView view) {
+  static boolean hasPausedService(PeerView view) {
     return view.readings().stream().anyMatch(each -> each.name().endsWith("_" + PAUSE));
   }
 

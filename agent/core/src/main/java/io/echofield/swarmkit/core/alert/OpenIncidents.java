@@ -10,38 +10,38 @@ import java.util.SortedMap;
 /** Finds the reminders and all-clears that are due for reported incidents. */
 final class OpenIncidents {
   /** An open incident gets a reminder after this time. */
-  static final long AGAIN_MILLIS = 24 * 3_600_000L;
+  static final long REMINDER_MILLIS = 24 * 3_600_000L;
 
   /** How long a flapping machine must be stable before its all-clear is sent. */
-  private static final long STEADY_MILLIS = 3_600_000;
+  private static final long FLAPPING_STABLE_MILLIS = 3_600_000;
 
   /** Number of incidents per day at which a machine is considered to be flapping. */
-  static final int OFTEN = 4;
+  static final int FLAPPING_THRESHOLD = 4;
 
   private final AlertIndex alertIndex;
-  private final SendDelay patience;
-  private final long usualMillis;
+  private final SendDelay sendDelay;
+  private final long silentAfterMillis;
 
-  OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis) {
+  OpenIncidents(AlertIndex alertIndex, SendDelay sendDelay, long silentAfterMillis) {
     this.alertIndex = alertIndex;
-    this.patience = patience;
-    this.usualMillis = usualMillis;
+    this.sendDelay = sendDelay;
+    this.silentAfterMillis = silentAfterMillis;
   }
 
-  void look(FleetSnapshot fleet, List<DueAlert> alerts, SortedMap<String, Command> records) {
+  void collectDue(FleetSnapshot fleet, List<DueAlert> alerts, SortedMap<String, Command> records) {
     for (Incident each : List.copyOf(alertIndex.incidents())) {
-      if (!each.isOver()) {
-        look(each, fleet, alerts, records);
+      if (!each.isResolved()) {
+        collectDue(each, fleet, alerts, records);
       }
     }
   }
 
-  private void look(
+  private void collectDue(
       Incident each,
       FleetSnapshot fleet,
       List<DueAlert> alerts,
       SortedMap<String, Command> records) {
-    if (each.left().stream().anyMatch(fleet.paused()::contains)) {
+    if (each.unresolvedMachines().stream().anyMatch(fleet.pausedMachines()::contains)) {
       return;
     }
     long now = fleet.now().wallMillis();
@@ -49,9 +49,9 @@ final class OpenIncidents {
     List<Author> back = new ArrayList<>();
     List<Author> removed = new ArrayList<>();
     long until = 0;
-    for (Author machine : each.left()) {
+    for (Author machine : each.unresolvedMachines()) {
       Optional<Long> time =
-          fleet.backMillis(machine, each.kind(), each.subject(), each.sinceMillis());
+          fleet.recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis());
       if (time.isPresent() && fleet.isOutdated(machine, each)) {
         time = Optional.empty();
       }
@@ -60,10 +60,11 @@ final class OpenIncidents {
       } else if (time.isPresent()) {
         back.add(machine);
         until = Math.max(until, time.get());
-      } else if (fleet.lasts(machine, each.kind(), each.subject())
-          || fleet.seemsBack(machine, each.kind(), each.subject())
-          || ((fleet.staysDown(machine, each.kind()) || fleet.predates(machine, each))
-              && !alertIndex.isAnnounced(machine))) {
+      } else if (fleet.isOngoing(machine, each.kind(), each.subject())
+          || fleet.appearsRecovered(machine, each.kind(), each.subject())
+          || ((fleet.isStillShutDown(machine, each.kind())
+                  || fleet.wasLastSeenBefore(machine, each))
+              && !alertIndex.isAbsenceAnnounced(machine))) {
         missing.add(machine);
       }
     }
@@ -72,18 +73,20 @@ final class OpenIncidents {
       due = Optional.of(DueAlert.Stage.REMOVED);
       until = now;
     } else if (missing.isEmpty() && !back.isEmpty()) {
-      boolean often =
+      boolean flapping =
           back.stream()
               .anyMatch(
                   machine ->
-                      alertIndex.timesLately(machine, each.kind(), each.subject(), now) >= OFTEN);
-      due = after(until, often ? STEADY_MILLIS : 0, now, DueAlert.Stage.BACK);
+                      alertIndex.countRecentIncidents(machine, each.kind(), each.subject(), now)
+                          >= FLAPPING_THRESHOLD);
+      due = stageIfElapsed(until, flapping ? FLAPPING_STABLE_MILLIS : 0, now, DueAlert.Stage.BACK);
     } else if (!back.isEmpty()) {
       // Wait for the other machines: they may be back too, which only a later beacon confirms.
-      long millis = Math.max(usualMillis, fleet.node().reach().pauseMillisMax());
-      due = after(until, millis + ReturnTracker.STEADY_MILLIS, now, DueAlert.Stage.BACK);
+      long millis =
+          Math.max(silentAfterMillis, fleet.node().reachability().beaconIntervalMillisMax());
+      due = stageIfElapsed(until, millis + ReturnTracker.STABLE_MILLIS, now, DueAlert.Stage.BACK);
     } else if (!missing.isEmpty()) {
-      due = after(each.toldMillis(), AGAIN_MILLIS, now, DueAlert.Stage.LASTS);
+      due = stageIfElapsed(each.lastAlertMillis(), REMINDER_MILLIS, now, DueAlert.Stage.LASTS);
       if (due.isPresent()
           && fleet.areAcknowledged(missing, each.kind(), each.subject(), alertIndex)) {
         due = Optional.empty();
@@ -92,12 +95,16 @@ final class OpenIncidents {
       // The machines were declared away, or this node has forgotten them. Record forgotten ones as
       // shut down, because other nodes still consider them missing.
       List<Author> forgotten =
-          each.left().stream().filter(machine -> !alertIndex.isAnnounced(machine)).toList();
-      records.put("away " + each.task(), AlertTasks.back(each.task(), each.left(), forgotten, ""));
+          each.unresolvedMachines().stream()
+              .filter(machine -> !alertIndex.isAbsenceAnnounced(machine))
+              .toList();
+      records.put(
+          "away " + each.task(),
+          AlertTasks.allClearNote(each.task(), each.unresolvedMachines(), forgotten, ""));
     }
     for (DueAlert.Stage stage : DueAlert.Stage.values()) {
       if (due.filter(stage::equals).isEmpty()) {
-        patience.drop(each.number() + " " + stage);
+        sendDelay.drop(each.number() + " " + stage);
       }
     }
     if (due.isEmpty()) {
@@ -107,7 +114,8 @@ final class OpenIncidents {
     List<Author> ended = removed.isEmpty() ? back : removed;
     if (ends && each.kind() == Kind.STUCK) {
       // A user resolved the stalled task, so no all-clear is needed.
-      records.put("done " + each.task(), AlertTasks.back(each.task(), ended, List.of(), ""));
+      records.put(
+          "done " + each.task(), AlertTasks.allClearNote(each.task(), ended, List.of(), ""));
       return;
     }
     DueAlert alert =
@@ -122,23 +130,25 @@ final class OpenIncidents {
             "",
             each.sinceMillis(),
             ends ? until : 0,
-            alertIndex.timesLately(each.left().get(0), each.kind(), each.subject(), now));
-    Optional<Incident> own = own(each, fleet.node().self());
-    AlertedMachine first = fleet.machine(alertIndex.first(each.left()));
-    if ((own.isPresent() && (!ends || !own.get().isOver()))
-        || !patience.may(fleet.node(), alert.key(), first, Optional.of(each.reporter()))
+            alertIndex.countRecentIncidents(
+                each.unresolvedMachines().get(0), each.kind(), each.subject(), now));
+    Optional<Incident> own = findOwnDuplicate(each, fleet.node().self());
+    AlertedMachine first = fleet.machine(alertIndex.representativeOf(each.unresolvedMachines()));
+    if ((own.isPresent() && (!ends || !own.get().isResolved()))
+        || !sendDelay.maySend(fleet.node(), alert.key(), first, Optional.of(each.reporter()))
         // An all-clear that had to wait may no longer be true.
         || ended.stream().anyMatch(machine -> fleet.node().board().isOverdue(machine, now))) {
       return;
     } else if (own.isPresent()) {
       // This node has already sent the all-clear for its own record of the incident.
-      records.put("told " + each.task(), AlertTasks.back(each.task(), ended, List.of(), ""));
+      records.put(
+          "told " + each.task(), AlertTasks.allClearNote(each.task(), ended, List.of(), ""));
     } else {
       alerts.add(alert);
     }
   }
 
-  private static Optional<DueAlert.Stage> after(
+  private static Optional<DueAlert.Stage> stageIfElapsed(
       long sinceMillis, long millis, long nowMillis, DueAlert.Stage stage) {
     return nowMillis - sinceMillis >= millis ? Optional.of(stage) : Optional.empty();
   }
@@ -147,7 +157,7 @@ final class OpenIncidents {
    * Returns this node's record of an incident that another node also reported during a partition.
    * This node's all-clear refers to its own record.
    */
-  private Optional<Incident> own(Incident each, Author self) {
+  private Optional<Incident> findOwnDuplicate(Incident each, Author self) {
     return each.reporter().equals(self)
         ? Optional.empty()
         : alertIndex.incidents().stream()

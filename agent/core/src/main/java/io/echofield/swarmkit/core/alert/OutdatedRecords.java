@@ -12,47 +12,49 @@ import java.util.TreeMap;
  * them. Confined to the driver thread.
  */
 final class OutdatedRecords {
-  private record Latest(TaskKey task, HybridTime at) {}
+  private record LatestRecord(TaskKey task, HybridTime time) {}
 
-  private final long keptMillis;
-  private final SortedMap<String, Latest> latest = new TreeMap<>();
+  private final long retentionMillis;
+  private final SortedMap<String, LatestRecord> latestBySubject = new TreeMap<>();
 
   /** End times of the incidents that are resolved but not yet outdated. */
-  private final SortedMap<TaskKey, Long> ended = new TreeMap<>();
+  private final SortedMap<TaskKey, Long> endMillisByIncident = new TreeMap<>();
 
   private long newestIncidentMillis;
 
-  /** {@code keptMillis}: how long an incident applies after its end. */
-  OutdatedRecords(long keptMillis) {
-    this.keptMillis = keptMillis;
+  /** {@code retentionMillis}: how long an incident applies after its end. */
+  OutdatedRecords(long retentionMillis) {
+    this.retentionMillis = retentionMillis;
   }
 
   /**
    * Registers a record that replaces earlier ones on its subject. Returns whether it is the newest.
    */
-  boolean latest(SwarmNode node, TaskView task, String subject) {
-    Latest next = new Latest(task.id().key(), task.create().hlc());
-    Latest before = latest.putIfAbsent(subject, next);
-    int order = before == null ? 0 : next.at().compareTo(before.at());
+  boolean registerIfLatest(SwarmNode node, TaskView task, String subject) {
+    LatestRecord next = new LatestRecord(task.id().key(), task.create().hlc());
+    LatestRecord before = latestBySubject.putIfAbsent(subject, next);
+    int order = before == null ? 0 : next.time().compareTo(before.time());
     if (order > 0) {
-      latest.put(subject, next);
-      node.ledger().index().outdate(before.task());
+      latestBySubject.put(subject, next);
+      node.ledger().index().markOutdated(before.task());
     } else if (order < 0) {
-      node.ledger().index().outdate(next.task());
+      node.ledger().index().markOutdated(next.task());
     }
     return order >= 0;
   }
 
   /** Registers an incident, and marks incidents that ended long ago as outdated. */
-  void incident(SwarmNode node, TaskView task, Incident incident) {
+  void registerIncident(SwarmNode node, TaskView task, Incident incident) {
     TaskKey key = task.id().key();
-    ended.remove(key);
+    endMillisByIncident.remove(key);
     if (task.create().hlc().wallMillis() > newestIncidentMillis) {
       newestIncidentMillis = task.create().hlc().wallMillis();
-      ended.entrySet().removeIf(each -> outdateIfOld(node, each.getKey(), each.getValue()));
+      endMillisByIncident
+          .entrySet()
+          .removeIf(each -> outdateIfOld(node, each.getKey(), each.getValue()));
     }
-    if (incident.isOver() && !outdateIfOld(node, key, incident.overMillis())) {
-      ended.put(key, incident.overMillis());
+    if (incident.isResolved() && !outdateIfOld(node, key, incident.resolvedMillis())) {
+      endMillisByIncident.put(key, incident.resolvedMillis());
     }
   }
 
@@ -60,10 +62,11 @@ final class OutdatedRecords {
    * Marks an incident as outdated if both the clock and the newest incident show that it is old.
    * Otherwise a wrong clock could permanently outdate all incidents.
    */
-  private boolean outdateIfOld(SwarmNode node, TaskKey key, long overMillis) {
-    boolean old = Math.min(node.now().wallMillis(), newestIncidentMillis) - overMillis > keptMillis;
+  private boolean outdateIfOld(SwarmNode node, TaskKey key, long resolvedMillis) {
+    boolean old =
+        Math.min(node.now().wallMillis(), newestIncidentMillis) - resolvedMillis > retentionMillis;
     if (old) {
-      node.ledger().index().outdate(key);
+      node.ledger().index().markOutdated(key);
     }
     return old;
   }

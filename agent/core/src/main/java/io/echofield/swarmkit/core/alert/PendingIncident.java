@@ -34,11 +34,11 @@ public record PendingIncident(
         : machines.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  List<Author> missing() {
-    return Incident.missing(machines);
+  List<Author> unresolvedMachines() {
+    return Incident.unresolvedIn(machines);
   }
 
-  PendingIncident with(SortedMap<Author, Long> others) {
+  PendingIncident withMachines(SortedMap<Author, Long> others) {
     return new PendingIncident(number, kind, subject, sinceMillis, noticedMillis, others, sent);
   }
 

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** The incidents that no node has reported yet, as far as this node knows. */
 final class PendingIncidents {
   /** Maximum number of pending incidents. New ones are deferred until others have been reported. */
-  static final int WAITING_MAX = 1_000;
+  static final int PENDING_MAX = 1_000;
 
   private static final int NUMBER_CHARACTERS = 4;
 
@@ -24,62 +24,64 @@ final class PendingIncidents {
   private static final int READINGS_MAX = 6;
 
   /** Alphabet of incident numbers, without characters that are easily confused. */
-  private static final String DIGITS = "abcdefghjkmnpqrstuvwxyz23456789";
+  private static final String NUMBER_ALPHABET = "abcdefghjkmnpqrstuvwxyz23456789";
 
   private final AlertIndex alertIndex;
   private final LastLinks links;
-  private final SendDelay patience;
+  private final SendDelay sendDelay;
 
   /** Pending incidents by incident number. */
-  private final SortedMap<String, PendingIncident> waiting = new TreeMap<>();
+  private final SortedMap<String, PendingIncident> pendingByNumber = new TreeMap<>();
 
   PendingIncidents(
       AlertIndex alertIndex,
       LastLinks links,
-      SendDelay patience,
+      SendDelay sendDelay,
       Collection<PendingIncident> restored) {
     this.alertIndex = alertIndex;
     this.links = links;
-    this.patience = patience;
-    restored.forEach(each -> waiting.put(each.number(), each));
+    this.sendDelay = sendDelay;
+    restored.forEach(each -> pendingByNumber.put(each.number(), each));
   }
 
-  List<PendingIncident> waiting() {
-    return List.copyOf(waiting.values());
+  List<PendingIncident> snapshot() {
+    return List.copyOf(pendingByNumber.values());
   }
 
   /** Call when a message about an incident was accepted. */
-  void sent(String number) {
-    waiting.computeIfPresent(number, (same, each) -> each.asSent());
+  void markSent(String number) {
+    pendingByNumber.computeIfPresent(number, (same, each) -> each.asSent());
   }
 
-  void look(
+  void collectDue(
       FleetSnapshot fleet,
       Absences absences,
       List<DueAlert> alerts,
       SortedMap<String, Command> records) {
-    for (PendingIncident each : waiting()) {
+    for (PendingIncident each : snapshot()) {
       // An incident does not change once it is sent.
-      Optional<PendingIncident> now = Optional.empty();
-      if (!isTold(each)) {
-        now = each.sent() ? Optional.of(each) : followed(each, fleet);
+      Optional<PendingIncident> updated = Optional.empty();
+      if (!isReported(each)) {
+        updated = each.sent() ? Optional.of(each) : refresh(each, fleet);
       }
-      now.ifPresentOrElse(after -> waiting.put(each.number(), after), () -> drop(each.number()));
+      updated.ifPresentOrElse(
+          after -> pendingByNumber.put(each.number(), after), () -> drop(each.number()));
     }
     discover(fleet, absences, records);
-    for (PendingIncident each : waiting.values()) {
-      DueAlert alert = alert(each, fleet);
+    for (PendingIncident each : pendingByNumber.values()) {
+      DueAlert alert = toAlert(each, fleet);
       if (each.sent()) {
         // An earlier process sent the alert but exited before recording it.
-        records.putIfAbsent(alert.key(), record(each));
-      } else if (each.machines().keySet().stream().noneMatch(fleet.paused()::contains)
-          && !fleet.areAcknowledged(each.missing(), each.kind(), each.subject(), alertIndex)
-          && each.missing().stream()
-              .noneMatch(machine -> fleet.seemsBack(machine, each.kind(), each.subject()))
-          && patience.may(
+        records.putIfAbsent(alert.key(), toRecord(each));
+      } else if (each.machines().keySet().stream().noneMatch(fleet.pausedMachines()::contains)
+          && !fleet.areAcknowledged(
+              each.unresolvedMachines(), each.kind(), each.subject(), alertIndex)
+          && each.unresolvedMachines().stream()
+              .noneMatch(machine -> fleet.appearsRecovered(machine, each.kind(), each.subject()))
+          && sendDelay.maySend(
               fleet.node(),
               alert.key(),
-              fleet.machine(alertIndex.first(each.machines().keySet())),
+              fleet.machine(alertIndex.representativeOf(each.machines().keySet())),
               Optional.empty())) {
         alerts.add(alert);
       }
@@ -87,12 +89,12 @@ final class PendingIncidents {
   }
 
   private void drop(String number) {
-    waiting.remove(number);
-    patience.drop(number + " " + DueAlert.Stage.BEGUN);
+    pendingByNumber.remove(number);
+    sendDelay.drop(number + " " + DueAlert.Stage.BEGUN);
   }
 
-  private static Command record(PendingIncident each) {
-    List<Author> missing = each.missing();
+  private static Command toRecord(PendingIncident each) {
+    List<Author> missing = each.unresolvedMachines();
     List<Author> machines = missing.isEmpty() ? List.copyOf(each.machines().keySet()) : missing;
     return AlertTasks.incident(
         each.number(),
@@ -106,17 +108,17 @@ final class PendingIncidents {
   }
 
   /** Whether any node has reported an incident. */
-  private boolean isTold(PendingIncident each) {
+  private boolean isReported(PendingIncident each) {
     return alertIndex.incidents().stream()
-        .filter(incident -> incident.kind().isLike(each.kind()))
-        .filter(incident -> isAbout(incident, each))
+        .filter(incident -> incident.kind().isSameProblem(each.kind()))
+        .filter(incident -> hasSameSubject(incident, each))
         .anyMatch(
             incident ->
                 each.machines().keySet().stream()
-                    .anyMatch(machine -> incident.tells(machine, each.noticedMillis())));
+                    .anyMatch(machine -> incident.coversMachine(machine, each.noticedMillis())));
   }
 
-  private static boolean isAbout(Incident incident, PendingIncident each) {
+  private static boolean hasSameSubject(Incident incident, PendingIncident each) {
     return switch (each.kind()) {
       case STUCK -> incident.subject().equals(each.subject());
       case CRITICAL -> {
@@ -125,7 +127,7 @@ final class PendingIncidents {
           yield !incident.subject().isEmpty() || !later;
         }
         boolean relapse =
-            later && incident.isShared() && !incident.subject().equals(each.subject());
+            later && incident.hasSeveralReadings() && !incident.subject().equals(each.subject());
         yield !relapse
             && !Collections.disjoint(
                 Incident.readings(incident.subject()), Incident.readings(each.subject()));
@@ -135,14 +137,14 @@ final class PendingIncidents {
   }
 
   /** Returns the incident as it is now; empty if it no longer needs an alert. */
-  private static Optional<PendingIncident> followed(PendingIncident each, FleetSnapshot fleet) {
+  private static Optional<PendingIncident> refresh(PendingIncident each, FleetSnapshot fleet) {
     SortedMap<Author, Long> machines = new TreeMap<>();
     each.machines()
         .forEach(
             (machine, back) -> {
-              if (fleet.lasts(machine, each.kind(), each.subject())) {
+              if (fleet.isOngoing(machine, each.kind(), each.subject())) {
                 machines.put(machine, 0L);
-              } else if (fleet.paused().contains(machine)) {
+              } else if (fleet.pausedMachines().contains(machine)) {
                 machines.put(machine, back);
               } else if (each.kind() == Kind.STUCK) {
                 // The stalled task was resolved before an alert was sent.
@@ -151,17 +153,17 @@ final class PendingIncidents {
                 machines.put(machine, back);
               } else {
                 fleet
-                    .backMillis(machine, each.kind(), each.subject(), each.sinceMillis())
+                    .recoveryTimeMillis(machine, each.kind(), each.subject(), each.sinceMillis())
                     .or(
                         () ->
-                            fleet.seemsBack(machine, each.kind(), each.subject())
+                            fleet.appearsRecovered(machine, each.kind(), each.subject())
                                 ? Optional.of(0L)
                                 : Optional.empty())
                     .ifPresent(time -> machines.put(machine, time));
               }
               // Otherwise it was announced that the machine is away, or it was forgotten.
             });
-    return machines.isEmpty() ? Optional.empty() : Optional.of(each.with(machines));
+    return machines.isEmpty() ? Optional.empty() : Optional.of(each.withMachines(machines));
   }
 
   // ------------------------------------------------------------- new incidents
@@ -172,23 +174,23 @@ final class PendingIncidents {
     List<AlertCondition> silent = new ArrayList<>();
     List<AlertCondition> shutDown = new ArrayList<>();
     SortedMap<String, List<AlertCondition>> critical = new TreeMap<>();
-    for (List<AlertCondition> ofMachine : fleet.troubles().values()) {
+    for (List<AlertCondition> ofMachine : fleet.conditions().values()) {
       List<AlertCondition> readings = new ArrayList<>();
-      for (AlertCondition trouble : ofMachine) {
-        if (!trouble.settled() || trouble.isAcknowledged(fleet.node(), alertIndex, now)) {
+      for (AlertCondition condition : ofMachine) {
+        if (!condition.almostDue() || condition.isAcknowledged(fleet.node(), alertIndex, now)) {
           continue;
         }
-        if (trouble.kind() == Kind.SILENT || trouble.kind() == Kind.SHUTDOWN) {
-          (trouble.kind() == Kind.SILENT ? silent : shutDown).add(trouble);
-        } else if (trouble.kind() == Kind.CRITICAL && !isKnown(trouble)) {
-          readings.add(trouble);
-        } else if (trouble.lasts() && !isKnown(trouble)) {
-          add(trouble.kind(), trouble.subject(), withItsGroup(trouble, fleet), now);
+        if (condition.kind() == Kind.SILENT || condition.kind() == Kind.SHUTDOWN) {
+          (condition.kind() == Kind.SILENT ? silent : shutDown).add(condition);
+        } else if (condition.kind() == Kind.CRITICAL && !isKnown(condition)) {
+          readings.add(condition);
+        } else if (condition.due() && !isKnown(condition)) {
+          add(condition.kind(), condition.subject(), conditionsOfSameGroup(condition, fleet), now);
         }
       }
       // Readings that fail together form one alert, shared by all machines with the same failing
       // readings.
-      if (readings.stream().anyMatch(AlertCondition::lasts)) {
+      if (readings.stream().anyMatch(AlertCondition::due)) {
         List<AlertCondition> first = readings.subList(0, Math.min(READINGS_MAX, readings.size()));
         String names = String.join(" ", first.stream().map(AlertCondition::subject).toList());
         critical.computeIfAbsent(names, any -> new ArrayList<>()).addAll(first);
@@ -201,36 +203,39 @@ final class PendingIncidents {
 
   /** Adds one incident for each cause of absence. All conditions must be of the same kind. */
   private void discoverAbsences(
-      List<AlertCondition> troubles,
+      List<AlertCondition> conditions,
       Absences absences,
       SortedMap<String, Command> records,
       long now) {
     SortedMap<Author, AlertCondition> byMachine = new TreeMap<>();
-    troubles.forEach(each -> byMachine.put(each.machine(), each));
+    conditions.forEach(each -> byMachine.put(each.machine(), each));
     for (Absences.Group group :
-        absences.byCause(troubles.stream().map(AlertCondition::view).toList())) {
+        absences.groupByCause(conditions.stream().map(AlertCondition::view).toList())) {
       List<AlertCondition> machines =
           group.machines().stream().map(view -> byMachine.get(AlertedMachine.idOf(view))).toList();
       List<AlertCondition> unknown = machines.stream().filter(each -> !isKnown(each)).toList();
-      if (unknown.stream().anyMatch(AlertCondition::lasts)) {
+      if (unknown.stream().anyMatch(AlertCondition::due)) {
         String link = group.link().map(LinkName::text).orElse("");
         List<AlertCondition> known = machines.stream().filter(this::isKnown).toList();
         List<AlertCondition> late =
-            unknown.stream().filter(each -> joins(each, link, known, absences, records)).toList();
+            unknown.stream()
+                .filter(each -> tryJoinIncident(each, link, known, absences, records))
+                .toList();
         List<AlertCondition> fresh = unknown.stream().filter(each -> !late.contains(each)).toList();
-        if (fresh.stream().anyMatch(AlertCondition::lasts)) {
+        if (fresh.stream().anyMatch(AlertCondition::due)) {
           add(fresh.get(0).kind(), link, fresh, now);
         }
       }
     }
   }
 
-  private static List<AlertCondition> withItsGroup(AlertCondition trouble, FleetSnapshot fleet) {
-    return !trouble.isOfGroup()
-        ? List.of(trouble)
-        : fleet.troubles().values().stream()
+  private static List<AlertCondition> conditionsOfSameGroup(
+      AlertCondition condition, FleetSnapshot fleet) {
+    return !condition.isGroupTask()
+        ? List.of(condition)
+        : fleet.conditions().values().stream()
             .flatMap(List::stream)
-            .filter(other -> other.belongsTo(Kind.STUCK, trouble.subject()))
+            .filter(other -> other.belongsTo(Kind.STUCK, condition.subject()))
             .toList();
   }
 
@@ -238,38 +243,39 @@ final class PendingIncidents {
    * Whether a task group already has an incident. That incident also covers machines that fail
    * before it is resolved.
    */
-  private boolean isGroupKnown(AlertCondition trouble) {
-    String subject = trouble.subject();
-    return waiting.values().stream().anyMatch(each -> each.subject().equals(subject))
+  private boolean isGroupKnown(AlertCondition condition) {
+    String subject = condition.subject();
+    return pendingByNumber.values().stream().anyMatch(each -> each.subject().equals(subject))
         || alertIndex.incidents().stream()
             .filter(each -> each.subject().equals(subject))
-            .anyMatch(each -> !each.isOver() || each.overMillis() >= trouble.sinceMillis());
+            .anyMatch(
+                each -> !each.isResolved() || each.resolvedMillis() >= condition.sinceMillis());
   }
 
   /** Whether a problem is reported or pending. */
-  private boolean isKnown(AlertCondition trouble) {
-    return (trouble.isOfGroup() && isGroupKnown(trouble))
-        || reported(trouble).isPresent()
-        || waiting.values().stream()
-            .filter(each -> each.machines().containsKey(trouble.machine()))
-            .anyMatch(each -> trouble.belongsTo(each.kind(), each.subject()));
+  private boolean isKnown(AlertCondition condition) {
+    return (condition.isGroupTask() && isGroupKnown(condition))
+        || findReported(condition).isPresent()
+        || pendingByNumber.values().stream()
+            .filter(each -> each.machines().containsKey(condition.machine()))
+            .anyMatch(each -> condition.belongsTo(each.kind(), each.subject()));
   }
 
-  private Optional<Incident> reported(AlertCondition trouble) {
+  private Optional<Incident> findReported(AlertCondition condition) {
     return alertIndex.incidents().stream()
-        .filter(incident -> incident.machines().containsKey(trouble.machine()))
-        .filter(incident -> incident.covers(trouble))
+        .filter(incident -> incident.machines().containsKey(condition.machine()))
+        .filter(incident -> incident.covers(condition))
         .filter(
             incident ->
-                incident.isMissing(trouble.machine())
+                incident.isOpenFor(condition.machine())
                     // A task that has not changed since its alert needs no new one.
-                    || (trouble.kind() == Kind.STUCK
-                        && incident.reportedMillis() >= trouble.sinceMillis()))
+                    || (condition.kind() == Kind.STUCK
+                        && incident.reportedMillis() >= condition.sinceMillis()))
         .findFirst();
   }
 
   /** Adds a machine to the incident that has the same cause, if there is one. */
-  private boolean joins(
+  private boolean tryJoinIncident(
       AlertCondition late,
       String link,
       List<AlertCondition> known,
@@ -277,18 +283,19 @@ final class PendingIncidents {
       SortedMap<String, Command> records) {
     for (AlertCondition other : known) {
       boolean near = absences.wentSilentTogether(late.view(), other.view());
-      Optional<Incident> incident = reported(other);
-      if (incident.isPresent() && (near || isSame(link, incident.get().subject()))) {
+      Optional<Incident> incident = findReported(other);
+      if (incident.isPresent() && (near || isSameLink(link, incident.get().subject()))) {
         Author machine = late.machine();
-        records.put("join " + machine, AlertTasks.joined(incident.get().task(), List.of(machine)));
+        records.put(
+            "join " + machine, AlertTasks.joinNote(incident.get().task(), List.of(machine)));
         return true;
       }
-      for (PendingIncident each : waiting()) {
+      for (PendingIncident each : snapshot()) {
         if (each.machines().containsKey(other.machine())
-            && (near || isSame(link, each.subject()))) {
+            && (near || isSameLink(link, each.subject()))) {
           SortedMap<Author, Long> more = new TreeMap<>(each.machines());
           more.put(late.machine(), 0L);
-          waiting.put(each.number(), each.with(more));
+          pendingByNumber.put(each.number(), each.withMachines(more));
           return true;
         }
       }
@@ -296,26 +303,26 @@ final class PendingIncidents {
     return false;
   }
 
-  private static boolean isSame(String link, String other) {
+  private static boolean isSameLink(String link, String other) {
     return !link.isEmpty() && link.equals(other);
   }
 
-  private void add(Kind kind, String subject, List<AlertCondition> troubles, long nowMillis) {
-    if (waiting.size() >= WAITING_MAX) {
+  private void add(Kind kind, String subject, List<AlertCondition> conditions, long nowMillis) {
+    if (pendingByNumber.size() >= PENDING_MAX) {
       return;
     }
     SortedMap<Author, Long> machines = new TreeMap<>();
-    troubles.forEach(each -> machines.put(each.machine(), 0L));
-    long since = troubles.stream().mapToLong(AlertCondition::sinceMillis).min().orElseThrow();
-    Author id = alertIndex.first(machines.keySet());
+    conditions.forEach(each -> machines.put(each.machine(), 0L));
+    long since = conditions.stream().mapToLong(AlertCondition::sinceMillis).min().orElseThrow();
+    Author id = alertIndex.representativeOf(machines.keySet());
     AlertedMachine first =
-        troubles.stream()
+        conditions.stream()
             .filter(each -> each.machine().equals(id))
             .map(each -> AlertedMachine.of(each.view()))
             .findFirst()
             .orElseThrow();
-    String number = number(kind, kind.isAbsence() ? "" : subject, first);
-    waiting.put(
+    String number = newIncidentNumber(kind, kind.isAbsence() ? "" : subject, first);
+    pendingByNumber.put(
         number, new PendingIncident(number, kind, subject, since, nowMillis, machines, false));
   }
 
@@ -323,10 +330,10 @@ final class PendingIncidents {
    * Returns the number of a new incident. Nodes that cannot reach each other find the same one, so
    * that people recognise two messages about one incident.
    */
-  private String number(Kind kind, String subject, AlertedMachine first) {
+  private String newIncidentNumber(Kind kind, String subject, AlertedMachine first) {
     for (int times = 0; ; times++) {
       String name =
-          kind.isLike(Kind.CRITICAL)
+          kind.isSameProblem(Kind.CRITICAL)
               + " "
               + first.id()
               + " "
@@ -337,21 +344,21 @@ final class PendingIncidents {
       byte[] digest = SwarmHash.sha256().digest(name.getBytes(StandardCharsets.US_ASCII));
       StringBuilder number = new StringBuilder();
       for (int i = 0; i < NUMBER_CHARACTERS; i++) {
-        number.append(DIGITS.charAt((digest[i] & 0xff) % DIGITS.length()));
+        number.append(NUMBER_ALPHABET.charAt((digest[i] & 0xff) % NUMBER_ALPHABET.length()));
       }
       String text = number.toString();
-      if (!waiting.containsKey(text)
+      if (!pendingByNumber.containsKey(text)
           && alertIndex.incidents().stream().noneMatch(each -> each.number().equals(text))) {
         return text;
       }
     }
   }
 
-  private DueAlert alert(PendingIncident each, FleetSnapshot fleet) {
-    List<Author> missing = each.missing();
+  private DueAlert toAlert(PendingIncident each, FleetSnapshot fleet) {
+    List<Author> missing = each.unresolvedMachines();
     List<Author> back =
         each.machines().keySet().stream().filter(machine -> !missing.contains(machine)).toList();
-    String over =
+    String lastRoute =
         Optional.ofNullable(fleet.views().get(each.machines().firstKey()))
             .flatMap(
                 view ->
@@ -367,11 +374,11 @@ final class PendingIncidents {
         each.subject(),
         fleet.machines(missing.isEmpty() ? back : missing, each.kind(), each.subject()),
         fleet.machines(missing.isEmpty() ? List.of() : back, each.kind(), each.subject()),
-        over,
+        lastRoute,
         each.sinceMillis(),
         each.untilMillis(),
         1
-            + alertIndex.timesLately(
+            + alertIndex.countRecentIncidents(
                 each.machines().firstKey(), each.kind(), each.subject(), fleet.now().wallMillis()));
   }
 }

@@ -13,49 +13,52 @@ import java.util.TreeSet;
 /** Tracks, in memory, since when each machine has been reachable. */
 final class ReturnTracker {
   /** A machine that is reachable for this long is back. */
-  static final long STEADY_MILLIS = 20_000;
+  static final long STABLE_MILLIS = 20_000;
 
   /**
-   * {@link #STEADY_MILLIS} for a machine that is known through a gateway's feed. The gateway may
+   * {@link #STABLE_MILLIS} for a machine that is known through a gateway's feed. The gateway may
    * take this long to notice that there was only one message.
    */
-  private static final long STEADY_FED_MILLIS = 900_000;
+  private static final long STABLE_VIA_FEED_MILLIS = 900_000;
 
   /**
    * The first message after a silence, by this node's wall clock.
    *
-   * @param seenMillis when the message arrived; a retained message may have been sent much earlier
+   * @param receivedMillis when the message arrived; a retained message may have been sent much
+   *     earlier
    */
-  private record First(long sentMillis, long seenMillis) {
-    First earlier(First other) {
-      return new First(
-          Math.min(sentMillis, other.sentMillis), Math.min(seenMillis, other.seenMillis));
+  private record FirstMessage(long sentMillis, long receivedMillis) {
+    FirstMessage earlier(FirstMessage other) {
+      return new FirstMessage(
+          Math.min(sentMillis, other.sentMillis), Math.min(receivedMillis, other.receivedMillis));
     }
   }
 
-  private final SortedMap<Author, First> first = new TreeMap<>();
+  private final SortedMap<Author, FirstMessage> firstMessageByMachine = new TreeMap<>();
 
   /** The machines that were known through a gateway's feed at the last update. */
-  private final SortedSet<Author> fed = new TreeSet<>();
+  private final SortedSet<Author> machinesInFeed = new TreeSet<>();
 
-  void follow(List<PeerView> views, long nowWallMillis) {
+  void update(List<PeerView> views, long nowWallMillis) {
     for (PeerView view : views) {
       Author machine = AlertedMachine.idOf(view);
-      if (fed.remove(machine) && !view.fed()) {
+      if (machinesInFeed.remove(machine) && !view.viaFeed()) {
         // The feed has ended, so only the machine's own messages apply from now on.
-        first.remove(machine);
+        firstMessageByMachine.remove(machine);
       }
-      if (view.state().isThere()) {
+      if (view.state().isReachable()) {
         view.peer()
             .ifPresent(
                 peer ->
-                    first.merge(
-                        machine, new First(peer.heardWallMillis(), nowWallMillis), First::earlier));
+                    firstMessageByMachine.merge(
+                        machine,
+                        new FirstMessage(peer.lastSeenWallMillis(), nowWallMillis),
+                        FirstMessage::earlier));
       } else {
-        first.remove(machine);
+        firstMessageByMachine.remove(machine);
       }
-      if (view.fed()) {
-        fed.add(machine);
+      if (view.viaFeed()) {
+        machinesInFeed.add(machine);
       }
     }
   }
@@ -65,13 +68,14 @@ final class ReturnTracker {
    * When two brokers are joined again, each publishes the last message of every machine once more,
    * also of those that are gone.
    */
-  Optional<Long> since(PeerView view) {
-    long steadyMillis = view.fed() ? STEADY_FED_MILLIS : STEADY_MILLIS;
+  Optional<Long> reachableSince(PeerView view) {
+    long steadyMillis = view.viaFeed() ? STABLE_VIA_FEED_MILLIS : STABLE_MILLIS;
     return view.peer()
         .flatMap(
             (Peer peer) ->
-                Optional.ofNullable(first.get(peer.author()))
-                    .filter(since -> peer.heardWallMillis() - since.seenMillis() >= steadyMillis)
-                    .map(First::sentMillis));
+                Optional.ofNullable(firstMessageByMachine.get(peer.author()))
+                    .filter(
+                        since -> peer.lastSeenWallMillis() - since.receivedMillis() >= steadyMillis)
+                    .map(FirstMessage::sentMillis));
   }
 }

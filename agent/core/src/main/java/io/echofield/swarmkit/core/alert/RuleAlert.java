@@ -14,10 +14,10 @@ import java.util.Optional;
  * @param task the task that gets a note when the alert is sent
  * @param text the text of a {@code notify}, or for a repair the problem as the rule names it
  * @param action the action that wrote the text or fixed the problem; may be empty
- * @param at when it happened, by the machine's clock
+ * @param time when it happened, by the machine's clock
  */
 public record RuleAlert(
-    Cause cause, TaskKey task, Author machine, String text, String action, HybridTime at) {
+    Cause cause, TaskKey task, Author machine, String text, String action, HybridTime time) {
   /** Why there is an alert. */
   public enum Cause {
     /** The rule ran a {@code notify} without an address. */
@@ -31,18 +31,18 @@ public record RuleAlert(
     TaskKey key = task.id().key();
     return RuleNotification.of(task)
         .map(
-            said ->
+            notification ->
                 new RuleAlert(
                     Cause.NOTIFY,
                     key,
                     task.creator(),
-                    said.text(),
-                    said.via(),
+                    notification.text(),
+                    notification.actionName(),
                     task.create().hlc()))
-        .or(() -> RepairNote.curedAt(task).flatMap(at -> ofRepair(task, at)));
+        .or(() -> RepairNote.curedAt(task).flatMap(time -> ofRepair(task, time)));
   }
 
-  private static Optional<RuleAlert> ofRepair(TaskView task, HybridTime at) {
+  private static Optional<RuleAlert> ofRepair(TaskView task, HybridTime time) {
     return RepairNote.of(task)
         .map(
             rule ->
@@ -52,6 +52,6 @@ public record RuleAlert(
                     task.creator(),
                     rule.fault(),
                     rule.lastAction(task).orElse(""),
-                    at));
+                    time));
   }
 }

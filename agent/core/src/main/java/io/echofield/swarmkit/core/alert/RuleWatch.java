@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * <p>Each alert is sent once, by any one node: the senders take turns, the rule's own machine
  * first, and a note in the ledger records the delivery. The ledger is also the queue, so nothing
  * else is stored. Not thread-safe; methods that take a node must run on the driver thread. Call
- * {@link #due} every few seconds.
+ * {@link #dueAlerts} every few seconds.
  */
 public final class RuleWatch {
   /** A backlog is considered complete when none of its entries has arrived for this long. */
@@ -34,28 +34,28 @@ public final class RuleWatch {
    * Maximum number of late alerts that are sent individually. More are combined into one summary,
    * as are two or more if one is a week old.
    */
-  private static final int SINGLY_MAX = 5;
+  private static final int INDIVIDUAL_ALERTS_MAX = 5;
 
   private static final long WEEK_MILLIS = 7 * 86_400_000L;
 
   // Set at construction.
   private final LastLinks links = new LastLinks();
-  private final UnsentAlerts unsent;
-  private final SendDelay patience;
+  private final UnsentAlerts unsentAlerts;
+  private final SendDelay sendDelay;
 
   // In-memory state, lost on restart.
-  private final SortedMap<TaskKey, Found> found = new TreeMap<>();
+  private final SortedMap<TaskKey, FirstSeen> firstSeenByTask = new TreeMap<>();
 
   /** Alerts that this node has sent but that the ledger does not yet show as sent. */
-  private final NavigableSet<TaskKey> sent = new TreeSet<>();
+  private final NavigableSet<TaskKey> sentTasks = new TreeSet<>();
 
   private final List<Command> records = new ArrayList<>();
-  private Optional<Now> looked = Optional.empty();
+  private Optional<Now> lastPoll = Optional.empty();
   private long resumedMono = Long.MIN_VALUE / 2;
-  private long backlogMono = Long.MIN_VALUE / 2;
+  private long lastBacklogMono = Long.MIN_VALUE / 2;
 
   /** When an alert was first seen here, and whether it was late then. */
-  private record Found(long mono, boolean late) {}
+  private record FirstSeen(long mono, boolean late) {}
 
   /**
    * Creates a watch.
@@ -65,43 +65,44 @@ public final class RuleWatch {
    * @param settleMillis see {@link IncidentSettings}
    */
   public RuleWatch(Set<RuleAlert.Cause> causes, AlertIndex alertIndex, long settleMillis) {
-    this.unsent = new UnsentAlerts(causes);
-    this.patience = new SendDelay(new SenderOrder(alertIndex, links), settleMillis);
+    this.unsentAlerts = new UnsentAlerts(causes);
+    this.sendDelay = new SendDelay(new SenderOrder(alertIndex, links), settleMillis);
   }
 
   /**
-   * Reads a batch of new ledger entries. Returns whether the state is up to date for {@link #due}.
+   * Reads a batch of new ledger entries. Returns whether the state is up to date for {@link
+   * #dueAlerts}.
    */
   public boolean catchUp(SwarmNode node) {
-    return unsent.follow(node);
+    return unsentAlerts.catchUp(node);
   }
 
   /**
    * Returns the alerts to send now, the oldest first.
    *
-   * @param openSinceMono as for {@link AlertWatch#look}
+   * @param canSendSinceMono as for {@link AlertWatch#poll}
    */
-  public List<RuleAlert> due(SwarmNode node, OptionalLong openSinceMono, Now now) {
-    links.follow(node);
-    patience.at(node, now, openSinceMono);
-    resumedMono = stoodStill(now) && !node.roster().open() ? now.monoMillis() : resumedMono;
-    looked = Optional.of(now);
+  public List<RuleAlert> dueAlerts(SwarmNode node, OptionalLong canSendSinceMono, Now now) {
+    links.update(node);
+    sendDelay.beginPoll(node, now, canSendSinceMono);
+    resumedMono = wasSuspended(now) && !node.roster().isOpen() ? now.monoMillis() : resumedMono;
+    lastPoll = Optional.of(now);
     // After a suspend, wait: another sender may have taken over, and its record may be in transit.
     if (!catchUp(node) || now.monoMillis() - resumedMono < QUIET_MILLIS) {
       return List.of();
     }
-    backlogMono = unsent.takeBacklog() ? now.monoMillis() : backlogMono;
-    List<RuleAlert> all = unsent.all(now.wallMillis());
-    forgetAllBut(all);
+    lastBacklogMono = unsentAlerts.getAndClearBacklogSeen() ? now.monoMillis() : lastBacklogMono;
+    List<RuleAlert> all = unsentAlerts.all(now.wallMillis());
+    retainOnly(all);
     List<RuleAlert> due = new ArrayList<>();
     // Keep each machine's alerts in order, because the record of a summary also covers all earlier
     // alerts.
     Set<Author> held = new TreeSet<>();
     for (RuleAlert alert : all) {
-      if (sent.contains(alert.task())) {
+      if (sentTasks.contains(alert.task())) {
         continue;
       }
-      if (awaitsBacklog(alert, now) || !isTurn(node, alert)) {
+      if (awaitsBacklog(alert, now) || !isOwnTurn(node, alert)) {
         held.add(alert.machine());
       } else if (!held.contains(alert.machine())) {
         due.add(alert);
@@ -114,8 +115,8 @@ public final class RuleWatch {
    * Whether the process was suspended or frozen since the last poll. During a suspend only the wall
    * clock advances.
    */
-  private boolean stoodStill(Now now) {
-    return looked
+  private boolean wasSuspended(Now now) {
+    return lastPoll
         .filter(
             before ->
                 now.wallMillis() - before.wallMillis() > QUIET_MILLIS
@@ -123,12 +124,12 @@ public final class RuleWatch {
         .isPresent();
   }
 
-  /** Groups the alerts that are {@link #due} into messages. */
-  public static List<List<RuleAlert>> messages(List<RuleAlert> due, long nowWallMillis) {
+  /** Groups the alerts that are {@link #dueAlerts} into messages. */
+  public static List<List<RuleAlert>> groupIntoMessages(List<RuleAlert> due, long nowWallMillis) {
     List<RuleAlert> late = due.stream().takeWhile(alert -> isLate(alert, nowWallMillis)).toList();
-    boolean old = late.size() > 1 && nowWallMillis - late.get(0).at().wallMillis() > WEEK_MILLIS;
+    boolean old = late.size() > 1 && nowWallMillis - late.get(0).time().wallMillis() > WEEK_MILLIS;
     List<List<RuleAlert>> messages = new ArrayList<>();
-    if (old || late.size() > SINGLY_MAX) {
+    if (old || late.size() > INDIVIDUAL_ALERTS_MAX) {
       messages.add(late);
     }
     due.subList(messages.isEmpty() ? 0 : late.size(), due.size())
@@ -137,17 +138,17 @@ public final class RuleWatch {
   }
 
   private static boolean isLate(RuleAlert alert, long nowWallMillis) {
-    return nowWallMillis - alert.at().wallMillis() > UnsentAlerts.LATE_MILLIS;
+    return nowWallMillis - alert.time().wallMillis() > UnsentAlerts.LATE_MILLIS;
   }
 
-  private void forgetAllBut(List<RuleAlert> all) {
+  private void retainOnly(List<RuleAlert> all) {
     NavigableSet<TaskKey> keys = new TreeSet<>();
     all.forEach(alert -> keys.add(alert.task()));
-    found.keySet().stream()
+    firstSeenByTask.keySet().stream()
         .filter(key -> !keys.contains(key))
-        .forEach(key -> patience.drop(key.toString()));
-    found.keySet().retainAll(keys);
-    sent.retainAll(keys);
+        .forEach(key -> sendDelay.drop(key.toString()));
+    firstSeenByTask.keySet().retainAll(keys);
+    sentTasks.retainAll(keys);
   }
 
   /**
@@ -156,16 +157,17 @@ public final class RuleWatch {
    */
   private boolean awaitsBacklog(RuleAlert alert, Now now) {
     boolean late = isLate(alert, now.wallMillis());
-    Found first = found.computeIfAbsent(alert.task(), key -> new Found(now.monoMillis(), late));
+    FirstSeen first =
+        firstSeenByTask.computeIfAbsent(alert.task(), key -> new FirstSeen(now.monoMillis(), late));
     return first.late()
-        && now.monoMillis() - backlogMono < QUIET_MILLIS
+        && now.monoMillis() - lastBacklogMono < QUIET_MILLIS
         && now.monoMillis() - first.mono() < BACKLOG_MILLIS_MAX;
   }
 
-  private boolean isTurn(SwarmNode node, RuleAlert alert) {
+  private boolean isOwnTurn(SwarmNode node, RuleAlert alert) {
     // In an open swarm, each node sends only its own rule alerts.
-    return node.roster().open()
-        || patience.may(
+    return node.roster().isOpen()
+        || sendDelay.maySend(
             node,
             alert.task().toString(),
             new AlertedMachine(alert.machine(), 0, "", Optional.empty()),
@@ -173,23 +175,23 @@ public final class RuleWatch {
   }
 
   /** Whether an alert waits for its turn, so that the caller should probe the destinations. */
-  public boolean waits() {
-    return patience.asked();
+  public boolean hasWaitingAlerts() {
+    return sendDelay.hasDeferredAlert();
   }
 
   /** Returns the tasks of the unsent alerts, after {@link #catchUp}. */
-  public List<TaskKey> queued(long nowWallMillis) {
-    return unsent.all(nowWallMillis).stream().map(RuleAlert::task).toList();
+  public List<TaskKey> queuedTasks(long nowWallMillis) {
+    return unsentAlerts.all(nowWallMillis).stream().map(RuleAlert::task).toList();
   }
 
   /** Returns how many alerts no node had sent at the last poll, without those sent since. */
-  public int unsent() {
-    return (int) found.keySet().stream().filter(key -> !sent.contains(key)).count();
+  public int unsentCount() {
+    return (int) firstSeenByTask.keySet().stream().filter(key -> !sentTasks.contains(key)).count();
   }
 
   /** Call when a message with these alerts was accepted, then write the {@link #records}. */
-  public void sent(List<RuleAlert> alerts) {
-    alerts.forEach(alert -> sent.add(alert.task()));
+  public void markSent(List<RuleAlert> alerts) {
+    alerts.forEach(alert -> sentTasks.add(alert.task()));
     records.addAll(UnsentAlerts.records(alerts));
   }
 
@@ -202,7 +204,7 @@ public final class RuleWatch {
   }
 
   /** Call when a command of {@link #records} was carried out. */
-  public void recorded(Command record) {
+  public void markRecorded(Command record) {
     records.remove(record);
   }
 }

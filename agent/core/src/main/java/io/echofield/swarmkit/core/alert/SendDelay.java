@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /** Decides when this node may send an alert that another node may send too. */
 final class SendDelay {
   /** Maximum delay of an alert due to flapping links, in multiples of {@link #settleMillis}. */
-  private static final int SETTLINGS_MAX = 5;
+  private static final int SETTLE_PERIODS_MAX = 5;
 
   /**
    * How long to wait for the records of other senders; see {@link IncidentSettings#settleMillis}.
@@ -25,23 +25,23 @@ final class SendDelay {
   private final SenderOrder order;
 
   /** When each alert first became due. */
-  private final SortedMap<String, Long> dueMono = new TreeMap<>();
+  private final SortedMap<String, Long> dueMonoByAlert = new TreeMap<>();
 
   /**
    * For each alert, the last time at which this node may have missed other senders' records. Turns
    * begin after that.
    */
-  private final SortedMap<String, Long> deafMono = new TreeMap<>();
+  private final SortedMap<String, Long> turnStartMonoByAlert = new TreeMap<>();
 
-  private final NavigableSet<LinkName> up = new TreeSet<>();
+  private final NavigableSet<LinkName> connectedLinks = new TreeSet<>();
 
   /** When a link came up last. */
-  private long linkedMono = Long.MIN_VALUE / 2;
+  private long lastLinkUpMono = Long.MIN_VALUE / 2;
 
   private long startedMono = Long.MIN_VALUE;
   private Now now = new Now(0, 0);
-  private OptionalLong openSinceMono = OptionalLong.empty();
-  private boolean asked;
+  private OptionalLong canSendSinceMono = OptionalLong.empty();
+  private boolean hasDeferredAlert;
 
   SendDelay(SenderOrder order, long settleMillis) {
     this.settleMillis = settleMillis;
@@ -49,23 +49,23 @@ final class SendDelay {
   }
 
   /** Updates the time and the link states. Call before each poll. */
-  void at(SwarmNode node, Now time, OptionalLong openSince) {
+  void beginPoll(SwarmNode node, Now time, OptionalLong canSendSince) {
     for (LinkView link : node.links()) {
       if (!link.up()) {
-        up.remove(link.name());
-      } else if (up.add(link.name())) {
-        linkedMono = time.monoMillis();
+        connectedLinks.remove(link.name());
+      } else if (connectedLinks.add(link.name())) {
+        lastLinkUpMono = time.monoMillis();
       }
     }
     now = time;
-    openSinceMono = openSince;
+    canSendSinceMono = canSendSince;
     startedMono = startedMono == Long.MIN_VALUE ? time.monoMillis() : startedMono;
-    asked = false;
+    hasDeferredAlert = false;
   }
 
-  /** Whether {@link #may} has returned false since {@link #at}. */
-  boolean asked() {
-    return asked;
+  /** Whether {@link #maySend} has returned false since {@link #beginPoll}. */
+  boolean hasDeferredAlert() {
+    return hasDeferredAlert;
   }
 
   /**
@@ -75,31 +75,33 @@ final class SendDelay {
    * @param machine the incident's first machine by key ID
    * @param reporter the node that reported the incident; empty if none did
    */
-  boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
-    long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
+  boolean maySend(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
+    long due = dueMonoByAlert.computeIfAbsent(key, each -> now.monoMillis());
     long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
-    boolean alone = !order.hasOthers(node, now.wallMillis());
+    boolean alone = !order.hasOtherSenders(node, now.wallMillis());
     boolean first = wait == 0 && now.monoMillis() - due < settleMillis;
     long settle = alone ? 0 : settleMillis;
-    boolean deaf = !alone && node.reach().mayBeDeaf(due, now.monoMillis());
-    long begun = deafMono.merge(key, deaf ? now.monoMillis() : due, Math::max);
-    boolean may =
-        !deaf
-            && now.monoMillis() - Math.max(begun, startedMono) >= wait
+    boolean mayMissRecords =
+        !alone && node.reachability().mayHaveMissedEntries(due, now.monoMillis());
+    long turnStart =
+        turnStartMonoByAlert.merge(key, mayMissRecords ? now.monoMillis() : due, Math::max);
+    boolean allowed =
+        !mayMissRecords
+            && now.monoMillis() - Math.max(turnStart, startedMono) >= wait
             && now.monoMillis() - startedMono >= settle
-            && (now.monoMillis() - linkedMono >= settleMillis
-                || now.monoMillis() - due >= SETTLINGS_MAX * settleMillis)
+            && (now.monoMillis() - lastLinkUpMono >= settleMillis
+                || now.monoMillis() - due >= SETTLE_PERIODS_MAX * settleMillis)
             && (alone
                 || first
-                || (openSinceMono.isPresent()
-                    && now.monoMillis() - openSinceMono.getAsLong() >= Math.max(wait, settle)));
-    asked |= !may;
-    return may;
+                || (canSendSinceMono.isPresent()
+                    && now.monoMillis() - canSendSinceMono.getAsLong() >= Math.max(wait, settle)));
+    hasDeferredAlert |= !allowed;
+    return allowed;
   }
 
   /** Forgets an alert that is no longer due. */
   void drop(String key) {
-    dueMono.remove(key);
-    deafMono.remove(key);
+    dueMonoByAlert.remove(key);
+    turnStartMonoByAlert.remove(key);
   }
 }

@@ -35,7 +35,7 @@ final class SenderOrder {
    */
   long waitMillis(
       SwarmNode node, AlertedMachine machine, Optional<Author> reporter, long nowWallMillis) {
-    Bytes incident = incident(machine);
+    Bytes incident = rankingKey(machine);
     Comparator<Author> byRank =
         Comparator.comparing((Author each) -> reporter.filter(each::equals).isEmpty())
             .thenComparing(
@@ -44,21 +44,22 @@ final class SenderOrder {
     long wait = 0;
     for (Author sender : alertIndex.senders()) {
       if (!sender.equals(node.self()) && byRank.compare(sender, node.self()) < 0) {
-        Optional<PeerView> view = node.board().viewIfThere(sender, nowWallMillis);
-        wait += view.map(each -> links.byRadio(each) ? TURN_RADIO_MILLIS : TURN_MILLIS).orElse(0L);
+        Optional<PeerView> view = node.board().viewIfReachable(sender, nowWallMillis);
+        wait +=
+            view.map(each -> links.isOnRadio(each) ? TURN_RADIO_MILLIS : TURN_MILLIS).orElse(0L);
       }
     }
     return wait;
   }
 
   /** Whether another node that can send alerts is reachable. */
-  boolean hasOthers(SwarmNode node, long nowWallMillis) {
+  boolean hasOtherSenders(SwarmNode node, long nowWallMillis) {
     return alertIndex.senders().stream()
         .filter(sender -> !sender.equals(node.self()))
-        .anyMatch(sender -> node.board().viewIfThere(sender, nowWallMillis).isPresent());
+        .anyMatch(sender -> node.board().viewIfReachable(sender, nowWallMillis).isPresent());
   }
 
-  private static Bytes incident(AlertedMachine machine) {
+  private static Bytes rankingKey(AlertedMachine machine) {
     ByteBuffer bytes = ByteBuffer.allocate(Author.BYTES + Long.BYTES);
     machine.id().bytes().copyTo(bytes.array(), 0);
     bytes.putLong(Author.BYTES, machine.session());

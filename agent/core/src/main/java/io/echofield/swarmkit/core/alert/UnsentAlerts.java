@@ -30,13 +30,13 @@ import java.util.TreeSet;
  * call takes at most a few milliseconds.
  */
 final class UnsentAlerts {
-  private static final String SENT = "alert sent";
+  private static final String SENT_NOTE = "alert sent";
 
   /**
    * Text of the note that marks an alert and all earlier ones of its source as sent, so that a
    * summary needs only one note.
    */
-  private static final String SENT_ALL = "alert sent, with all earlier ones";
+  private static final String SENT_ALL_NOTE = "alert sent, with all earlier ones";
 
   /** Maximum number of tasks read per list, and of unsent alerts kept. The newest are preferred. */
   private static final int TASKS_MAX = 1_000;
@@ -45,37 +45,37 @@ final class UnsentAlerts {
   private static final int ENTRIES_MAX = 500;
 
   /** Maximum number of tasks read per call. */
-  private static final int STEP_TASKS = 200;
+  private static final int TASKS_PER_STEP = 200;
 
   /**
    * Maximum age of a repair that is still reported. A notification's age is measured at the time
    * when this node became a sender.
    */
-  private static final long NEWS_MILLIS = 86_400_000;
+  private static final long AGE_MILLIS_MAX = 86_400_000;
 
   /** An entry that arrives this late is part of a backlog. */
   static final long LATE_MILLIS = 15 * 60_000;
 
   private static final Comparator<RuleAlert> BY_TIME =
-      Comparator.comparing(RuleAlert::at).thenComparing(RuleAlert::task);
+      Comparator.comparing(RuleAlert::time).thenComparing(RuleAlert::task);
 
   // Set at construction.
   private final Set<RuleAlert.Cause> causes;
 
   // State derived from the ledger.
-  private final SortedMap<TaskKey, RuleAlert> unsent = new TreeMap<>();
+  private final SortedMap<TaskKey, RuleAlert> unsentByTask = new TreeMap<>();
 
   /** For each {@link #source}, the time up to which summaries have covered its alerts. */
-  private final SortedMap<String, HybridTime> covered = new TreeMap<>();
+  private final SortedMap<String, HybridTime> coveredUntilBySource = new TreeMap<>();
 
-  private final NavigableSet<TaskKey> unread = new TreeSet<>();
+  private final NavigableSet<TaskKey> unreadTasks = new TreeSet<>();
   private long sendsSinceMillis;
 
   /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
-  private long arrival = -1;
+  private long lastArrival = -1;
 
   private long rosterVersion;
-  private boolean backlog;
+  private boolean backlogSeen;
 
   /** Whether older tasks were not yet indexed when the tasks were listed. */
   private boolean partial;
@@ -85,16 +85,16 @@ final class UnsentAlerts {
   }
 
   /** Reads new alerts from the ledger. Returns false if another call is needed to catch up. */
-  boolean follow(SwarmNode node) {
-    if (unread.isEmpty() && !findChanged(node)) {
+  boolean catchUp(SwarmNode node) {
+    if (unreadTasks.isEmpty() && !findChanged(node)) {
       return false;
     }
-    for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
-      TaskKey key = unread.pollFirst();
-      unsent.remove(key);
-      node.ledger().task(key).filter(TaskView::counts).ifPresent(task -> take(node, task));
+    for (int i = 0; i < TASKS_PER_STEP && !unreadTasks.isEmpty(); i++) {
+      TaskKey key = unreadTasks.pollFirst();
+      unsentByTask.remove(key);
+      node.ledger().task(key).filter(TaskView::accepted).ifPresent(task -> indexTask(node, task));
     }
-    return unread.isEmpty() && arrival == node.ledger().arrivals();
+    return unreadTasks.isEmpty() && lastArrival == node.ledger().arrivals();
   }
 
   /** Queues the changed tasks for reading. Returns false if the task index is not ready yet. */
@@ -102,30 +102,33 @@ final class UnsentAlerts {
     Ledger ledger = node.ledger();
     long newest = ledger.arrivals();
     // After a failure of the store, there may also be fewer entries than before.
-    if (arrival > newest
+    if (lastArrival > newest
         || rosterVersion != node.roster().version()
         || (partial && ledger.index().unreadEntries() == 0)) {
-      arrival = -1;
+      lastArrival = -1;
     }
-    if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
-      if (!ledger.index().recentNext()) {
+    if (lastArrival < 0 || newest - lastArrival > ENTRIES_MAX) {
+      if (!ledger.index().advanceRecent()) {
         return false;
       }
       findInLists(node);
-    } else if (newest > arrival) {
-      for (StoredEntry stored : ledger.reader().arrivals(arrival, ENTRIES_MAX)) {
+    } else if (newest > lastArrival) {
+      for (StoredEntry stored : ledger.reader().arrivals(lastArrival, ENTRIES_MAX)) {
         Entry entry = stored.entry();
-        backlog |= node.now().wallMillis() - entry.hlc().wallMillis() > LATE_MILLIS;
-        entry.key().filter(key -> matters(entry) || unsent.containsKey(key)).ifPresent(unread::add);
+        backlogSeen |= node.now().wallMillis() - entry.hlc().wallMillis() > LATE_MILLIS;
+        entry
+            .key()
+            .filter(key -> isRelevant(entry) || unsentByTask.containsKey(key))
+            .ifPresent(unreadTasks::add);
       }
     }
-    arrival = newest;
+    lastArrival = newest;
     return true;
   }
 
-  private boolean matters(Entry entry) {
+  private boolean isRelevant(Entry entry) {
     if (entry.body() instanceof Body.Note note) {
-      return note.text().equals(SENT_ALL)
+      return note.text().equals(SENT_ALL_NOTE)
           || (causes.contains(RuleAlert.Cause.REPAIR) && RepairNote.isCure(note));
     }
     return entry.body() instanceof Body.Create create
@@ -133,36 +136,36 @@ final class UnsentAlerts {
   }
 
   private void findInLists(SwarmNode node) {
-    backlog = true;
-    partial = (partial && arrival >= 0) || node.ledger().index().unreadEntries() > 0;
+    backlogSeen = true;
+    partial = (partial && lastArrival >= 0) || node.ledger().index().unreadEntries() > 0;
     rosterVersion = node.roster().version();
     sendsSinceMillis = sendsSinceMillis(node);
-    unread.addAll(unsent.keySet());
+    unreadTasks.addAll(unsentByTask.keySet());
     List<TaskFilter> lists = new ArrayList<>();
     lists.add(TaskFilter.of(RuleNotification.ACTION));
     if (causes.contains(RuleAlert.Cause.REPAIR)) {
-      lists.add(TaskFilter.ALL.with(TaskStatus.DONE));
+      lists.add(TaskFilter.ALL.withStatus(TaskStatus.DONE));
     }
     for (TaskFilter list : lists) {
       node.ledger().index().page(list, Optional.empty(), TASKS_MAX).stream()
           .map(TaskSortKey::task)
-          .filter(key -> node.ledger().index().changedAt(key) > arrival)
-          .forEach(unread::add);
+          .filter(key -> node.ledger().index().changedAt(key) > lastArrival)
+          .forEach(unreadTasks::add);
     }
   }
 
   /** Returns when this node declared that it sends alerts; now, if it is about to. */
   private static long sendsSinceMillis(SwarmNode node) {
-    TaskFilter own = TaskFilter.of(AlertTasks.NOTICES).on(node.self());
+    TaskFilter own = TaskFilter.of(AlertTasks.NOTICES).withNode(node.self());
     return node.ledger().index().records(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
-        .filter(task -> AlertTasks.notices(task).orElse(false))
+        .filter(task -> AlertTasks.senderDeclaration(task).orElse(false))
         .mapToLong(task -> task.create().hlc().wallMillis())
         .findFirst()
         .orElse(node.now().wallMillis());
   }
 
-  private void take(SwarmNode node, TaskView task) {
+  private void indexTask(SwarmNode node, TaskView task) {
     Optional<RuleAlert> found =
         RuleAlert.of(task)
             .filter(alert -> causes.contains(alert.cause()) && trusts(node, alert.machine()));
@@ -175,10 +178,11 @@ final class UnsentAlerts {
             .filter(remark -> trusts(node, remark.author()))
             .map(Entry::noteText)
             .toList();
-    if (notes.contains(SENT_ALL)) {
-      covered.merge(source(alert), alert.at(), (one, two) -> one.compareTo(two) > 0 ? one : two);
-    } else if (!notes.contains(SENT)) {
-      unsent.put(alert.task(), alert);
+    if (notes.contains(SENT_ALL_NOTE)) {
+      coveredUntilBySource.merge(
+          source(alert), alert.time(), (one, two) -> one.compareTo(two) > 0 ? one : two);
+    } else if (!notes.contains(SENT_NOTE)) {
+      unsentByTask.put(alert.task(), alert);
     }
   }
 
@@ -187,7 +191,7 @@ final class UnsentAlerts {
    * because anybody could write an alert or claim to have sent one.
    */
   private static boolean trusts(SwarmNode node, Author author) {
-    return !node.roster().open() || author.equals(node.self());
+    return !node.roster().isOpen() || author.equals(node.self());
   }
 
   private static String source(RuleAlert alert) {
@@ -196,27 +200,27 @@ final class UnsentAlerts {
 
   /** Returns the unsent alerts, the oldest first. */
   List<RuleAlert> all(long nowWallMillis) {
-    unsent.values().removeIf(alert -> isCovered(alert) || !isNews(alert, nowWallMillis));
-    List<RuleAlert> all = unsent.values().stream().sorted(BY_TIME).toList();
+    unsentByTask.values().removeIf(alert -> isCovered(alert) || !isRecent(alert, nowWallMillis));
+    List<RuleAlert> all = unsentByTask.values().stream().sorted(BY_TIME).toList();
     int surplus = Math.max(0, all.size() - TASKS_MAX);
-    all.subList(0, surplus).forEach(alert -> unsent.remove(alert.task()));
+    all.subList(0, surplus).forEach(alert -> unsentByTask.remove(alert.task()));
     return all.subList(surplus, all.size());
   }
 
   private boolean isCovered(RuleAlert alert) {
-    HybridTime until = covered.get(source(alert));
-    return until != null && alert.at().compareTo(until) <= 0;
+    HybridTime until = coveredUntilBySource.get(source(alert));
+    return until != null && alert.time().compareTo(until) <= 0;
   }
 
-  private boolean isNews(RuleAlert alert, long nowWallMillis) {
+  private boolean isRecent(RuleAlert alert, long nowWallMillis) {
     long since = alert.cause() == RuleAlert.Cause.REPAIR ? nowWallMillis : sendsSinceMillis;
-    return since - alert.at().wallMillis() < NEWS_MILLIS;
+    return since - alert.time().wallMillis() < AGE_MILLIS_MAX;
   }
 
   /** Returns whether entries of a backlog have arrived since the last call. */
-  boolean takeBacklog() {
-    boolean any = backlog;
-    backlog = false;
+  boolean getAndClearBacklogSeen() {
+    boolean any = backlogSeen;
+    backlogSeen = false;
     return any;
   }
 
@@ -224,7 +228,7 @@ final class UnsentAlerts {
   static List<Command.AddNote> records(List<RuleAlert> sent) {
     SortedMap<String, Command.AddNote> notes = new TreeMap<>();
     for (RuleAlert alert : sent.stream().sorted(BY_TIME).toList()) {
-      String text = notes.containsKey(source(alert)) ? SENT_ALL : SENT;
+      String text = notes.containsKey(source(alert)) ? SENT_ALL_NOTE : SENT_NOTE;
       notes.put(source(alert), new Command.AddNote(alert.task(), text));
     }
     return List.copyOf(notes.values());

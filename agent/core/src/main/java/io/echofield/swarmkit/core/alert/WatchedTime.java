@@ -12,19 +12,19 @@ import java.util.TreeMap;
  */
 final class WatchedTime {
   /** The usual time between two polls. */
-  private static final long LOOK_MILLIS = 5_000;
+  private static final long POLL_MILLIS = 5_000;
 
   /** A longer time between two polls, or a step of the wall clock, is a stall. */
   private static final long STALL_MILLIS = 12_000;
 
   /** Maximum time for which consecutive stalls delay an alert. */
-  private static final long HOLD_MILLIS_MAX = 300_000;
+  private static final long DELAY_MILLIS_MAX = 300_000;
 
   /**
    * Maximum wait for this node's broker. After that it is considered broken, and the machines
    * behind it are reported.
    */
-  private static final long BROKER_MILLIS_MAX = 600_000;
+  private static final long BROKER_WAIT_MILLIS_MAX = 600_000;
 
   private static final int STALLS_MAX = 100;
 
@@ -32,47 +32,47 @@ final class WatchedTime {
   private final long recoveryMillisMax;
 
   /** The end time of each stall, by its start time. */
-  private final NavigableMap<Long, Long> stalls = new TreeMap<>();
+  private final NavigableMap<Long, Long> stallEndByStart = new TreeMap<>();
 
-  private Optional<Now> last = Optional.empty();
+  private Optional<Now> lastPoll = Optional.empty();
   private long startedMono;
   private long nowMono;
   private long stepMillis;
-  private long brokerMillis;
+  private long brokerWaitMillis;
   private long recoveryMillis;
-  private long heldMillis;
+  private long delayedMillis;
 
   WatchedTime(long settleMillis) {
     this.recoveryMillisMax = settleMillis + settleMillis / 4;
   }
 
   /** Advances the observed time and detects stalls. Call before each poll. */
-  void look(Now now, boolean waitsForBroker) {
-    Now before = last.orElse(now);
-    startedMono = last.isEmpty() ? now.monoMillis() : startedMono;
-    last = Optional.of(now);
+  void update(Now now, boolean waitsForBroker) {
+    Now before = lastPoll.orElse(now);
+    startedMono = lastPoll.isEmpty() ? now.monoMillis() : startedMono;
+    lastPoll = Optional.of(now);
     nowMono = now.monoMillis();
     long gap = nowMono - before.monoMillis();
     boolean froze = gap > STALL_MILLIS;
     // The node notices within a minute that the clock was set; until then its times are wrong.
     boolean stepped = Math.abs(now.wallMillis() - before.wallMillis() - gap) > STALL_MILLIS;
-    brokerMillis = waitsForBroker ? brokerMillis + gap : 0;
-    boolean deaf = waitsForBroker && brokerMillis <= BROKER_MILLIS_MAX;
-    stepMillis = froze ? LOOK_MILLIS : gap;
-    if (deaf || froze) {
-      stall(before.monoMillis() + (deaf ? 0 : LOOK_MILLIS));
+    brokerWaitMillis = waitsForBroker ? brokerWaitMillis + gap : 0;
+    boolean brokerStarting = waitsForBroker && brokerWaitMillis <= BROKER_WAIT_MILLIS_MAX;
+    stepMillis = froze ? POLL_MILLIS : gap;
+    if (brokerStarting || froze) {
+      recordStall(before.monoMillis() + (brokerStarting ? 0 : POLL_MILLIS));
     }
     recoveryMillis =
-        deaf || froze || stepped ? recoveryMillisMax : Math.max(0, recoveryMillis - gap);
-    heldMillis = recoveryMillis == 0 || deaf ? 0 : heldMillis + stepMillis;
+        brokerStarting || froze || stepped ? recoveryMillisMax : Math.max(0, recoveryMillis - gap);
+    delayedMillis = recoveryMillis == 0 || brokerStarting ? 0 : delayedMillis + stepMillis;
   }
 
-  private void stall(long fromMono) {
-    Map.Entry<Long, Long> newest = stalls.lastEntry();
-    stalls.put(
+  private void recordStall(long fromMono) {
+    Map.Entry<Long, Long> newest = stallEndByStart.lastEntry();
+    stallEndByStart.put(
         newest != null && newest.getValue() == fromMono ? newest.getKey() : fromMono, nowMono);
-    if (stalls.size() > STALLS_MAX) {
-      stalls.pollFirstEntry();
+    if (stallEndByStart.size() > STALLS_MAX) {
+      stallEndByStart.pollFirstEntry();
     }
   }
 
@@ -82,10 +82,10 @@ final class WatchedTime {
   }
 
   /** Returns how much of the last {@code millis} was observed. */
-  long within(long millis) {
+  long observedWithin(long millis) {
     long from = Math.max(startedMono, nowMono - millis);
     long stalled = 0;
-    for (Map.Entry<Long, Long> stall : stalls.entrySet()) {
+    for (Map.Entry<Long, Long> stall : stallEndByStart.entrySet()) {
       stalled += Math.max(0, stall.getValue() - Math.max(from, stall.getKey()));
     }
     return nowMono - from - stalled;
@@ -93,6 +93,6 @@ final class WatchedTime {
 
   /** Whether this node's view of its peers may still be outdated after a stall. */
   boolean isRecovering() {
-    return recoveryMillis > 0 && heldMillis <= HOLD_MILLIS_MAX;
+    return recoveryMillis > 0 && delayedMillis <= DELAY_MILLIS_MAX;
   }
 }

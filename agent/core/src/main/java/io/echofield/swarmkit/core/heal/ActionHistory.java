@@ -15,19 +15,19 @@ import java.util.TreeMap;
  */
 public final class ActionHistory {
   /** How long an action run is retained. */
-  static final long KEPT_MILLIS = 7 * 86_400_000L;
+  static final long RETENTION_MILLIS = 7 * 86_400_000L;
 
   /** Maximum number of retained action runs. */
-  static final int KEPT_MAX = 512;
+  static final int RUNS_MAX = 512;
 
   /** Default rate limit for all rules of a node together. */
-  public static final Allowance NODE = new Allowance(6, 3_600_000);
+  public static final Allowance DEFAULT_NODE_LIMIT = new Allowance(6, 3_600_000);
 
   /** Limit for restarting a machine that can reach no other node. */
-  static final Allowance ALONE = new Allowance(1, 86_400_000);
+  static final Allowance ISOLATED_RESTART_LIMIT = new Allowance(1, 86_400_000);
 
   /** Label shown in place of an action name when the node-wide limit is reached. */
-  public static final String ALL = "all repairs of this node";
+  public static final String NODE_LIMIT_LABEL = "all repairs of this node";
 
   private final List<ActionRun> actionRuns;
 
@@ -35,11 +35,11 @@ public final class ActionHistory {
    * Rate limit for all rules together. A rule with no repair in the period may still run one.
    * Failed attempts count only against their own rule, so that they do not block other rules.
    */
-  private final Allowance all;
+  private final Allowance nodeLimit;
 
-  ActionHistory(List<ActionRun> actionRuns, Allowance all) {
+  ActionHistory(List<ActionRun> actionRuns, Allowance nodeLimit) {
     this.actionRuns = new ArrayList<>(actionRuns);
-    this.all = all;
+    this.nodeLimit = nodeLimit;
   }
 
   List<ActionRun> all() {
@@ -47,15 +47,15 @@ public final class ActionHistory {
   }
 
   void add(ActionRun past) {
-    actionRuns.removeIf(old -> past.run() - old.run() > KEPT_MILLIS);
-    if (actionRuns.size() >= KEPT_MAX) {
-      actionRuns.remove(oldestOfMost());
+    actionRuns.removeIf(old -> past.startRunMillis() - old.startRunMillis() > RETENTION_MILLIS);
+    if (actionRuns.size() >= RUNS_MAX) {
+      actionRuns.remove(oldestOfMostFrequent());
     }
     actionRuns.add(past);
   }
 
   /** Returns the oldest run of the most frequent action, so that rare ones keep their limits. */
-  private ActionRun oldestOfMost() {
+  private ActionRun oldestOfMostFrequent() {
     SortedMap<ActionName, Integer> times = new TreeMap<>();
     actionRuns.forEach(past -> times.merge(past.action(), 1, Integer::sum));
     return actionRuns.stream()
@@ -64,71 +64,80 @@ public final class ActionHistory {
   }
 
   /** Marks a rule's latest action as successful, or as unsuccessful if the problem returned. */
-  void mark(String rule, boolean cured) {
+  void markLatest(String rule, boolean successful) {
     for (int i = actionRuns.size() - 1; i >= 0; i--) {
       ActionRun past = actionRuns.get(i);
       if (past.rule().equals(rule)) {
-        actionRuns.set(i, new ActionRun(rule, past.action(), past.run(), cured));
+        actionRuns.set(i, new ActionRun(rule, past.action(), past.startRunMillis(), successful));
         return;
       }
     }
   }
 
   /** Returns how often a rule's actions fixed its problem within the last week. */
-  int cures(String rule, long run) {
+  int countSuccesses(String rule, long runMillis) {
     return (int)
         actionRuns.stream()
-            .filter(past -> past.rule().equals(rule) && past.cured())
-            .filter(past -> run - past.run() <= KEPT_MILLIS)
+            .filter(past -> past.rule().equals(rule) && past.successful())
+            .filter(past -> runMillis - past.startRunMillis() <= RETENTION_MILLIS)
             .count();
   }
 
-  /** A limit that is reached. {@code untilRun}: when it permits the next action. */
-  record Held(String what, Allowance limit, long untilRun) {}
+  /** A limit that is reached. {@code untilRunMillis}: when it permits the next action. */
+  record ReachedLimit(String label, Allowance limit, long untilRunMillis) {}
 
   /** Returns the rate limit that delays an action the longest; empty if the action may start. */
-  Optional<Held> held(
-      String rule, ActionName action, Precautions precautions, boolean alone, long run) {
-    if (!precautions.changes()) {
+  Optional<ReachedLimit> blockingLimit(
+      String rule, ActionName action, Precautions precautions, boolean isolated, long runMillis) {
+    if (!precautions.makesChanges()) {
       return Optional.empty();
     }
     List<Long> same = new ArrayList<>();
     List<Long> counted = new ArrayList<>();
-    boolean itsFirst = all.times() > 0;
+    boolean isFirstOfRule = nodeLimit.times() > 0;
     for (ActionRun past : actionRuns) {
       boolean own = past.rule().equals(rule);
-      if (own || past.cured()) {
-        counted.add(past.run());
+      if (own || past.successful()) {
+        counted.add(past.startRunMillis());
       }
-      itsFirst &= !own || run - past.run() >= all.millis();
+      isFirstOfRule &= !own || runMillis - past.startRunMillis() >= nodeLimit.millis();
       if (past.action().equals(action)) {
-        same.add(past.run());
+        same.add(past.startRunMillis());
       }
     }
-    Optional<Held> held = over(same, ALONE, alone && precautions.restarts(), action.text(), run);
+    Optional<ReachedLimit> held =
+        checkLimit(
+            same,
+            ISOLATED_RESTART_LIMIT,
+            isolated && precautions.restartsMachine(),
+            action.text(),
+            runMillis);
     for (Allowance limit : precautions.limits()) {
-      held = later(held, over(same, limit, true, action.text(), run));
+      held = laterOf(held, checkLimit(same, limit, true, action.text(), runMillis));
     }
-    return later(held, over(counted, all, !itsFirst, ALL, run));
+    return laterOf(
+        held, checkLimit(counted, nodeLimit, !isFirstOfRule, NODE_LIMIT_LABEL, runMillis));
   }
 
-  private static Optional<Held> over(
-      List<Long> runs, Allowance limit, boolean applies, String what, long run) {
+  private static Optional<ReachedLimit> checkLimit(
+      List<Long> runs, Allowance limit, boolean applies, String label, long runMillis) {
     if (!applies) {
       return Optional.empty();
     }
     if (limit.times() == 0) {
-      return Optional.of(new Held(what, limit, Long.MAX_VALUE));
+      return Optional.of(new ReachedLimit(label, limit, Long.MAX_VALUE));
     }
     int first = runs.size() - limit.times();
-    return first >= 0 && run - runs.get(first) < limit.millis()
-        ? Optional.of(new Held(what, limit, runs.get(first) + limit.millis()))
+    return first >= 0 && runMillis - runs.get(first) < limit.millis()
+        ? Optional.of(new ReachedLimit(label, limit, runs.get(first) + limit.millis()))
         : Optional.empty();
   }
 
-  private static Optional<Held> later(Optional<Held> one, Optional<Held> other) {
+  private static Optional<ReachedLimit> laterOf(
+      Optional<ReachedLimit> one, Optional<ReachedLimit> other) {
     boolean second =
-        other.isPresent() && (one.isEmpty() || other.get().untilRun() > one.get().untilRun());
+        other.isPresent()
+            && (one.isEmpty() || other.get().untilRunMillis() > one.get().untilRunMillis());
     return second ? other : one;
   }
 }

@@ -11,11 +11,11 @@ public sealed interface Decision {
   record Begin(Episode episode) implements Decision {}
 
   /** The action fixed the problem, so the task is done. */
-  record Cured(Episode episode, TaskKey task) implements Decision {}
+  record Repaired(Episode episode, TaskKey task) implements Decision {}
 
   /** The action did not fix the problem in time. */
-  record Useless(Episode episode, TaskKey task, ActionName action) implements Decision {}
+  record Ineffective(Episode episode, TaskKey task, ActionName action) implements Decision {}
 
   /** The problem went away before the next action. */
-  record Over(Episode episode, TaskKey task) implements Decision {}
+  record ProblemGone(Episode episode, TaskKey task) implements Decision {}
 }

@@ -18,29 +18,29 @@ public final class Episode {
   private final List<TermWatch> watches;
 
   /** Whether the latest health cycle showed the problem; empty if its reading was missing. */
-  private Optional<Boolean> trouble = Optional.empty();
+  private Optional<Boolean> problemPresent = Optional.empty();
 
   /** The first term that did not hold in the newest cycle. */
-  private Optional<Term> lacking;
+  private Optional<Term> unmetTerm;
 
   /** Whether the condition had held for long enough in the newest cycle. */
-  private boolean heldLately;
+  private boolean wasSatisfied;
 
   /** Whether the problem returned soon after the last repair. */
   boolean relapsed;
 
   /** Whether the latest action was only a notification. */
-  boolean notified;
+  boolean onlyNotified;
 
-  private long lookedMono;
-  private long seenMono;
+  private long lastCycleMono;
+  private long lastReadingMono;
   private EpisodeState state;
 
   Episode(Rule rule, EpisodeState state, long cycleMillis) {
     this.rule = rule;
     this.watches = rule.terms().stream().map(term -> new TermWatch(term, cycleMillis)).toList();
     this.state = state;
-    this.lacking = Optional.of(rule.trouble());
+    this.unmetTerm = Optional.of(rule.trouble());
   }
 
   public Rule rule() {
@@ -66,54 +66,54 @@ public final class Episode {
   }
 
   /** Whether all terms were true in the latest cycle, regardless of their required duration. */
-  public boolean holdsNow() {
-    return lacking.isEmpty();
+  public boolean isConditionTrue() {
+    return unmetTerm.isEmpty();
   }
 
   /** Returns the first term of the condition that did not hold in the newest cycle. */
-  public Optional<Term> lacking() {
-    return lacking;
+  public Optional<Term> unmetTerm() {
+    return unmetTerm;
   }
 
-  void become(EpisodeState next) {
+  void transitionTo(EpisodeState next) {
     if (next.phase() == Phase.CALM && state.phase() != Phase.CALM) {
-      watches.forEach(TermWatch::forget);
+      watches.forEach(TermWatch::reset);
     }
     state = next;
   }
 
   /** Whether the findings contain any of the rule's readings. */
-  boolean sees(SortedMap<String, Reading> readings) {
+  boolean usesAnyOf(SortedMap<String, Reading> readings) {
     return rule.terms().stream().anyMatch(term -> readings.containsKey(term.reading()));
   }
 
-  void look(SortedMap<String, Reading> readings, long mono) {
-    lookedMono = mono;
+  void observe(SortedMap<String, Reading> readings, long mono) {
+    lastCycleMono = mono;
     List<Optional<Boolean>> holds =
         watches.stream().map(watch -> watch.observe(readings, mono)).toList();
-    trouble = holds.get(0);
-    seenMono = trouble.isPresent() || seenMono == 0 ? mono : seenMono;
-    lacking =
+    problemPresent = holds.get(0);
+    lastReadingMono = problemPresent.isPresent() || lastReadingMono == 0 ? mono : lastReadingMono;
+    unmetTerm =
         IntStream.range(0, holds.size())
             .filter(i -> !holds.get(i).orElse(false))
             .mapToObj(i -> rule.terms().get(i))
             .findFirst();
-    heldLately = satisfied(mono);
+    wasSatisfied = isSatisfied(mono);
   }
 
   /** Whether the condition had held for long enough in the newest cycle. */
-  boolean heldLately() {
-    return heldLately;
+  boolean wasSatisfied() {
+    return wasSatisfied;
   }
 
   /** Whether the condition has held for long enough. */
-  boolean satisfied(long mono) {
-    return watches.stream().allMatch(watch -> watch.satisfied(mono));
+  boolean isSatisfied(long mono) {
+    return watches.stream().allMatch(watch -> watch.isSatisfied(mono));
   }
 
   /** Whether the problem has been gone for as many cycles as the rule needs to fire. */
-  boolean cleared() {
-    return watches.get(0).cleared();
+  boolean isCleared() {
+    return watches.get(0).isCleared();
   }
 
   /**
@@ -122,29 +122,29 @@ public final class Episode {
    */
   public boolean hasRecovered() {
     Hold hold = rule.trouble().hold();
-    return hold.cycles() == hold.of() ? trouble.equals(Optional.of(false)) : cleared();
+    return hold.cycles() == hold.of() ? problemPresent.equals(Optional.of(false)) : isCleared();
   }
 
   /**
    * Returns how much longer the problem must last until the rule fires, in milliseconds if the rule
    * gives a time, else in cycles.
    */
-  public long missing() {
-    return watches.get(0).missing(lookedMono);
+  public long remainingUntilFiring() {
+    return watches.get(0).remainingUntilSatisfied(lastCycleMono);
   }
 
   /** Returns how long the problem has lasted without interruption. */
-  public long troubleMillis(long mono) {
+  public long problemMillis(long mono) {
     return watches.get(0).heldMillis(mono);
   }
 
   /** Returns how long the problem's reading has been missing. */
-  long unseenMillis(long mono) {
-    return mono - seenMono;
+  long readingMissingMillis(long mono) {
+    return mono - lastReadingMono;
   }
 
   /** Returns whether the newest cycle showed the problem; empty if its reading was missing. */
-  public Optional<Boolean> trouble() {
-    return trouble;
+  public Optional<Boolean> problemPresent() {
+    return problemPresent;
   }
 }

@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param failures number of consecutive actions that did not fix the problem
  * @param flaps number of consecutive episodes that ended without a repair
  * @param notBefore earliest start of the next action or episode
- * @param acted when the latest action ended, or when it started if it is still running
- * @param ended when the newest episode ended
- * @param boot the machine's boot ID when the latest action started
+ * @param lastActionMillis when the latest action ended, or when it started if it is still running
+ * @param lastEndMillis when the newest episode ended
+ * @param bootId the machine's boot ID when the latest action started
  */
 public record EpisodeState(
     String rule,
@@ -28,9 +28,9 @@ public record EpisodeState(
     int failures,
     int flaps,
     long notBefore,
-    long acted,
-    long ended,
-    long boot) {
+    long lastActionMillis,
+    long lastEndMillis,
+    long bootId) {
   /** How far an episode has got. */
   public enum Phase {
     /** There is no problem, or it has not lasted long enough. */
@@ -52,51 +52,122 @@ public record EpisodeState(
     }
   }
 
-  static EpisodeState calm(Rule rule) {
+  static EpisodeState initial(Rule rule) {
     return new EpisodeState(
         rule.name(), rule.text(), Phase.CALM, Optional.empty(), 0, 0, 0, 0, 0, 0, 0);
   }
 
-  EpisodeState in(Phase next) {
+  EpisodeState withPhase(Phase next) {
     return new EpisodeState(
-        rule, text, next, task, step, failures, flaps, notBefore, acted, ended, boot);
+        rule,
+        text,
+        next,
+        task,
+        step,
+        failures,
+        flaps,
+        notBefore,
+        lastActionMillis,
+        lastEndMillis,
+        bootId);
   }
 
-  EpisodeState begun(TaskKey key) {
+  EpisodeState afterFiring(TaskKey key) {
     return new EpisodeState(
-        rule, text, Phase.OPEN, Optional.of(key), 0, 0, flaps, 0, acted, ended, boot);
+        rule,
+        text,
+        Phase.OPEN,
+        Optional.of(key),
+        0,
+        0,
+        flaps,
+        0,
+        lastActionMillis,
+        lastEndMillis,
+        bootId);
   }
 
-  EpisodeState acts(long run, long ofBoot) {
+  EpisodeState afterActionStart(long runMillis, long currentBootId) {
     return new EpisodeState(
-        rule, text, Phase.ACTS, task, step, failures, flaps, notBefore, run, ended, ofBoot);
+        rule,
+        text,
+        Phase.ACTS,
+        task,
+        step,
+        failures,
+        flaps,
+        notBefore,
+        runMillis,
+        lastEndMillis,
+        currentBootId);
   }
 
-  EpisodeState verifies(long run) {
+  EpisodeState afterActionEnd(long runMillis) {
     return new EpisodeState(
-        rule, text, Phase.VERIFIES, task, step, failures, flaps, notBefore, run, ended, boot);
+        rule,
+        text,
+        Phase.VERIFIES,
+        task,
+        step,
+        failures,
+        flaps,
+        notBefore,
+        runMillis,
+        lastEndMillis,
+        bootId);
   }
 
   /** Moves to an action that must not start before this time. */
-  EpisodeState next(int nextStep, int failed, long notBeforeRun) {
+  EpisodeState withNextStep(int nextStep, int failed, long notBeforeRun) {
     return new EpisodeState(
-        rule, text, Phase.OPEN, task, nextStep, failed, flaps, notBeforeRun, acted, ended, boot);
+        rule,
+        text,
+        Phase.OPEN,
+        task,
+        nextStep,
+        failed,
+        flaps,
+        notBeforeRun,
+        lastActionMillis,
+        lastEndMillis,
+        bootId);
   }
 
   /** Ends the episode, but remembers the step in case the problem returns soon. */
-  EpisodeState cured(long run) {
-    return new EpisodeState(rule, text, Phase.CALM, task, step, failures, 0, 0, acted, run, boot);
+  EpisodeState afterRepair(long runMillis) {
+    return new EpisodeState(
+        rule, text, Phase.CALM, task, step, failures, 0, 0, lastActionMillis, runMillis, bootId);
   }
 
   /** Continues where the last episode ended, because the problem returned. */
-  EpisodeState relapsed(TaskKey key) {
+  EpisodeState afterRelapse(TaskKey key) {
     return new EpisodeState(
-        rule, text, Phase.OPEN, Optional.of(key), step, failures, 0, 0, acted, ended, boot);
+        rule,
+        text,
+        Phase.OPEN,
+        Optional.of(key),
+        step,
+        failures,
+        0,
+        0,
+        lastActionMillis,
+        lastEndMillis,
+        bootId);
   }
 
   /** Ends the episode; the next one may begin at {@code notBeforeRun}. */
-  EpisodeState over(int flapped, long notBeforeRun, long run) {
+  EpisodeState afterEpisodeEnd(int flapCount, long notBeforeRun, long runMillis) {
     return new EpisodeState(
-        rule, text, Phase.CALM, Optional.empty(), 0, 0, flapped, notBeforeRun, acted, run, boot);
+        rule,
+        text,
+        Phase.CALM,
+        Optional.empty(),
+        0,
+        0,
+        flapCount,
+        notBeforeRun,
+        lastActionMillis,
+        runMillis,
+        bootId);
   }
 }

@@ -24,7 +24,7 @@ public final class FleetCircuitBreaker {
    * A node that went silent at most this long before the problem began may have failed for the same
    * reason.
    */
-  private static final long TOGETHER_MILLIS = 300_000;
+  private static final long SAME_CAUSE_MILLIS = 300_000;
 
   private FleetCircuitBreaker() {}
 
@@ -36,7 +36,7 @@ public final class FleetCircuitBreaker {
           .flatMap(
               peer ->
                   peer.report().stream()
-                      .map(last -> new AgedReport(last, wallMillis - peer.heardWallMillis())))
+                      .map(last -> new AgedReport(last, wallMillis - peer.lastSeenWallMillis())))
           .toList();
     }
   }
@@ -45,43 +45,51 @@ public final class FleetCircuitBreaker {
    * Returns why an action is blocked; empty if it is not.
    *
    * @param reachable reports of the nodes that are reachable
-   * @param troubleMillis how long this node has had the problem. A node that was healthy before,
+   * @param problemMillis how long this node has had the problem. A node that was healthy before,
    *     and has sent nothing since, may have it too.
    */
-  public static Optional<Reason> held(
-      List<AgedReport> reachable, String trouble, long troubleMillis) {
-    long unwell = reachable.stream().filter(last -> unwell(last.report(), trouble)).count();
-    long well = reachable.stream().filter(last -> vouches(last, trouble, troubleMillis)).count();
-    return unwell > well
+  public static Optional<Reason> checkUnhealthyPeers(
+      List<AgedReport> reachable, String problemReading, long problemMillis) {
+    long unhealthy =
+        reachable.stream().filter(last -> isUnhealthy(last.report(), problemReading)).count();
+    long healthy =
+        reachable.stream()
+            .filter(last -> wasHealthySinceProblem(last, problemReading, problemMillis))
+            .count();
+    return unhealthy > healthy
         ? Optional.of(
             WaitCode.WAIT_OTHERS_UNWELL
                 .reason()
-                .with("unwell", unwell)
-                .with("others", unwell + well))
+                .with("unwell", unhealthy)
+                .with("others", unhealthy + healthy))
         : Optional.empty();
   }
 
   /**
    * Returns why an action is blocked after all others became silent; empty if it is not.
    *
-   * @param remembered the last reports of nodes that did not shut down
+   * @param lastReports the last reports of nodes that did not shut down
    */
-  public static Optional<Reason> silenced(
-      List<AgedReport> remembered, String trouble, long troubleMillis) {
-    boolean vouched = remembered.stream().anyMatch(last -> vouches(last, trouble, troubleMillis));
+  public static Optional<Reason> checkSilentPeers(
+      List<AgedReport> lastReports, String problemReading, long problemMillis) {
+    boolean vouched =
+        lastReports.stream()
+            .anyMatch(last -> wasHealthySinceProblem(last, problemReading, problemMillis));
     boolean together =
-        remembered.stream().anyMatch(last -> last.ageMillis() <= troubleMillis + TOGETHER_MILLIS);
+        lastReports.stream()
+            .anyMatch(last -> last.ageMillis() <= problemMillis + SAME_CAUSE_MILLIS);
     return together && !vouched
         ? Optional.of(WaitCode.WAIT_OTHERS_SILENT.reason())
         : Optional.empty();
   }
 
   /** Whether a node was still healthy after the problem began here. */
-  private static boolean vouches(AgedReport last, String trouble, long troubleMillis) {
-    return !unwell(last.report(), trouble) && last.ageMillis() <= troubleMillis;
+  private static boolean wasHealthySinceProblem(
+      AgedReport last, String problemReading, long problemMillis) {
+    return !isUnhealthy(last.report(), problemReading) && last.ageMillis() <= problemMillis;
   }
 
-  private static boolean unwell(HealthReport report, String trouble) {
+  private static boolean isUnhealthy(HealthReport report, String problemReading) {
     List<Reading> critical =
         report.readings().stream().filter(r -> r.state() == HealthState.CRITICAL).toList();
     // A full ledger or uncollected files can affect all machines, and no repair has caused that.
@@ -92,6 +100,6 @@ public final class FleetCircuitBreaker {
                     r -> Resource.of(r.name()).isPresent() || CollectReading.kindOf(r).isPresent());
     return (report.state() == HealthState.CRITICAL && !unrelated)
         || report.readings().stream()
-            .anyMatch(r -> r.name().equals(trouble) && r.state() != HealthState.OK);
+            .anyMatch(r -> r.name().equals(problemReading) && r.state() != HealthState.OK);
   }
 }

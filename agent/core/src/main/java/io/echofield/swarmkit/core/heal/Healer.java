@@ -27,13 +27,13 @@ import java.util.stream.IntStream;
  */
 public final class Healer {
   /** Default time to wait for an action to take effect. */
-  public static final long VERIFY_MILLIS = 120_000;
+  public static final long DEFAULT_VERIFY_MILLIS = 120_000;
 
   /** Problem-free time after which a rule's flap count is reset. */
-  private static final long CALM_MILLIS = 6 * 3_600_000L;
+  private static final long FLAP_RESET_MILLIS = 6 * 3_600_000L;
 
   /** Additional time to wait for an action's effect while the problem's reading is missing. */
-  private static final long BLIND_MILLIS = 600_000;
+  private static final long MISSING_READING_MILLIS = 600_000;
 
   /**
    * Maximum number of retries of an action that helped only briefly, before the next action runs.
@@ -52,7 +52,7 @@ public final class Healer {
    *
    * @param cycleMillis the usual time between two health cycles; further ones in between do not
    *     count for rules that wait for a number of cycles
-   * @param all the rate limit for all rules together
+   * @param nodeLimit the rate limit for all rules together
    * @throws IllegalArgumentException if two rules have one name
    */
   public Healer(
@@ -61,9 +61,9 @@ public final class Healer {
       Function<ActionName, Precautions> precautions,
       long verifyMillis,
       long cycleMillis,
-      Allowance all,
+      Allowance nodeLimit,
       RandomGenerator random) {
-    this.history = new ActionHistory(restored.actionRuns(), all);
+    this.history = new ActionHistory(restored.actionRuns(), nodeLimit);
     this.precautions = precautions;
     this.verifyMillis = verifyMillis;
     this.random = random;
@@ -78,7 +78,7 @@ public final class Healer {
       if (same) {
         known.remove(rule.name());
       }
-      episodes.add(new Episode(rule, same ? state : EpisodeState.calm(rule), cycleMillis));
+      episodes.add(new Episode(rule, same ? state : EpisodeState.initial(rule), cycleMillis));
     }
     known.values().forEach(state -> state.task().ifPresent(orphans::add));
   }
@@ -108,13 +108,13 @@ public final class Healer {
   }
 
   /** Returns the episode that a task belongs to. */
-  public Optional<Episode> of(TaskKey task) {
+  public Optional<Episode> episodeOf(TaskKey task) {
     return episodes.stream().filter(e -> e.task().filter(task::equals).isPresent()).findFirst();
   }
 
-  public HealingState state(long run, long wallMillis) {
+  public HealingState state(long runMillis, long wallMillis) {
     return new HealingState(
-        run, wallMillis, episodes.stream().map(Episode::state).toList(), history.all());
+        runMillis, wallMillis, episodes.stream().map(Episode::state).toList(), history.all());
   }
 
   /** Returns how long the effect of an action is awaited. */
@@ -123,13 +123,13 @@ public final class Healer {
   }
 
   /** Whether there is anything to store. */
-  public boolean remembers() {
+  public boolean hasStateToStore() {
     return !history.all().isEmpty()
         || episodes.stream().anyMatch(episode -> episode.phase() != Phase.CALM);
   }
 
   /** Whether the effect of an action is awaited, so that more health cycles are useful. */
-  public boolean verifies() {
+  public boolean isVerifying() {
     return episodes.stream().anyMatch(episode -> episode.phase() == Phase.VERIFIES);
   }
 
@@ -137,79 +137,86 @@ public final class Healer {
    * Applies the rules to the findings of a health cycle.
    *
    * @param late whether the findings are from a late check; rules without its readings are skipped
-   * @param begunRun when the cycle began; it does not show the effect of later actions
-   * @return the decisions; call {@link #begun} for each {@link Decision.Begin} that gets a task
+   * @param cycleStartRunMillis when the cycle began; it does not show the effect of later actions
+   * @return the decisions; call {@link #onTaskCreated} for each {@link Decision.Begin} that gets a
+   *     task
    */
-  public List<Decision> observe(Findings found, boolean late, long begunRun, long run, long mono) {
+  public List<Decision> observe(
+      Findings found, boolean late, long cycleStartRunMillis, long runMillis, long mono) {
     SortedMap<String, Reading> readings = new TreeMap<>();
     found.details().forEach(reading -> readings.put(reading.name(), reading));
     found.readings().forEach(reading -> readings.put(reading.name(), reading));
     List<Decision> decisions = new ArrayList<>();
     for (Episode episode : episodes) {
-      if (!late || episode.sees(readings)) {
-        episode.look(readings, mono);
-        decide(episode, begunRun, run, mono).ifPresent(decisions::add);
+      if (!late || episode.usesAnyOf(readings)) {
+        episode.observe(readings, mono);
+        decide(episode, cycleStartRunMillis, runMillis, mono).ifPresent(decisions::add);
       }
     }
     return decisions;
   }
 
-  private Optional<Decision> decide(Episode episode, long begunRun, long run, long mono) {
+  private Optional<Decision> decide(
+      Episode episode, long cycleStartRunMillis, long runMillis, long mono) {
     EpisodeState state = episode.state();
     return switch (state.phase()) {
-      case CALM -> calm(episode, run, mono);
+      case CALM -> decideWhenIdle(episode, runMillis, mono);
       case OPEN ->
-          episode.cleared() || episode.unseenMillis(mono) >= BLIND_MILLIS
-              ? over(episode, run)
+          episode.isCleared() || episode.readingMissingMillis(mono) >= MISSING_READING_MILLIS
+              ? endWithoutRepair(episode, runMillis)
               : Optional.empty();
       case ACTS -> Optional.empty();
-      case VERIFIES -> begunRun < state.acted() ? Optional.empty() : verify(episode, run);
+      case VERIFIES ->
+          cycleStartRunMillis < state.lastActionMillis()
+              ? Optional.empty()
+              : verify(episode, runMillis);
       case FINISHED -> {
-        if (episode.cleared()) {
-          over(episode, run);
+        if (episode.isCleared()) {
+          endWithoutRepair(episode, runMillis);
         }
         yield Optional.empty();
       }
     };
   }
 
-  private Optional<Decision> calm(Episode episode, long run, long mono) {
+  private Optional<Decision> decideWhenIdle(Episode episode, long runMillis, long mono) {
     EpisodeState state = episode.state();
-    boolean unsure = state.task().isPresent() && run - state.ended() <= verifyMillis;
-    if (unsure && episode.trouble().equals(Optional.of(true))) {
+    boolean recentlyRepaired =
+        state.task().isPresent() && runMillis - state.lastEndMillis() <= verifyMillis;
+    if (recentlyRepaired && episode.problemPresent().equals(Optional.of(true))) {
       episode.relapsed = true;
-    } else if (episode.cleared()) {
+    } else if (episode.isCleared()) {
       episode.relapsed = false;
     }
-    return episode.satisfied(mono) && run >= state.notBefore()
+    return episode.isSatisfied(mono) && runMillis >= state.notBefore()
         ? Optional.of(new Decision.Begin(episode))
         : Optional.empty();
   }
 
-  private Optional<Decision> verify(Episode episode, long run) {
-    if (episode.trouble().equals(Optional.of(false))) {
-      history.mark(episode.rule().name(), true);
+  private Optional<Decision> verify(Episode episode, long runMillis) {
+    if (episode.problemPresent().equals(Optional.of(false))) {
+      history.markLatest(episode.rule().name(), true);
       Optional<TaskKey> task = episode.task();
-      episode.become(episode.state().cured(run));
-      return task.map(key -> new Decision.Cured(episode, key));
+      episode.transitionTo(episode.state().afterRepair(runMillis));
+      return task.map(key -> new Decision.Repaired(episode, key));
     }
     // A service without a reading may still be starting.
-    long patience = episode.trouble().isPresent() ? 0 : BLIND_MILLIS;
-    if (run - episode.state().acted() >= verifyMillis + patience) {
+    long graceMillis = episode.problemPresent().isPresent() ? 0 : MISSING_READING_MILLIS;
+    if (runMillis - episode.state().lastActionMillis() >= verifyMillis + graceMillis) {
       ActionName action = episode.action();
-      advance(episode, run);
-      return episode.task().map(key -> new Decision.Useless(episode, key, action));
+      advance(episode, runMillis);
+      return episode.task().map(key -> new Decision.Ineffective(episode, key, action));
     }
     return Optional.empty();
   }
 
   /** Ends an episode without a repair. A flapping problem delays the next episode with backoff. */
-  private Optional<Decision> over(Episode episode, long run) {
+  private Optional<Decision> endWithoutRepair(Episode episode, long runMillis) {
     EpisodeState state = episode.state();
-    int flaps = run - state.ended() > CALM_MILLIS ? 1 : state.flaps() + 1;
-    long pause = flaps == 1 ? 0 : RetryBackoff.after(flaps - 1, random);
-    episode.become(state.over(flaps, run + pause, run));
-    return state.task().map(key -> new Decision.Over(episode, key));
+    int flaps = runMillis - state.lastEndMillis() > FLAP_RESET_MILLIS ? 1 : state.flaps() + 1;
+    long pause = flaps == 1 ? 0 : RetryBackoff.delayMillis(flaps - 1, random);
+    episode.transitionTo(state.afterEpisodeEnd(flaps, runMillis + pause, runMillis));
+    return state.task().map(key -> new Decision.ProblemGone(episode, key));
   }
 
   /**
@@ -218,65 +225,65 @@ public final class Healer {
    * @return whether the problem returned soon after the last repair. If so, that repair is marked
    *     as unsuccessful, and the new episode continues from it.
    */
-  public boolean begun(Episode episode, TaskKey task, long run) {
+  public boolean onTaskCreated(Episode episode, TaskKey task, long runMillis) {
     boolean again = episode.relapsed;
     episode.relapsed = false;
     if (again) {
-      history.mark(episode.rule().name(), false);
-      episode.become(episode.state().relapsed(task));
-      repeat(episode, run);
+      history.markLatest(episode.rule().name(), false);
+      episode.transitionTo(episode.state().afterRelapse(task));
+      repeat(episode, runMillis);
     } else {
-      episode.become(episode.state().begun(task));
+      episode.transitionTo(episode.state().afterFiring(task));
     }
     return again;
   }
 
-  private void repeat(Episode episode, long run) {
+  private void repeat(Episode episode, long runMillis) {
     EpisodeState state = episode.state();
     int failures = state.failures() + 1;
     if (failures > RELAPSES_MAX) {
-      advance(episode, run);
+      advance(episode, runMillis);
     } else {
-      long pause = failures == 1 ? 0 : RetryBackoff.after(failures - 1, random);
-      episode.become(state.next(state.step(), failures, run + pause));
+      long pause = failures == 1 ? 0 : RetryBackoff.delayMillis(failures - 1, random);
+      episode.transitionTo(state.withNextStep(state.step(), failures, runMillis + pause));
     }
   }
 
   /** Ends an episode without a backoff: the rule fires again once its condition has held. */
-  public void again(Episode episode, long run) {
-    episode.become(episode.state().over(0, run, run));
+  public void reset(Episode episode, long runMillis) {
+    episode.transitionTo(episode.state().afterEpisodeEnd(0, runMillis, runMillis));
   }
 
   /**
    * Call when a user has cancelled the task. The rule then stays inactive until the problem ends.
    */
-  public void cancelled(Episode episode) {
-    episode.become(episode.state().in(Phase.FINISHED));
+  public void onCancelled(Episode episode) {
+    episode.transitionTo(episode.state().withPhase(Phase.FINISHED));
   }
 
   /** Call when the task of a finished episode was reopened. */
-  public void reopened(Episode episode) {
-    episode.become(episode.state().in(Phase.OPEN));
+  public void onReopened(Episode episode) {
+    episode.transitionTo(episode.state().withPhase(Phase.OPEN));
   }
 
   /** Why an episode's next action is delayed, and until when. */
-  public record Held(Reason reason, long untilRun) {}
+  public record Delay(Reason reason, long untilRunMillis) {}
 
   /** Returns why it is too early for the next action; empty if it is not. */
-  public Optional<Held> early(Episode episode, long run) {
-    if (episode.trouble().isEmpty()) {
-      return Optional.of(new Held(WaitCode.WAIT_TROUBLE_UNSEEN.reason(), Long.MAX_VALUE));
+  public Optional<Delay> readinessDelay(Episode episode, long runMillis) {
+    if (episode.problemPresent().isEmpty()) {
+      return Optional.of(new Delay(WaitCode.WAIT_TROUBLE_UNSEEN.reason(), Long.MAX_VALUE));
     }
-    if (!episode.holdsNow()) {
-      return Optional.of(new Held(WaitCode.WAIT_CONDITION_GONE.reason(), Long.MAX_VALUE));
+    if (!episode.isConditionTrue()) {
+      return Optional.of(new Delay(WaitCode.WAIT_CONDITION_GONE.reason(), Long.MAX_VALUE));
     }
-    if (!episode.heldLately()) {
-      return Optional.of(new Held(WaitCode.WAIT_CONDITION_NEW.reason(), Long.MAX_VALUE));
+    if (!episode.wasSatisfied()) {
+      return Optional.of(new Delay(WaitCode.WAIT_CONDITION_NEW.reason(), Long.MAX_VALUE));
     }
-    if (run < episode.state().notBefore()) {
+    if (runMillis < episode.state().notBefore()) {
       Reason tried =
           WaitCode.WAIT_AFTER_FAILURE.reason().with("attempts", episode.state().failures());
-      return Optional.of(new Held(tried, episode.state().notBefore()));
+      return Optional.of(new Delay(tried, episode.state().notBefore()));
     }
     return Optional.empty();
   }
@@ -285,23 +292,25 @@ public final class Healer {
    * Returns the rate limit that delays the next action; empty if none does.
    *
    * @param dryRun whether the action is a dry run, to which no limit applies
-   * @param alone whether no other node is reachable
+   * @param isolated whether no other node is reachable
    */
-  public Optional<Held> held(Episode episode, boolean dryRun, boolean alone, long run) {
+  public Optional<Delay> rateLimitDelay(
+      Episode episode, boolean dryRun, boolean isolated, long runMillis) {
     if (dryRun) {
       return Optional.empty();
     }
     ActionName action = episode.action();
     return history
-        .held(episode.rule().name(), action, precautions.apply(action), alone, run)
+        .blockingLimit(
+            episode.rule().name(), action, precautions.apply(action), isolated, runMillis)
         .map(
-            held ->
-                new Held(
+            delay ->
+                new Delay(
                     WaitCode.WAIT_LIMIT
                         .reason()
-                        .with("of", held.what())
-                        .with("limit", held.limit().text()),
-                    held.untilRun()));
+                        .with("of", delay.label())
+                        .with("limit", delay.limit().text()),
+                    delay.untilRunMillis()));
   }
 
   /**
@@ -310,58 +319,63 @@ public final class Healer {
    *
    * @return whether a fallback action was chosen
    */
-  public boolean fallsBack(Episode episode, Held held, boolean alone, long run) {
-    Optional<Integer> step = meanwhile(episode, held, alone, run);
+  public boolean tryFallback(Episode episode, Delay delay, boolean isolated, long runMillis) {
+    Optional<Integer> step = fallbackStep(episode, delay, isolated, runMillis);
     if (step.isEmpty()) {
       return false;
     }
     EpisodeState state = episode.state();
     boolean notifies = step.get() > state.step();
-    long pause = notifies ? 0 : RetryBackoff.after(Math.max(1, state.failures()), random);
-    long notBefore = Math.max(run, state.acted() + pause);
-    episode.become(state.next(step.get(), state.failures(), notBefore));
+    long pause = notifies ? 0 : RetryBackoff.delayMillis(Math.max(1, state.failures()), random);
+    long notBefore = Math.max(runMillis, state.lastActionMillis() + pause);
+    episode.transitionTo(state.withNextStep(step.get(), state.failures(), notBefore));
     return true;
   }
 
   /** Returns the action that would run instead of one that is held back; empty if none would. */
-  public Optional<ActionName> instead(Episode episode, Held held, boolean alone, long run) {
-    return meanwhile(episode, held, alone, run).map(episode.rule().steps()::get);
+  public Optional<ActionName> fallbackAction(
+      Episode episode, Delay delay, boolean isolated, long runMillis) {
+    return fallbackStep(episode, delay, isolated, runMillis).map(episode.rule().steps()::get);
   }
 
-  private Optional<Integer> meanwhile(Episode episode, Held held, boolean alone, long run) {
+  private Optional<Integer> fallbackStep(
+      Episode episode, Delay delay, boolean isolated, long runMillis) {
     List<ActionName> steps = episode.rule().steps();
-    int barred = Math.min(episode.state().step(), steps.size() - 1);
-    if (held.untilRun() - run <= verifyMillis) {
+    int blockedStep = Math.min(episode.state().step(), steps.size() - 1);
+    if (delay.untilRunMillis() - runMillis <= verifyMillis) {
       return Optional.empty();
     }
-    boolean onlyNotifies = !anyChanges(steps.subList(barred + 1, steps.size()));
-    if (!episode.notified && barred + 1 < steps.size() && onlyNotifies) {
-      return Optional.of(barred + 1);
+    boolean onlyNotifies = !anyMakesChanges(steps.subList(blockedStep + 1, steps.size()));
+    if (!episode.onlyNotified && blockedStep + 1 < steps.size() && onlyNotifies) {
+      return Optional.of(blockedStep + 1);
     }
-    return IntStream.range(0, barred)
+    return IntStream.range(0, blockedStep)
         .boxed()
-        .filter(step -> mayChange(episode, steps.get(step), alone, run))
+        .filter(step -> isPermittedRepair(episode, steps.get(step), isolated, runMillis))
         .findFirst();
   }
 
-  private boolean mayChange(Episode episode, ActionName action, boolean alone, long run) {
+  private boolean isPermittedRepair(
+      Episode episode, ActionName action, boolean isolated, long runMillis) {
     Precautions needed = precautions.apply(action);
-    return needed.changes()
-        && history.held(episode.rule().name(), action, needed, alone, run).isEmpty();
+    return needed.makesChanges()
+        && history
+            .blockingLimit(episode.rule().name(), action, needed, isolated, runMillis)
+            .isEmpty();
   }
 
   /** Call when the action starts. */
-  public void acts(Episode episode, boolean dryRun, long run, long boot) {
+  public void onActionStarted(Episode episode, boolean dryRun, long runMillis, long bootId) {
     ActionName action = episode.action();
-    episode.notified = !precautions.apply(action).changes();
-    if (!dryRun && precautions.apply(action).changes()) {
-      history.add(new ActionRun(episode.rule().name(), action, run, false));
+    episode.onlyNotified = !precautions.apply(action).makesChanges();
+    if (!dryRun && precautions.apply(action).makesChanges()) {
+      history.add(new ActionRun(episode.rule().name(), action, runMillis, false));
     }
-    episode.become(episode.state().acts(run, boot));
+    episode.transitionTo(episode.state().afterActionStart(runMillis, bootId));
   }
 
   /** What the end of an action means for its task. */
-  public enum Ended {
+  public enum ActionOutcome {
     /** The task is done. */
     DONE,
     /** The task stays running until it is known whether the action helped. */
@@ -371,82 +385,86 @@ public final class Healer {
   }
 
   /** Call when the action ended. */
-  public Ended ended(Episode episode, boolean done, boolean dryRun, long run) {
+  public ActionOutcome onActionEnded(
+      Episode episode, boolean done, boolean dryRun, long runMillis) {
     boolean last = episode.state().step() + 1 >= episode.rule().steps().size();
-    if (done && (dryRun || (last && !anyChanges(episode.rule().steps())))) {
-      episode.become(episode.state().in(Phase.FINISHED));
-      return Ended.DONE;
+    if (done && (dryRun || (last && !anyMakesChanges(episode.rule().steps())))) {
+      episode.transitionTo(episode.state().withPhase(Phase.FINISHED));
+      return ActionOutcome.DONE;
     }
-    if (done && precautions.apply(episode.action()).changes()) {
-      episode.become(episode.state().verifies(run));
-      return Ended.VERIFIES;
+    if (done && precautions.apply(episode.action()).makesChanges()) {
+      episode.transitionTo(episode.state().afterActionEnd(runMillis));
+      return ActionOutcome.VERIFIES;
     }
-    advance(episode, run);
-    return Ended.FAILED;
+    advance(episode, runMillis);
+    return ActionOutcome.FAILED;
   }
 
   /**
    * Advances to the next step. Call when this action was a dry run but other steps may run for
    * real.
    */
-  public Ended passed(Episode episode, long run) {
-    advance(episode, run);
-    return Ended.FAILED;
+  public ActionOutcome onDryRunStep(Episode episode, long runMillis) {
+    advance(episode, runMillis);
+    return ActionOutcome.FAILED;
   }
 
   /** Advances to the next step. Call when this node permanently refuses the action. */
-  public void refused(Episode episode, long run) {
-    advance(episode, run);
+  public void onRefused(Episode episode, long runMillis) {
+    advance(episode, runMillis);
   }
 
   /** Schedules a retry of the same action. Call when the action's target does not exist. */
-  public Ended untried(Episode episode, long run) {
+  public ActionOutcome onTargetMissing(Episode episode, long runMillis) {
     EpisodeState state = episode.state();
     int failures = state.failures() + 1;
-    episode.become(state.next(state.step(), failures, run + RetryBackoff.after(failures, random)));
-    return Ended.FAILED;
+    episode.transitionTo(
+        state.withNextStep(
+            state.step(), failures, runMillis + RetryBackoff.delayMillis(failures, random)));
+    return ActionOutcome.FAILED;
   }
 
-  private boolean anyChanges(List<ActionName> steps) {
-    return steps.stream().anyMatch(step -> precautions.apply(step).changes());
+  private boolean anyMakesChanges(List<ActionName> steps) {
+    return steps.stream().anyMatch(step -> precautions.apply(step).makesChanges());
   }
 
   /** Moves to the next action, or after the last one back to the last that changes something. */
-  private void advance(Episode episode, long run) {
+  private void advance(Episode episode, long runMillis) {
     EpisodeState state = episode.state();
     List<ActionName> steps = episode.rule().steps();
-    boolean changed = precautions.apply(episode.action()).changes();
+    boolean changed = precautions.apply(episode.action()).makesChanges();
     int failures = state.failures() + (changed ? 1 : 0);
     if (state.step() + 1 < steps.size()) {
-      boolean notifies = !changed || !precautions.apply(steps.get(state.step() + 1)).changes();
+      boolean notifies = !changed || !precautions.apply(steps.get(state.step() + 1)).makesChanges();
       long hold = Math.max(verifyMillis, episode.rule().trouble().hold().millis());
-      long notBefore = notifies ? run : Math.max(run, state.acted() + hold);
-      episode.become(state.next(state.step() + 1, failures, notBefore));
+      long notBefore = notifies ? runMillis : Math.max(runMillis, state.lastActionMillis() + hold);
+      episode.transitionTo(state.withNextStep(state.step() + 1, failures, notBefore));
       return;
     }
     int again = steps.size() - 1;
-    while (again > 0 && !precautions.apply(steps.get(again)).changes()) {
+    while (again > 0 && !precautions.apply(steps.get(again)).makesChanges()) {
       again--;
     }
-    int failed = anyChanges(steps) ? failures : failures + 1;
-    long pause = RetryBackoff.after(Math.max(1, failed - again), random);
-    episode.become(state.next(again, failed, run + pause));
+    int failed = anyMakesChanges(steps) ? failures : failures + 1;
+    long pause = RetryBackoff.delayMillis(Math.max(1, failed - again), random);
+    episode.transitionTo(state.withNextStep(again, failed, runMillis + pause));
   }
 
   /**
    * Call when an earlier process ended while the action ran. A restart of the machine was
    * successful if the machine has started again since.
    */
-  public void interrupted(Episode episode, long run, long boot) {
-    if (precautions.apply(episode.action()).restarts() && episode.state().boot() != boot) {
-      episode.become(episode.state().verifies(run));
+  public void onInterrupted(Episode episode, long runMillis, long bootId) {
+    if (precautions.apply(episode.action()).restartsMachine()
+        && episode.state().bootId() != bootId) {
+      episode.transitionTo(episode.state().afterActionEnd(runMillis));
     } else {
-      advance(episode, run);
+      advance(episode, runMillis);
     }
   }
 
   /** Returns how often the actions of a rule fixed its problem in the last week. */
-  public int cures(Episode episode, long run) {
-    return history.cures(episode.rule().name(), run);
+  public int countSuccesses(Episode episode, long runMillis) {
+    return history.countSuccesses(episode.rule().name(), runMillis);
   }
 }

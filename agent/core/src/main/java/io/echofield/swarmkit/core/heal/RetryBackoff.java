@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 /** Computes the backoff before an action that did not help is retried. */
 final class RetryBackoff {
   /** After more failures in a row than this, the next attempt waits for an hour or longer. */
-  static final int QUICK = 2;
+  static final int QUICK_RETRIES = 2;
 
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;
@@ -17,11 +17,11 @@ final class RetryBackoff {
   /**
    * Returns 1 min, 2 min, then 1 h, 2 h, 4 h ... up to a day, each up to a fifth longer or shorter.
    */
-  static long after(int failures, RandomGenerator random) {
+  static long delayMillis(int failures, RandomGenerator random) {
     long pause =
-        failures <= QUICK
+        failures <= QUICK_RETRIES
             ? Backoff.delayMillis(failures, MINUTE, HOUR)
-            : Backoff.delayMillis(failures - QUICK, HOUR, DAY);
+            : Backoff.delayMillis(failures - QUICK_RETRIES, HOUR, DAY);
     return pause - pause / 5 + random.nextLong(2 * pause / 5 + 1);
   }
 }

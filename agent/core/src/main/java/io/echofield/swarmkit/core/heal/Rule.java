@@ -23,11 +23,11 @@ public final class Rule extends io.echofield.swarmkit.core.health.Rule {
   public Rule(String name, List<Term> terms, List<ActionName> steps) {
     super(
         name,
-        first(terms, TERMS_MAX, "terms").reading(),
+        checkSizeAndGetFirst(terms, TERMS_MAX, "terms").reading(),
         terms.get(0).comparison(),
         terms.get(0).thresholdMilli(),
         terms.get(0).hold().cycles(),
-        first(steps, STEPS_MAX, "steps"));
+        checkSizeAndGetFirst(steps, STEPS_MAX, "steps"));
     this.terms = List.copyOf(terms);
     this.steps = List.copyOf(steps);
   }
@@ -59,7 +59,7 @@ public final class Rule extends io.echofield.swarmkit.core.health.Rule {
             rule.action());
   }
 
-  private static <T> T first(List<T> parts, int max, String what) {
+  private static <T> T checkSizeAndGetFirst(List<T> parts, int max, String what) {
     if (parts.isEmpty() || parts.size() > max) {
       throw new IllegalArgumentException("a rule must have 1 to " + max + " " + what);
     }

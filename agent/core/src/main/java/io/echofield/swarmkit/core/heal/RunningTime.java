@@ -9,32 +9,32 @@ import io.echofield.swarmkit.core.time.WallTime;
  * was never set. Not thread-safe.
  */
 public final class RunningTime {
-  private final long baseRun;
-  private final long baseWall;
-  private boolean begun;
-  private long begunRun;
-  private long begunMono;
+  private final long storedRunMillis;
+  private final long storedWallMillis;
+  private boolean started;
+  private long startRunMillis;
+  private long startMono;
 
   /** Continues from the stored time. */
   public RunningTime(HealingState restored) {
-    this.baseRun = restored.run();
-    this.baseWall = restored.wallMillis();
+    this.storedRunMillis = restored.runMillis();
+    this.storedWallMillis = restored.wallMillis();
   }
 
   /** Returns the running time in milliseconds; the first call sets its beginning. */
-  public long at(long wallMillis, long mono) {
-    if (!begun) {
-      begun = true;
-      boolean trusted = WallTime.isPossible(baseWall) && WallTime.isPossible(wallMillis);
-      begunRun = baseRun + (trusted ? Math.max(0, wallMillis - baseWall) : 0);
-      begunMono = mono;
+  public long millisAt(long wallMillis, long mono) {
+    if (!started) {
+      started = true;
+      boolean trusted = WallTime.isPlausible(storedWallMillis) && WallTime.isPlausible(wallMillis);
+      startRunMillis = storedRunMillis + (trusted ? Math.max(0, wallMillis - storedWallMillis) : 0);
+      startMono = mono;
     }
-    return begunRun + (mono - begunMono);
+    return startRunMillis + (mono - startMono);
   }
 
   /** Converts a running time to the monotonic clock. */
-  public long mono(long run) {
-    long ahead = run - begunRun;
-    return ahead > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : begunMono + ahead;
+  public long toMonotonic(long runMillis) {
+    long ahead = runMillis - startRunMillis;
+    return ahead > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : startMono + ahead;
   }
 }

@@ -12,19 +12,19 @@ import java.util.SortedMap;
  * last reset. Cycles without the reading are ignored. Not thread-safe.
  */
 final class TermWatch {
-  private static final String CHARGE = "battery_pct";
-  private static final String CHARGER = "charger" + Term.UP;
+  private static final String BATTERY_READING = "battery_pct";
+  private static final String CHARGER_READING = "charger" + Term.UP;
 
   private final Term term;
   private final long cycleMillis;
 
   /** The latest cycles, newest last; at most {@link Hold#of}. */
-  private final Deque<Boolean> looks = new ArrayDeque<>();
+  private final Deque<Boolean> recentResults = new ArrayDeque<>();
 
-  private int held;
-  private long countedMono;
-  private long sinceMono;
-  private int against;
+  private int trueCycles;
+  private long lastCountedMono;
+  private long trueSinceMono;
+  private int consecutiveFalseCycles;
 
   /** {@code cycleMillis}: the usual time between two health cycles. */
   TermWatch(Term term, long cycleMillis) {
@@ -37,7 +37,7 @@ final class TermWatch {
     Optional<Boolean> holds =
         Optional.ofNullable(readings.get(term.reading()))
             .map(reading -> term.holds(reading) && !isCharging(readings));
-    holds.ifPresent(now -> take(now, mono));
+    holds.ifPresent(now -> recordCycle(now, mono));
     return holds;
   }
 
@@ -45,61 +45,66 @@ final class TermWatch {
   private boolean isCharging(SortedMap<String, Reading> readings) {
     boolean isLow =
         term.comparison() == Comparison.LESS || term.comparison() == Comparison.LESS_OR_EQUAL;
-    Reading charger = readings.get(CHARGER);
-    return isLow && term.reading().equals(CHARGE) && charger != null && charger.milli() > 0;
+    Reading charger = readings.get(CHARGER_READING);
+    return isLow
+        && term.reading().equals(BATTERY_READING)
+        && charger != null
+        && charger.milli() > 0;
   }
 
-  private void take(boolean holds, long mono) {
-    if (!looks.isEmpty() && looks.peekLast() == holds && mono - countedMono < cycleMillis / 2) {
+  private void recordCycle(boolean holds, long mono) {
+    if (!recentResults.isEmpty()
+        && recentResults.peekLast() == holds
+        && mono - lastCountedMono < cycleMillis / 2) {
       // Ignore the extra cycles that run while the node verifies a repair.
       return;
     }
-    countedMono = mono;
-    if (holds && (looks.isEmpty() || !looks.peekLast())) {
-      sinceMono = mono;
+    lastCountedMono = mono;
+    if (holds && (recentResults.isEmpty() || !recentResults.peekLast())) {
+      trueSinceMono = mono;
     }
-    against = holds ? 0 : against + 1;
-    looks.addLast(holds);
-    held += holds ? 1 : 0;
-    if (looks.size() > term.hold().of()) {
-      held -= looks.removeFirst() ? 1 : 0;
+    consecutiveFalseCycles = holds ? 0 : consecutiveFalseCycles + 1;
+    recentResults.addLast(holds);
+    trueCycles += holds ? 1 : 0;
+    if (recentResults.size() > term.hold().of()) {
+      trueCycles -= recentResults.removeFirst() ? 1 : 0;
     }
   }
 
   private boolean holds() {
-    return !looks.isEmpty() && looks.peekLast();
+    return !recentResults.isEmpty() && recentResults.peekLast();
   }
 
   /** Returns how long the term has held without interruption; 0 if it does not hold. */
   long heldMillis(long mono) {
-    return holds() ? mono - sinceMono : 0;
+    return holds() ? mono - trueSinceMono : 0;
   }
 
   /** Whether the term has held for its required duration. */
-  boolean satisfied(long mono) {
+  boolean isSatisfied(long mono) {
     return term.hold().millis() > 0
         ? holds() && heldMillis(mono) >= term.hold().millis()
-        : holds() && held >= term.hold().cycles();
+        : holds() && trueCycles >= term.hold().cycles();
   }
 
   /**
    * Returns how much longer the term must hold, in milliseconds if its rule gives a time, else in
    * cycles.
    */
-  long missing(long mono) {
+  long remainingUntilSatisfied(long mono) {
     return term.hold().millis() > 0
         ? Math.max(0, term.hold().millis() - heldMillis(mono))
-        : Math.max(holds() ? 0 : 1, term.hold().cycles() - held);
+        : Math.max(holds() ? 0 : 1, term.hold().cycles() - trueCycles);
   }
 
   /** Whether the term has been false for as many consecutive cycles as it needs to fire. */
-  boolean cleared() {
-    return against >= term.hold().cycles();
+  boolean isCleared() {
+    return consecutiveFalseCycles >= term.hold().cycles();
   }
 
-  void forget() {
-    looks.clear();
-    held = 0;
-    against = 0;
+  void reset() {
+    recentResults.clear();
+    trueCycles = 0;
+    consecutiveFalseCycles = 0;
   }
 }

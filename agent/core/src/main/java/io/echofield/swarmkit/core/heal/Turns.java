@@ -15,26 +15,26 @@ import java.util.TreeMap;
  */
 public final class Turns {
   /** A node that was silent for this long loses its turn, since it may never return. */
-  static final long FORGOTTEN_MILLIS = 600_000;
+  static final long EXPIRY_MILLIS = 600_000;
 
-  private record Announced(Turn turn, long mono) {}
+  private record AnnouncedTurn(Turn turn, long mono) {}
 
-  private final SortedMap<Author, Announced> others = new TreeMap<>();
+  private final SortedMap<Author, AnnouncedTurn> turnByPeer = new TreeMap<>();
 
   /** Records the turn announced in a peer's health report. */
-  public void heard(Author author, HealthReport report, long mono) {
+  public void onReport(Author author, HealthReport report, long mono) {
     Turn turn = Turn.of(report);
     if (turn == Turn.NONE) {
-      others.remove(author);
+      turnByPeer.remove(author);
     } else {
-      others.put(author, new Announced(turn, mono));
+      turnByPeer.put(author, new AnnouncedTurn(turn, mono));
     }
   }
 
   /** Returns a node that comes before this one; empty if it is this node's turn. */
-  public Optional<Author> before(Author self, long mono) {
-    others.values().removeIf(announced -> mono - announced.mono() > FORGOTTEN_MILLIS);
-    return others.entrySet().stream()
+  public Optional<Author> findNodeAhead(Author self, long mono) {
+    turnByPeer.values().removeIf(announced -> mono - announced.mono() > EXPIRY_MILLIS);
+    return turnByPeer.entrySet().stream()
         .filter(other -> other.getValue().turn() == Turn.ACTS || other.getKey().compareTo(self) < 0)
         .map(Map.Entry::getKey)
         .findFirst();

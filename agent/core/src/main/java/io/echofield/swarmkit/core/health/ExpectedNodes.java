@@ -20,27 +20,27 @@ import java.util.function.Predicate;
 final class ExpectedNodes {
   // State derived from the roster.
   private SortedMap<Author, EnrolledMember> members = new TreeMap<>();
-  private Predicate<Author> writes = author -> false;
+  private Predicate<Author> hasEntries = author -> false;
   private SortedSet<String> removedNames = new TreeSet<>();
 
   // State derived from the configuration.
-  private final SortedMap<NodeId, Long> expectedSince = new TreeMap<>();
+  private final SortedMap<NodeId, Long> expectedSinceByName = new TreeMap<>();
 
   void expect(Collection<NodeId> names, long nowWallMillis) {
-    names.forEach(name -> expectedSince.putIfAbsent(name, nowWallMillis));
+    names.forEach(name -> expectedSinceByName.putIfAbsent(name, nowWallMillis));
   }
 
-  void members(SortedMap<Author, EnrolledMember> others, Predicate<Author> writers) {
+  void setMembers(SortedMap<Author, EnrolledMember> others, Predicate<Author> writers) {
     members = new TreeMap<>(others);
-    writes = writers;
+    hasEntries = writers;
   }
 
-  void removed(SortedSet<String> names) {
+  void setRemovedNames(SortedSet<String> names) {
     removedNames = new TreeSet<>(names);
   }
 
-  void clockSet(ClockStep step) {
-    expectedSince.replaceAll((name, since) -> step.moved(since));
+  void onClockStep(ClockStep step) {
+    expectedSinceByName.replaceAll((name, since) -> step.adjust(since));
   }
 
   boolean isMember(Author author) {
@@ -50,23 +50,24 @@ final class ExpectedNodes {
   /**
    * Returns the expected nodes that have never been seen.
    *
-   * @param heard whether anything was received from a member
-   * @param heardName whether anything was received from a node of this name
+   * @param wasSeen whether anything was received from a member
+   * @param wasNameSeen whether anything was received from a node of this name
    */
-  List<PeerView> views(Predicate<Author> heard, Predicate<String> heardName, long nowWallMillis) {
+  List<PeerView> views(
+      Predicate<Author> wasSeen, Predicate<String> wasNameSeen, long nowWallMillis) {
     List<PeerView> views = new ArrayList<>();
     SortedSet<String> listed = new TreeSet<>(removedNames);
     for (Author author : members.keySet()) {
       listed.add(members.get(author).name());
-      if (!heard.test(author)) {
+      if (!wasSeen.test(author)) {
         view(author, nowWallMillis).ifPresent(views::add);
       }
     }
-    expectedSince.forEach(
+    expectedSinceByName.forEach(
         (name, since) -> {
-          if (!listed.contains(name.text()) && !heardName.test(name.text())) {
+          if (!listed.contains(name.text()) && !wasNameSeen.test(name.text())) {
             String reason = "expected, but nothing was ever received from it";
-            views.add(silent(name.text(), reason, since, Optional.empty()));
+            views.add(silentView(name.text(), reason, since, Optional.empty()));
           }
         });
     return views;
@@ -75,13 +76,13 @@ final class ExpectedNodes {
   /** Returns the view of a member that has never been seen; empty if the author is not a member. */
   Optional<PeerView> view(Author author, long nowWallMillis) {
     String reason =
-        writes.test(author)
+        hasEntries.test(author)
             ? "a member whose entries arrive, but no health report"
             : "a member, but nothing was ever received from it";
     return Optional.ofNullable(members.get(author))
         .map(
             member ->
-                silent(
+                silentView(
                     member.name(),
                     reason,
                     // Another node's clock may be ahead of this one's.
@@ -89,7 +90,8 @@ final class ExpectedNodes {
                     Optional.of(author)));
   }
 
-  private static PeerView silent(String name, String reason, long since, Optional<Author> author) {
+  private static PeerView silentView(
+      String name, String reason, long since, Optional<Author> author) {
     return new PeerView(
         name,
         PeerState.SILENT,

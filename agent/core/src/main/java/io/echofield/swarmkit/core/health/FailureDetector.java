@@ -22,137 +22,139 @@ final class FailureDetector {
    * Silence timeout of a peer that is known through a gateway's feed, in multiples of the maximum
    * report age.
    */
-  private static final int FED_AGES = 4;
+  private static final int FEED_TIMEOUT_FACTOR = 4;
 
-  private static final int MEMBERS_MAX = 8;
+  private static final int RELAY_HOPS_MAX = 8;
   private static final int READINGS_MAX = 3;
 
   private final long maxAgeMillis;
   private final long beaconMillis;
   private final Map<Author, KnownPeer> peers;
-  private final Map<Author, BeaconInterval> live;
-  private final Map<Author, Long> retained;
+  private final Map<Author, BeaconInterval> intervalByLivePeer;
+  private final Map<Author, Long> freshMillisByPeer;
   private final Function<Peer, String> labels;
 
   /**
    * Creates an instance.
    *
    * @param peers the known peers; all three maps are shared with the health board
-   * @param live the peers that were reachable since this process started
-   * @param retained how long each peer's retained message stays fresh, if that differs from the
-   *     default
+   * @param intervalByLivePeer the peers that were reachable since this process started
+   * @param freshMillisByPeer how long each peer's retained message stays fresh, if that differs
+   *     from the default
    */
   FailureDetector(
       long maxAgeMillis,
       long beaconMillis,
       Map<Author, KnownPeer> peers,
-      Map<Author, BeaconInterval> live,
-      Map<Author, Long> retained,
+      Map<Author, BeaconInterval> intervalByLivePeer,
+      Map<Author, Long> freshMillisByPeer,
       Function<Peer, String> labels) {
     this.maxAgeMillis = maxAgeMillis;
     this.beaconMillis = beaconMillis;
     this.peers = peers;
-    this.live = live;
-    this.retained = retained;
+    this.intervalByLivePeer = intervalByLivePeer;
+    this.freshMillisByPeer = freshMillisByPeer;
     this.labels = labels;
   }
 
   /** Returns the state for display, with its reason. */
   PeerView view(KnownPeer known, long now) {
-    return view(known, now, true, MEMBERS_MAX);
+    return view(known, now, true, RELAY_HOPS_MAX);
   }
 
   /** Whether the peer reported its health lately and is not known to be gone. */
   boolean isPresent(KnownPeer known, long now) {
-    return view(known, now, false, MEMBERS_MAX).state().isThere();
+    return view(known, now, false, RELAY_HOPS_MAX).state().isReachable();
   }
 
   /**
    * Returns the state and its reason.
    *
-   * @param impatient whether a peer that sends nothing for unusually long is suspect
-   * @param members maximum number of relaying members to follow
+   * @param suspectEarly whether a peer that sends nothing for unusually long is suspect
+   * @param hopsLeft maximum number of relaying members to follow
    */
-  private PeerView view(KnownPeer known, long now, boolean impatient, int members) {
+  private PeerView view(KnownPeer known, long now, boolean suspectEarly, int hopsLeft) {
     Peer peer = known.peer();
-    long heard = peer.heardWallMillis();
-    if (peer.goodbye()) {
-      return as(PeerState.OFFLINE, "its agent has stopped", heard, known);
+    long lastSeen = peer.lastSeenWallMillis();
+    if (peer.sentShutdownNotice()) {
+      return newView(PeerState.OFFLINE, "its agent has stopped", lastSeen, known);
     }
     if (known.suspectSince().isPresent()) {
-      return disconnected(known, known.suspectSince().getAsLong(), now);
+      return disconnectedView(known, known.suspectSince().getAsLong(), now);
     }
-    long quiet = now - heard;
+    long quiet = now - lastSeen;
     // Ignore a brief loss of the gateway that sends the feed, because another one soon takes over.
-    boolean follows = !known.fed() || quiet > maxAgeMillis;
+    boolean follows = !known.viaFeed() || quiet > maxAgeMillis;
     Optional<PeerView> member =
         known
             .via()
-            .filter(via -> follows && members > 0 && peers.containsKey(via))
-            .map(via -> view(peers.get(via), now, impatient, members - 1));
-    if (member.filter(via -> !via.state().isThere()).isPresent()) {
+            .filter(via -> follows && hopsLeft > 0 && peers.containsKey(via))
+            .map(via -> view(peers.get(via), now, suspectEarly, hopsLeft - 1));
+    if (member.filter(via -> !via.state().isReachable()).isPresent()) {
       PeerView via = member.get();
       String reason = via.label() + " is " + via.state().word();
-      return as(via.state(), reason, via.sinceWallMillis(), known);
+      return newView(via.state(), reason, via.sinceWallMillis(), known);
     }
-    long fresh = retained.getOrDefault(peer.author(), FRESH_BEACONS * beaconMillis);
-    if (quiet > fresh && !live.containsKey(peer.author()) && !known.fed()) {
-      return silent("nothing received from it since this node started", heard, known);
+    long fresh = freshMillisByPeer.getOrDefault(peer.author(), FRESH_BEACONS * beaconMillis);
+    if (quiet > fresh && !intervalByLivePeer.containsKey(peer.author()) && !known.viaFeed()) {
+      return silentView("nothing received from it since this node started", lastSeen, known);
     }
-    long longest = Math.max(maxAgeMillis, patienceMillis(known));
+    long longest = Math.max(maxAgeMillis, silenceTimeoutMillis(known));
     if (quiet > longest) {
       String longer = "nothing received for longer than " + Spans.exact(longest);
-      return silent(longer, heard, known);
+      return silentView(longer, lastSeen, known);
     }
     if (quiet < -maxAgeMillis) {
-      return silent("last reachable at a time that this node's clock has not reached", now, known);
+      return silentView(
+          "last reachable at a time that this node's clock has not reached", now, known);
     }
     if (peer.report().isEmpty()) {
-      return silent("reachable, but it has not reported its health yet", heard, known);
+      return silentView("reachable, but it has not reported its health yet", lastSeen, known);
     }
     HealthReport report = peer.report().get();
     PeerState state = PeerState.of(report.state());
-    if (impatient && state.isThere() && isQuiet(known, quiet)) {
-      return as(PeerState.SUSPECT, "nothing received for " + Spans.about(quiet), heard, known);
+    if (suspectEarly && state.isReachable() && isUnusuallySilent(known, quiet)) {
+      return newView(
+          PeerState.SUSPECT, "nothing received for " + Spans.approximate(quiet), lastSeen, known);
     }
-    return as(state, reason(report), known.stateSince(), known);
+    return newView(state, reason(report), known.stateSince(), known);
   }
 
   /** Returns the silence timeout of a reachable peer. */
-  private long patienceMillis(KnownPeer known) {
-    BeaconInterval rhythm = live.get(known.peer().author());
-    if (known.fed()) {
-      return FED_AGES * maxAgeMillis;
+  private long silenceTimeoutMillis(KnownPeer known) {
+    BeaconInterval interval = intervalByLivePeer.get(known.peer().author());
+    if (known.viaFeed()) {
+      return FEED_TIMEOUT_FACTOR * maxAgeMillis;
     }
-    return rhythm == null ? 0 : rhythm.patienceMillis();
+    return interval == null ? 0 : interval.silenceTimeoutMillis();
   }
 
   /**
    * Whether a directly connected peer has been silent for unusually long. No broker reports the
    * loss of a node on a shared folder or behind a failed network.
    */
-  private boolean isQuiet(KnownPeer known, long quietMillis) {
-    BeaconInterval rhythm = live.get(known.peer().author());
+  private boolean isUnusuallySilent(KnownPeer known, long quietMillis) {
+    BeaconInterval interval = intervalByLivePeer.get(known.peer().author());
     return known.via().isEmpty()
-        && !known.fed()
-        && rhythm != null
-        && rhythm.isBrokenBy(quietMillis);
+        && !known.viaFeed()
+        && interval != null
+        && interval.isSuspiciousSilence(quietMillis);
   }
 
-  private PeerView disconnected(KnownPeer known, long since, long now) {
-    long patience = HealthBoard.MISSED_BEACONS * beaconMillis;
-    if (now - since < patience) {
-      return as(PeerState.SUSPECT, "its connection broke", since, known);
+  private PeerView disconnectedView(KnownPeer known, long since, long now) {
+    long timeout = HealthBoard.MISSED_BEACONS * beaconMillis;
+    if (now - since < timeout) {
+      return newView(PeerState.SUSPECT, "its connection broke", since, known);
     }
     String reason = "its connection broke and it missed " + HealthBoard.MISSED_BEACONS + " beacons";
-    return as(PeerState.OFFLINE, reason, since + patience, known);
+    return newView(PeerState.OFFLINE, reason, since + timeout, known);
   }
 
-  private PeerView silent(String reason, long since, KnownPeer known) {
-    return as(PeerState.SILENT, reason, since, known);
+  private PeerView silentView(String reason, long since, KnownPeer known) {
+    return newView(PeerState.SILENT, reason, since, known);
   }
 
-  private PeerView as(PeerState state, String reason, long since, KnownPeer known) {
+  private PeerView newView(PeerState state, String reason, long since, KnownPeer known) {
     Peer peer = known.peer();
     return new PeerView(
         labels.apply(peer),
@@ -162,7 +164,7 @@ final class FailureDetector {
         Optional.of(peer.author()),
         Optional.of(peer),
         known.via(),
-        known.fed(),
+        known.viaFeed(),
         known.reportedMillis());
   }
 

@@ -29,10 +29,10 @@ public record Findings(
   public Findings and(Findings other) {
     SortedMap<String, String> why = new TreeMap<>(reasons);
     why.putAll(other.reasons);
-    return new Findings(joined(readings, other.readings), joined(details, other.details), why);
+    return new Findings(concat(readings, other.readings), concat(details, other.details), why);
   }
 
-  private static List<Reading> joined(List<Reading> one, List<Reading> other) {
+  private static List<Reading> concat(List<Reading> one, List<Reading> other) {
     return Stream.concat(one.stream(), other.stream()).toList();
   }
 }

@@ -36,25 +36,25 @@ public final class HealthBoard {
   // Set at construction.
   private final long maxAgeMillis;
   private final long beaconMillis;
-  private final FailureDetector judge;
+  private final FailureDetector failureDetector;
 
   // Persistent state, rebuilt by restore().
-  private final NavigableMap<Author, KnownPeer> known = new TreeMap<>();
-  private final SortedMap<String, SortedSet<Author>> byName = new TreeMap<>();
-  private final SortedMap<Author, Peer> forgotten = new TreeMap<>();
+  private final NavigableMap<Author, KnownPeer> peerByAuthor = new TreeMap<>();
+  private final SortedMap<String, SortedSet<Author>> authorsByName = new TreeMap<>();
+  private final SortedMap<Author, Peer> tombstones = new TreeMap<>();
 
   // State derived from the roster and the configuration.
-  private SortedSet<Author> removed = new TreeSet<>();
-  private final ExpectedNodes unheard = new ExpectedNodes();
+  private SortedSet<Author> removedAuthors = new TreeSet<>();
+  private final ExpectedNodes expectedNodes = new ExpectedNodes();
 
   // Beacon intervals of the peers that have been reachable since the process started.
-  private final SortedMap<Author, BeaconInterval> live = new TreeMap<>();
+  private final SortedMap<Author, BeaconInterval> intervalByLivePeer = new TreeMap<>();
 
   // How long each peer's retained message stays fresh. Not persisted.
-  private final SortedMap<Author, Long> retained = new TreeMap<>();
+  private final SortedMap<Author, Long> freshMillisByPeer = new TreeMap<>();
   // For each peer restored from a disk image, the time of its last report before that. Not
   // persisted.
-  private final SortedMap<Author, Long> superseded = new TreeMap<>();
+  private final SortedMap<Author, Long> supersededUntilByPeer = new TreeMap<>();
 
   /**
    * Creates an empty board.
@@ -72,15 +72,21 @@ public final class HealthBoard {
     }
     this.maxAgeMillis = maxAgeMillis;
     this.beaconMillis = beaconMillis;
-    this.judge =
-        new FailureDetector(maxAgeMillis, beaconMillis, known, live, retained, this::label);
+    this.failureDetector =
+        new FailureDetector(
+            maxAgeMillis,
+            beaconMillis,
+            peerByAuthor,
+            intervalByLivePeer,
+            freshMillisByPeer,
+            this::label);
   }
 
   /** Adds the peers stored before a restart. Call before anything else. */
   public void restore(Collection<Peer> peers) {
     for (Peer peer : peers) {
       if (peer.isTombstone()) {
-        forgotten.put(peer.author(), peer);
+        tombstones.put(peer.author(), peer);
       } else {
         put(KnownPeer.of(peer));
       }
@@ -91,26 +97,26 @@ public final class HealthBoard {
    * Copies the state of the previous board when the core is rebuilt. Call before any other method.
    */
   public void resume(HealthBoard earlier) {
-    forgotten.putAll(earlier.forgotten);
-    earlier.known.values().forEach(this::put);
-    live.putAll(earlier.live);
-    retained.putAll(earlier.retained);
-    superseded.putAll(earlier.superseded);
+    tombstones.putAll(earlier.tombstones);
+    earlier.peerByAuthor.values().forEach(this::put);
+    intervalByLivePeer.putAll(earlier.intervalByLivePeer);
+    freshMillisByPeer.putAll(earlier.freshMillisByPeer);
+    supersededUntilByPeer.putAll(earlier.supersededUntilByPeer);
   }
 
   /** Lists these nodes as silent until a node of that name is reachable. */
   public void expect(Collection<NodeId> names, long nowWallMillis) {
-    unheard.expect(names, nowWallMillis);
+    expectedNodes.expect(names, nowWallMillis);
   }
 
   /**
    * Lists these members as silent until something is received from them.
    *
    * @param others all members but this node
-   * @param writes whether this node has entries of a member
+   * @param hasEntries whether this node has entries of a member
    */
-  public void members(SortedMap<Author, EnrolledMember> others, Predicate<Author> writes) {
-    unheard.members(others, writes);
+  public void setMembers(SortedMap<Author, EnrolledMember> others, Predicate<Author> hasEntries) {
+    expectedNodes.setMembers(others, hasEntries);
   }
 
   /**
@@ -118,12 +124,12 @@ public final class HealthBoard {
    *
    * @return the peers whose stored time changed
    */
-  public List<Peer> clockSet(ClockStep step) {
-    unheard.clockSet(step);
-    live.replaceAll((author, rhythm) -> rhythm.moved(step));
+  public List<Peer> onClockStep(ClockStep step) {
+    expectedNodes.onClockStep(step);
+    intervalByLivePeer.replaceAll((author, interval) -> interval.adjustedFor(step));
     List<Peer> changed = new ArrayList<>();
-    for (KnownPeer before : List.copyOf(known.values())) {
-      KnownPeer moved = before.moved(step);
+    for (KnownPeer before : List.copyOf(peerByAuthor.values())) {
+      KnownPeer moved = before.adjustedFor(step);
       put(moved);
       if (!moved.peer().equals(before.peer())) {
         changed.add(moved.peer());
@@ -141,8 +147,8 @@ public final class HealthBoard {
    *
    * @return the peer record to store; empty if the message is not newer, or if the board is full
    */
-  public Optional<Peer> offer(Peer news) {
-    return offer(news, Optional.empty(), false);
+  public Optional<Peer> offer(Peer update) {
+    return offer(update, Optional.empty(), false);
   }
 
   /**
@@ -154,47 +160,49 @@ public final class HealthBoard {
    * @return the peer record to store; empty if the report is old, or the peer is neither restarted
    *     nor silent
    */
-  public Optional<Peer> correct(Peer news, BooleanSupplier signed, long nowWallMillis) {
-    KnownPeer before = known.get(news.author());
-    if (before == null || Math.abs(nowWallMillis - reportedMillis(news)) > maxAgeMillis) {
+  public Optional<Peer> offerIgnoringStamp(
+      Peer update, BooleanSupplier signed, long nowWallMillis) {
+    KnownPeer before = peerByAuthor.get(update.author());
+    if (before == null || Math.abs(nowWallMillis - reportedMillis(update)) > maxAgeMillis) {
       return Optional.empty();
     }
-    boolean back = outlives(news, before.peer());
-    boolean silent = judge.view(before, nowWallMillis).state() == PeerState.SILENT;
+    boolean back = isFromLaterProcess(update, before.peer());
+    boolean silent = failureDetector.view(before, nowWallMillis).state() == PeerState.SILENT;
     if (!(back || silent) || !signed.getAsBoolean()) {
       return Optional.empty();
     }
     if (back) {
-      superseded.put(news.author(), reportedMillis(before.peer()));
+      supersededUntilByPeer.put(update.author(), reportedMillis(before.peer()));
     }
-    put(before.with(news, maxAgeMillis).from(Optional.empty(), false));
-    return peer(news.author());
+    put(before.mergedWith(update, maxAgeMillis).withRoute(Optional.empty(), false));
+    return peer(update.author());
   }
 
   /**
    * Whether a report comes from a process that started after the known report, or from a duplicate
    * node that still runs after the known shutdown. All times are by the peer's clock.
    */
-  private static boolean outlives(Peer news, Peer before) {
+  private static boolean isFromLaterProcess(Peer update, Peer before) {
     if (before.report().isEmpty()) {
       return false;
-    } else if (before.hasLeft()) {
-      return reportedMillis(news) > reportedMillis(before);
+    } else if (before.isShutDown()) {
+      return reportedMillis(update) > reportedMillis(before);
     }
     // The uptime is rounded down.
-    return news.report()
+    return update
+        .report()
         .map(report -> report.time().wallMillis() - (report.uptimeSeconds() + 1) * 1_000)
         .filter(started -> started > reportedMillis(before))
         .isPresent();
   }
 
   /** Whether a report is from before its node was restored; brokers and gateways repeat those. */
-  private boolean isSuperseded(Peer news) {
-    Long last = superseded.get(news.author());
+  private boolean isSuperseded(Peer update) {
+    Long last = supersededUntilByPeer.get(update.author());
     return last != null
-        && news.report().isPresent()
-        && reportedMillis(news) <= last
-        && last - reportedMillis(news) <= maxAgeMillis;
+        && update.report().isPresent()
+        && reportedMillis(update) <= last
+        && last - reportedMillis(update) <= maxAgeMillis;
   }
 
   /**
@@ -203,35 +211,37 @@ public final class HealthBoard {
    *
    * @param via the reporting member
    * @param suspect whether that member regards the node as lost
-   * @param instead whether the report is from a feed, which this node receives instead of its
+   * @param fromFeed whether the report is from a feed, which this node receives instead of its
    *     peers' beacons
    * @return as {@link #offer(Peer)}
    */
-  public Optional<Peer> offerFar(
-      Peer news, Author via, boolean suspect, boolean instead, long nowWallMillis) {
-    KnownPeer before = known.get(news.author());
-    boolean direct = before != null && !instead && !isSurpassed(before, news);
-    if (direct && !completes(news, before.peer())) {
+  public Optional<Peer> offerRelayed(
+      Peer update, Author via, boolean suspect, boolean fromFeed, long nowWallMillis) {
+    KnownPeer before = peerByAuthor.get(update.author());
+    boolean direct = before != null && !fromFeed && !isRelayedReportNewer(before, update);
+    if (direct && !hasMissedReport(update, before.peer())) {
       return Optional.empty();
     }
-    Optional<Peer> after = offer(news, Optional.of(via), instead);
-    KnownPeer now = known.get(news.author());
+    Optional<Peer> after = offer(update, Optional.of(via), fromFeed);
+    KnownPeer now = peerByAuthor.get(update.author());
     boolean same =
         now != null
-            && (instead
-                ? now.peer().session() == news.session() && !isOutdated(news, now.peer())
-                : now.via().isPresent() && !newer(now.peer(), news));
+            && (fromFeed
+                ? now.peer().session() == update.session() && !isOutdated(update, now.peer())
+                : now.via().isPresent() && !hasNewerStamp(now.peer(), update));
     // The feed does not repeat that a node is reachable, so other members must not contradict it.
-    if (suspect && same && now.suspectSince().isEmpty() && (instead || !now.fed())) {
+    if (suspect && same && now.suspectSince().isEmpty() && (fromFeed || !now.viaFeed())) {
       // A relayed report may be days old. In that case, date the loss from the report, not from
       // now.
-      long heard = now.peer().heardWallMillis();
-      put(now.suspect(!instead && nowWallMillis - heard > maxAgeMillis ? heard : nowWallMillis));
-    } else if (!suspect && same && instead && !now.fed()) {
+      long lastSeen = now.peer().lastSeenWallMillis();
+      put(
+          now.asSuspect(
+              !fromFeed && nowWallMillis - lastSeen > maxAgeMillis ? lastSeen : nowWallMillis));
+    } else if (!suspect && same && fromFeed && !now.viaFeed()) {
       // The report is unchanged, but from now on the peer is tracked through this member's feed.
-      long heard = Math.max(now.peer().heardWallMillis(), news.heardWallMillis());
-      KnownPeer there = now.via().isPresent() ? now.cleared() : now;
-      put(there.from(Optional.of(via), true).heardAt(heard));
+      long lastSeen = Math.max(now.peer().lastSeenWallMillis(), update.lastSeenWallMillis());
+      KnownPeer there = now.via().isPresent() ? now.withoutSuspicion() : now;
+      put(there.withRoute(Optional.of(via), true).withLastSeen(lastSeen));
     }
     return after;
   }
@@ -240,54 +250,61 @@ public final class HealthBoard {
    * Whether a relayed report is much older than the known one, which suggests that the relaying
    * member was itself cut off. Both times are by the reported node's clock.
    */
-  private boolean isOutdated(Peer news, Peer now) {
-    return news.report().isPresent() && reportedMillis(news) < reportedMillis(now) - pauseMillis();
+  private boolean isOutdated(Peer update, Peer now) {
+    return update.report().isPresent()
+        && reportedMillis(update) < reportedMillis(now) - reportIntervalMillis();
   }
 
   /**
    * Returns the silence timeout for an announced message interval. It allows for one lost message
    * and a late successor.
    */
-  public static long patienceMillis(long promisedMillis) {
-    return promisedMillis * 5 / 2;
+  public static long silenceTimeoutMillis(long announcedMillis) {
+    return announcedMillis * 5 / 2;
   }
 
   /** Returns the usual time between two complete reports of a node. */
-  private long pauseMillis() {
+  private long reportIntervalMillis() {
     return maxAgeMillis * 2 / 5;
   }
 
   /** Whether a member's report is newer than the last direct message and the silence after it. */
-  private boolean isSurpassed(KnownPeer before, Peer news) {
-    BeaconInterval rhythm = live.get(before.peer().author());
-    long patience =
-        Math.max(MISSED_BEACONS * beaconMillis, rhythm == null ? 0 : rhythm.patienceMillis());
-    long silent = before.peer().heardWallMillis() + patience;
+  private boolean isRelayedReportNewer(KnownPeer before, Peer update) {
+    BeaconInterval interval = intervalByLivePeer.get(before.peer().author());
+    long timeout =
+        Math.max(
+            MISSED_BEACONS * beaconMillis, interval == null ? 0 : interval.silenceTimeoutMillis());
+    long silent = before.peer().lastSeenWallMillis() + timeout;
     return before.via().isPresent()
-        || news.heardWallMillis() > before.suspectSince().orElse(silent);
+        || update.lastSeenWallMillis() > before.suspectSince().orElse(silent);
   }
 
-  private Optional<Peer> offer(Peer news, Optional<Author> via, boolean fed) {
-    KnownPeer before = known.get(news.author());
-    Peer gone = forgotten.get(news.author());
-    if (removed.contains(news.author())
-        || isSuperseded(news)
-        || (gone != null && !newer(news, gone))) {
+  private Optional<Peer> offer(Peer update, Optional<Author> via, boolean viaFeed) {
+    KnownPeer before = peerByAuthor.get(update.author());
+    Peer gone = tombstones.get(update.author());
+    if (removedAuthors.contains(update.author())
+        || isSuperseded(update)
+        || (gone != null && !hasNewerStamp(update, gone))) {
       return Optional.empty();
     }
-    if (before == null && known.size() >= PEERS_MAX) {
+    if (before == null && peerByAuthor.size() >= PEERS_MAX) {
       return Optional.empty();
     }
-    if (before != null && !newer(news, before.peer()) && !completes(news, before.peer())) {
+    if (before != null
+        && !hasNewerStamp(update, before.peer())
+        && !hasMissedReport(update, before.peer())) {
       return Optional.empty();
     }
-    KnownPeer after = before == null ? KnownPeer.of(news) : before.with(news, maxAgeMillis);
-    if (before != null && before.fed() && !after.peer().hasLeft()) {
+    KnownPeer after =
+        before == null ? KnownPeer.of(update) : before.mergedWith(update, maxAgeMillis);
+    if (before != null && before.viaFeed() && !after.peer().isShutDown()) {
       // The feed may have confirmed the peer as reachable after this message was sent.
-      after = after.heardAt(Math.max(news.heardWallMillis(), before.peer().heardWallMillis()));
+      after =
+          after.withLastSeen(
+              Math.max(update.lastSeenWallMillis(), before.peer().lastSeenWallMillis()));
     }
-    forgotten.remove(news.author());
-    put(after.from(via, fed));
+    tombstones.remove(update.author());
+    put(after.withRoute(via, viaFeed));
     return Optional.of(after.peer());
   }
 
@@ -295,64 +312,64 @@ public final class HealthBoard {
    * Records that a live message of a peer arrived.
    *
    * @param radio whether the message came by radio
-   * @param promisedMillis the announced maximum time until the next message; 0 if unknown
+   * @param announcedMillis the announced maximum time until the next message; 0 if unknown
    */
-  public void heardLive(Author author, boolean radio, long promisedMillis) {
-    KnownPeer peer = known.get(author);
+  public void onLiveMessage(Author author, boolean radio, long announcedMillis) {
+    KnownPeer peer = peerByAuthor.get(author);
     if (peer != null) {
-      long heard = peer.peer().heardWallMillis();
-      live.compute(
+      long lastSeen = peer.peer().lastSeenWallMillis();
+      intervalByLivePeer.compute(
           author,
           (same, before) ->
               before == null
-                  ? new BeaconInterval(heard, radio, promisedMillis)
-                  : before.next(heard, radio, promisedMillis));
+                  ? new BeaconInterval(lastSeen, radio, announcedMillis)
+                  : before.next(lastSeen, radio, announcedMillis));
     }
   }
 
   /**
    * Records a live message from a member that can reach this peer.
    *
-   * @param fed whether that member sends a feed of all changes. If the feed stops, this node
+   * @param viaFeed whether that member sends a feed of all changes. If the feed stops, this node
    *     listens to the peer directly
    */
-  public void heardOf(Author author, boolean fed) {
-    KnownPeer peer = known.get(author);
+  public void onRelayedMessage(Author author, boolean viaFeed) {
+    KnownPeer peer = peerByAuthor.get(author);
     if (peer != null) {
-      long promisedMillis = fed ? pauseMillis() : maxAgeMillis;
-      live.putIfAbsent(
-          author, new BeaconInterval(peer.peer().heardWallMillis(), false, promisedMillis));
+      long announcedMillis = viaFeed ? reportIntervalMillis() : maxAgeMillis;
+      intervalByLivePeer.putIfAbsent(
+          author, new BeaconInterval(peer.peer().lastSeenWallMillis(), false, announcedMillis));
     }
   }
 
   /**
    * Records that the transport retained a complete message of a peer.
    *
-   * @param seldom whether the peer updates it so rarely that it stays fresh for the maximum report
-   *     age
+   * @param rarelyUpdated whether the peer updates it so rarely that it stays fresh for the maximum
+   *     report age
    */
-  public void heardRetained(Author author, boolean seldom) {
-    if (known.containsKey(author)) {
-      retained.put(author, seldom ? maxAgeMillis : pauseMillis());
+  public void onRetainedMessage(Author author, boolean rarelyUpdated) {
+    if (peerByAuthor.containsKey(author)) {
+      freshMillisByPeer.put(author, rarelyUpdated ? maxAgeMillis : reportIntervalMillis());
     }
   }
 
   /** Records that a peer is now tracked through a feed instead of its own beacons. */
-  public void followed(Author author) {
-    KnownPeer before = known.get(author);
+  public void trackViaFeed(Author author) {
+    KnownPeer before = peerByAuthor.get(author);
     if (before != null) {
-      put(before.from(Optional.empty(), true));
-      live.remove(author);
+      put(before.withRoute(Optional.empty(), true));
+      intervalByLivePeer.remove(author);
     }
   }
 
   /**
    * Records that the feed is alive, which confirms that the peers tracked through it are unchanged.
    */
-  public void confirm(long nowWallMillis) {
-    for (KnownPeer peer : List.copyOf(known.values())) {
-      if (peer.fed() && peer.suspectSince().isEmpty() && !peer.peer().hasLeft()) {
-        put(peer.heardAt(nowWallMillis));
+  public void onFeedAlive(long nowWallMillis) {
+    for (KnownPeer peer : List.copyOf(peerByAuthor.values())) {
+      if (peer.viaFeed() && peer.suspectSince().isEmpty() && !peer.peer().isShutDown()) {
+        put(peer.withLastSeen(nowWallMillis));
       }
     }
   }
@@ -361,10 +378,10 @@ public final class HealthBoard {
    * Records that the feed has ended, so only a peer's own messages show that it is reachable. Call
    * after the latest of those have arrived.
    */
-  public void unfed() {
-    for (KnownPeer peer : List.copyOf(known.values())) {
-      if (peer.fed()) {
-        put(peer.from(Optional.empty(), false));
+  public void onFeedEnded() {
+    for (KnownPeer peer : List.copyOf(peerByAuthor.values())) {
+      if (peer.viaFeed()) {
+        put(peer.withRoute(Optional.empty(), false));
       }
     }
   }
@@ -373,8 +390,8 @@ public final class HealthBoard {
    * Records that a peer has the same entries as this node, by copying the ledger figures from this
    * node's report.
    */
-  public void agreed(Author author, HealthReport own) {
-    KnownPeer before = known.get(author);
+  public void onLedgersEqual(Author author, HealthReport own) {
+    KnownPeer before = peerByAuthor.get(author);
     if (before != null
         && before
             .peer()
@@ -389,11 +406,11 @@ public final class HealthBoard {
    * Marks the peers that were reachable only through a broken link as suspect, until their next
    * message.
    */
-  public void cutOff(Predicate<Author> reachableElsewhere, long nowWallMillis) {
-    for (Author author : present(nowWallMillis)) {
-      KnownPeer peer = known.get(author);
+  public void onLinkDown(Predicate<Author> reachableElsewhere, long nowWallMillis) {
+    for (Author author : presentPeers(nowWallMillis)) {
+      KnownPeer peer = peerByAuthor.get(author);
       if (peer.via().isEmpty() && !reachableElsewhere.test(author)) {
-        put(peer.suspect(nowWallMillis));
+        put(peer.asSuspect(nowWallMillis));
       }
     }
   }
@@ -404,15 +421,15 @@ public final class HealthBoard {
    *
    * @return whether any peer became suspect
    */
-  public boolean hint(String name, long session, long nowWallMillis) {
+  public boolean onDisconnectNotice(String name, long session, long nowWallMillis) {
     boolean changed = false;
-    for (Author author : List.copyOf(named(name))) {
-      KnownPeer peer = known.get(author);
+    for (Author author : List.copyOf(authorsNamed(name))) {
+      KnownPeer peer = peerByAuthor.get(author);
       if (peer.peer().session() == session && peer.suspectSince().isEmpty()) {
         // Just after this node's start, the notice may be an old retained message.
-        long since = peer.peer().heardWallMillis() + beaconMillis;
-        boolean isNew = live.containsKey(author);
-        put(peer.suspect(isNew ? nowWallMillis : Math.min(nowWallMillis, since)));
+        long since = peer.peer().lastSeenWallMillis() + beaconMillis;
+        boolean isNew = intervalByLivePeer.containsKey(author);
+        put(peer.asSuspect(isNew ? nowWallMillis : Math.min(nowWallMillis, since)));
         changed = true;
       }
     }
@@ -425,18 +442,18 @@ public final class HealthBoard {
    * @return the tombstone to store; empty if the peer was unknown
    */
   public Optional<Peer> forget(Author author) {
-    boolean unheardMember = unheard.isMember(author) && !forgotten.containsKey(author);
+    boolean neverSeenMember = expectedNodes.isMember(author) && !tombstones.containsKey(author);
     Optional<Peer> tombstone =
         drop(author)
-            .or(() -> unheardMember ? Optional.of(Peer.unheard(author)) : Optional.empty())
+            .or(() -> neverSeenMember ? Optional.of(Peer.neverSeen(author)) : Optional.empty())
             .map(Peer::tombstone);
-    tombstone.ifPresent(gone -> forgotten.put(author, gone));
+    tombstone.ifPresent(gone -> tombstones.put(author, gone));
     return tombstone;
   }
 
   /** Whether a peer was forgotten and has sent nothing since. */
   public boolean isForgotten(Author author) {
-    return forgotten.containsKey(author);
+    return tombstones.containsKey(author);
   }
 
   /**
@@ -447,11 +464,11 @@ public final class HealthBoard {
    * @return the removed authors that had a stored record
    */
   public List<Author> remove(SortedSet<Author> authors, SortedSet<String> names) {
-    removed = new TreeSet<>(authors);
-    unheard.removed(names);
+    removedAuthors = new TreeSet<>(authors);
+    expectedNodes.setRemovedNames(names);
     List<Author> stored = new ArrayList<>();
     for (Author author : authors) {
-      boolean wasForgotten = forgotten.remove(author) != null;
+      boolean wasForgotten = tombstones.remove(author) != null;
       if (drop(author).isPresent() || wasForgotten) {
         stored.add(author);
       }
@@ -460,60 +477,64 @@ public final class HealthBoard {
   }
 
   private Optional<Peer> drop(Author author) {
-    Optional<Peer> gone = Optional.ofNullable(known.remove(author)).map(KnownPeer::peer);
-    live.remove(author);
-    retained.remove(author);
-    superseded.remove(author);
+    Optional<Peer> gone = Optional.ofNullable(peerByAuthor.remove(author)).map(KnownPeer::peer);
+    intervalByLivePeer.remove(author);
+    freshMillisByPeer.remove(author);
+    supersededUntilByPeer.remove(author);
     gone.ifPresent(this::dropName);
     return gone;
   }
 
   public Optional<Peer> peer(Author author) {
-    return Optional.ofNullable(known.get(author)).map(KnownPeer::peer);
+    return Optional.ofNullable(peerByAuthor.get(author)).map(KnownPeer::peer);
   }
 
   /** Whether a peer is gone without a shutdown notice. */
   public boolean isLost(Peer peer, long nowWallMillis) {
-    KnownPeer same = known.get(peer.author());
-    return !peer.hasLeft() && same != null && !judge.isPresent(same, nowWallMillis);
+    KnownPeer same = peerByAuthor.get(peer.author());
+    return !peer.isShutDown() && same != null && !failureDetector.isPresent(same, nowWallMillis);
   }
 
   /** Whether a peer still seems reachable, but its next beacon, or that of the feed, is late. */
   public boolean isOverdue(Author author, long nowWallMillis) {
-    return viewIfThere(author, nowWallMillis)
-        .filter(view -> (view.via().isEmpty() || view.fed()) && live.containsKey(author))
+    return viewIfReachable(author, nowWallMillis)
+        .filter(
+            view ->
+                (view.via().isEmpty() || view.viaFeed()) && intervalByLivePeer.containsKey(author))
         .flatMap(PeerView::peer)
-        .filter(peer -> live.get(author).isOverdue(nowWallMillis - peer.heardWallMillis()))
+        .filter(
+            peer ->
+                intervalByLivePeer.get(author).isOverdue(nowWallMillis - peer.lastSeenWallMillis()))
         .isPresent();
   }
 
   /** Returns all peers in the order of key ids. */
   public List<Peer> peers() {
-    return known.values().stream().map(KnownPeer::peer).toList();
+    return peerByAuthor.values().stream().map(KnownPeer::peer).toList();
   }
 
   /** Returns a peer's state for display; empty if the peer is unknown. */
   public Optional<PeerView> view(Author author, long nowWallMillis) {
-    return Optional.ofNullable(known.get(author))
-        .map(peer -> judge.view(peer, nowWallMillis))
+    return Optional.ofNullable(peerByAuthor.get(author))
+        .map(peer -> failureDetector.view(peer, nowWallMillis))
         .or(
             () ->
-                forgotten.containsKey(author)
+                tombstones.containsKey(author)
                     ? Optional.empty()
-                    : unheard.view(author, nowWallMillis));
+                    : expectedNodes.view(author, nowWallMillis));
   }
 
   /** Returns the view of the peer with this name; if several share it, the most recently seen. */
   public Optional<PeerView> viewByName(NodeId name, long nowWallMillis) {
-    return named(name.text()).stream()
-        .map(known::get)
-        .max(Comparator.comparingLong(each -> each.peer().heardWallMillis()))
-        .map(peer -> judge.view(peer, nowWallMillis));
+    return authorsNamed(name.text()).stream()
+        .map(peerByAuthor::get)
+        .max(Comparator.comparingLong(each -> each.peer().lastSeenWallMillis()))
+        .map(peer -> failureDetector.view(peer, nowWallMillis));
   }
 
   /** Returns the view of a peer, unless it is missing or unknown. */
-  public Optional<PeerView> viewIfThere(Author author, long nowWallMillis) {
-    return view(author, nowWallMillis).filter(view -> view.state().isThere());
+  public Optional<PeerView> viewIfReachable(Author author, long nowWallMillis) {
+    return view(author, nowWallMillis).filter(view -> view.state().isReachable());
   }
 
   /**
@@ -522,11 +543,11 @@ public final class HealthBoard {
    */
   public List<PeerView> views(long nowWallMillis) {
     List<PeerView> views = new ArrayList<>();
-    known.values().forEach(peer -> views.add(judge.view(peer, nowWallMillis)));
+    peerByAuthor.values().forEach(peer -> views.add(failureDetector.view(peer, nowWallMillis)));
     views.addAll(
-        unheard.views(
-            author -> known.containsKey(author) || forgotten.containsKey(author),
-            name -> !named(name).isEmpty(),
+        expectedNodes.views(
+            author -> peerByAuthor.containsKey(author) || tombstones.containsKey(author),
+            name -> !authorsNamed(name).isEmpty(),
             nowWallMillis));
     views.sort(Comparator.comparing(PeerView::label, NaturalOrder.NAMES));
     return views;
@@ -536,52 +557,52 @@ public final class HealthBoard {
    * Returns the peers that this node's decisions treat as present, ordered by key ID: those that
    * have a valid report and are not known to be gone.
    */
-  public List<Author> present(long nowWallMillis) {
-    return known.values().stream()
-        .filter(peer -> judge.isPresent(peer, nowWallMillis))
+  public List<Author> presentPeers(long nowWallMillis) {
+    return peerByAuthor.values().stream()
+        .filter(peer -> failureDetector.isPresent(peer, nowWallMillis))
         .map(peer -> peer.peer().author())
         .toList();
   }
 
   /** Returns a peer's name, with the beginning of its key if two keys use that name. */
   public String label(Peer peer) {
-    return named(peer.name()).size() == 1
+    return authorsNamed(peer.name()).size() == 1
         ? peer.name()
         : peer.name() + " (key " + peer.author().brief() + "..)";
   }
 
-  private SortedSet<Author> named(String name) {
-    return byName.getOrDefault(name, Collections.emptySortedSet());
+  private SortedSet<Author> authorsNamed(String name) {
+    return authorsByName.getOrDefault(name, Collections.emptySortedSet());
   }
 
   private void put(KnownPeer after) {
     Peer peer = after.peer();
-    KnownPeer before = known.put(peer.author(), after);
+    KnownPeer before = peerByAuthor.put(peer.author(), after);
     if (before != null) {
       dropName(before.peer());
     }
-    byName.computeIfAbsent(peer.name(), name -> new TreeSet<>()).add(peer.author());
+    authorsByName.computeIfAbsent(peer.name(), name -> new TreeSet<>()).add(peer.author());
   }
 
   private void dropName(Peer peer) {
-    SortedSet<Author> same = byName.get(peer.name());
+    SortedSet<Author> same = authorsByName.get(peer.name());
     same.remove(peer.author());
     if (same.isEmpty()) {
-      byName.remove(peer.name());
+      authorsByName.remove(peer.name());
     }
   }
 
-  private static boolean newer(Peer news, Peer before) {
-    return news.session() != before.session()
-        ? news.session() > before.session()
-        : news.counter() > before.counter();
+  private static boolean hasNewerStamp(Peer update, Peer before) {
+    return update.session() != before.session()
+        ? update.session() > before.session()
+        : update.counter() > before.counter();
   }
 
   /** Whether an update has the known stamp but a newer report, which this node missed. */
-  private static boolean completes(Peer news, Peer before) {
-    return news.session() == before.session()
-        && news.counter() == before.counter()
-        && reportedMillis(news) > reportedMillis(before);
+  private static boolean hasMissedReport(Peer update, Peer before) {
+    return update.session() == before.session()
+        && update.counter() == before.counter()
+        && reportedMillis(update) > reportedMillis(before);
   }
 
   private static long reportedMillis(Peer peer) {

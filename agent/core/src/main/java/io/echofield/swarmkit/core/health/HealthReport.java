@@ -76,16 +76,16 @@ public record HealthReport(
   }
 
   /** Returns the readings that are not OK, by name. */
-  public SortedMap<String, HealthState> troubles() {
-    SortedMap<String, HealthState> troubles = new TreeMap<>();
+  public SortedMap<String, HealthState> problems() {
+    SortedMap<String, HealthState> problems = new TreeMap<>();
     readings.stream()
         .filter(reading -> reading.state() != HealthState.OK)
-        .forEach(reading -> troubles.put(reading.name(), reading.state()));
-    return troubles;
+        .forEach(reading -> problems.put(reading.name(), reading.state()));
+    return problems;
   }
 
   /** Returns the names of the critical readings, sorted. */
-  public List<String> critical() {
+  public List<String> criticalNames() {
     return readings.stream()
         .filter(reading -> reading.state() == HealthState.CRITICAL)
         .map(Reading::name)
@@ -95,7 +95,7 @@ public record HealthReport(
 
   /** Returns a report without readings, for a node that stops before its first health check. */
   public static HealthReport blank(HybridTime time) {
-    return new HealthReport(HealthState.OK, Scoring.BEST, time, List.of(), 0, 0, 0, 0, 0);
+    return new HealthReport(HealthState.OK, Scoring.BEST_SCORE, time, List.of(), 0, 0, 0, 0, 0);
   }
 
   /**
@@ -103,10 +103,10 @@ public record HealthReport(
    *
    * @param planned whether a person told the node to stop
    */
-  public HealthReport offline(boolean planned) {
+  public HealthReport asOffline(boolean planned) {
     Stream<Reading> kept =
         readings.stream()
-            .sorted(Comparator.comparing(each -> each.state() == HealthState.OK && !isMark(each)))
+            .sorted(Comparator.comparing(each -> each.state() == HealthState.OK && !isMarker(each)))
             .limit(READINGS_MAX - 1);
     List<Reading> last =
         planned ? readings : Scoring.forReport(Stream.concat(kept, Stream.of(UNPLANNED)).toList());
@@ -128,7 +128,7 @@ public record HealthReport(
     return state == HealthState.OFFLINE && readings.contains(UNPLANNED);
   }
 
-  private static boolean isMark(Reading reading) {
+  private static boolean isMarker(Reading reading) {
     return reading.name().equals(PAUSE) || reading.equals(UNPLANNED);
   }
 
@@ -151,10 +151,10 @@ public record HealthReport(
    * Returns a copy for small frames, with only the worst readings and the pause and shutdown
    * markers.
    */
-  public HealthReport brief() {
+  public HealthReport shortened() {
 
-    return with(
-        Stream.concat(worst(BRIEF_READINGS_MAX), readings.stream().filter(HealthReport::isMark))
+    return withReadings(
+        Stream.concat(worst(BRIEF_READINGS_MAX), readings.stream().filter(HealthReport::isMarker))
             .distinct()
             .toList());
   }
@@ -193,7 +193,7 @@ public record HealthReport(
   }
 
   /** Returns a copy with one more reading, and with state and score computed again. */
-  public HealthReport and(Reading reading) {
+  public HealthReport plusReading(Reading reading) {
     List<Reading> more = new ArrayList<>(readings);
     more.add(reading);
     List<Reading> all = Scoring.forReport(more);
@@ -212,7 +212,7 @@ public record HealthReport(
   }
 
   /** Returns a copy with other readings. */
-  public HealthReport with(List<Reading> others) {
+  public HealthReport withReadings(List<Reading> others) {
     return new HealthReport(
         state,
         score,

@@ -11,8 +11,8 @@ import java.util.OptionalLong;
  * @param stateSince when the peer began to report its current state
  * @param suspectSince when the connection of its present session broke; empty if it did not
  * @param via the member that relayed the latest report; empty if it came directly from the peer
- * @param fed whether the peer is tracked through a feed, in which silence means that nothing has
- *     changed
+ * @param viaFeed whether the peer is tracked through a feed, in which silence means that nothing
+ *     has changed
  * @param reportedMillis when its newest health report came
  */
 record KnownPeer(
@@ -20,84 +20,87 @@ record KnownPeer(
     long stateSince,
     OptionalLong suspectSince,
     Optional<Author> via,
-    boolean fed,
+    boolean viaFeed,
     long reportedMillis) {
   static KnownPeer of(Peer peer) {
     return new KnownPeer(
         peer,
-        peer.heardWallMillis(),
+        peer.lastSeenWallMillis(),
         OptionalLong.empty(),
         Optional.empty(),
         false,
-        peer.heardWallMillis());
+        peer.lastSeenWallMillis());
   }
 
-  KnownPeer from(Optional<Author> member, boolean inFeed) {
+  KnownPeer withRoute(Optional<Author> member, boolean inFeed) {
     return new KnownPeer(peer, stateSince, suspectSince, member, inFeed, reportedMillis);
   }
 
   /** Adds a newer message; fields that it leaves out keep their values. */
-  KnownPeer with(Peer news, long maxAgeMillis) {
+  KnownPeer mergedWith(Peer update, long maxAgeMillis) {
     // A shutdown notice says nothing about the next session.
     Optional<HealthReport> last = Optional.empty();
-    if (news.session() == peer.session() || !peer.hasLeft()) {
+    if (update.session() == peer.session() || !peer.isShutDown()) {
       last = peer.report();
     }
     Peer merged =
         new Peer(
-            news.author(),
-            news.name().isEmpty() ? peer.name() : news.name(),
-            news.publicKey().isEmpty() ? peer.publicKey() : news.publicKey(),
-            news.session(),
-            news.counter(),
-            news.report().isPresent() ? news.report() : last,
+            update.author(),
+            update.name().isEmpty() ? peer.name() : update.name(),
+            update.publicKey().isEmpty() ? peer.publicKey() : update.publicKey(),
+            update.session(),
+            update.counter(),
+            update.report().isPresent() ? update.report() : last,
             // A retained beacon without a report has no time.
-            news.heardWallMillis() == 0 ? peer.heardWallMillis() : news.heardWallMillis(),
-            news.goodbye(),
-            news.version().isEmpty() ? peer.version() : news.version(),
-            peer.profileAfter(news));
+            update.lastSeenWallMillis() == 0
+                ? peer.lastSeenWallMillis()
+                : update.lastSeenWallMillis(),
+            update.sentShutdownNotice(),
+            update.version().isEmpty() ? peer.version() : update.version(),
+            peer.profileAfter(update));
     boolean wasReachable =
-        suspectSince.isEmpty() && news.heardWallMillis() - peer.heardWallMillis() <= maxAgeMillis;
+        suspectSince.isEmpty()
+            && update.lastSeenWallMillis() - peer.lastSeenWallMillis() <= maxAgeMillis;
     boolean sameState =
         wasReachable
-            && merged.goodbye() == peer.goodbye()
+            && merged.sentShutdownNotice() == peer.sentShutdownNotice()
             && merged
                 .report()
                 .map(HealthReport::state)
                 .equals(peer.report().map(HealthReport::state));
-    long since = sameState ? stateSince : news.heardWallMillis();
-    long reported = news.report().isPresent() ? news.heardWallMillis() : reportedMillis;
-    return new KnownPeer(merged, since, OptionalLong.empty(), via, fed, reported);
+    long since = sameState ? stateSince : update.lastSeenWallMillis();
+    long reported = update.report().isPresent() ? update.lastSeenWallMillis() : reportedMillis;
+    return new KnownPeer(merged, since, OptionalLong.empty(), via, viaFeed, reported);
   }
 
   /** Returns a copy with a new last-seen time. */
-  KnownPeer heardAt(long wallMillis) {
+  KnownPeer withLastSeen(long wallMillis) {
     return new KnownPeer(
-        peer.heardAt(wallMillis), stateSince, suspectSince, via, fed, reportedMillis);
+        peer.withLastSeen(wallMillis), stateSince, suspectSince, via, viaFeed, reportedMillis);
   }
 
   /** Returns a copy with the ledger figures of another node that has the same entries. */
   KnownPeer withLedgerOf(HealthReport other) {
-    Peer same = peer.reporting(peer.report().map(report -> report.withLedgerOf(other)));
-    return new KnownPeer(same, stateSince, suspectSince, via, fed, reportedMillis);
+    Peer same = peer.withReport(peer.report().map(report -> report.withLedgerOf(other)));
+    return new KnownPeer(same, stateSince, suspectSince, via, viaFeed, reportedMillis);
   }
 
-  KnownPeer moved(ClockStep step) {
+  KnownPeer adjustedFor(ClockStep step) {
     OptionalLong suspect =
         suspectSince.isPresent()
-            ? OptionalLong.of(step.moved(suspectSince.getAsLong()))
+            ? OptionalLong.of(step.adjust(suspectSince.getAsLong()))
             : suspectSince;
-    Peer same = peer.heardAt(step.moved(peer.heardWallMillis()));
+    Peer same = peer.withLastSeen(step.adjust(peer.lastSeenWallMillis()));
     return new KnownPeer(
-        same, step.moved(stateSince), suspect, via, fed, step.moved(reportedMillis));
+        same, step.adjust(stateSince), suspect, via, viaFeed, step.adjust(reportedMillis));
   }
 
-  KnownPeer cleared() {
-    return new KnownPeer(peer, stateSince, OptionalLong.empty(), via, fed, reportedMillis);
+  KnownPeer withoutSuspicion() {
+    return new KnownPeer(peer, stateSince, OptionalLong.empty(), via, viaFeed, reportedMillis);
   }
 
-  KnownPeer suspect(long sinceWallMillis) {
+  KnownPeer asSuspect(long sinceWallMillis) {
     return new KnownPeer(
-        peer, stateSince, OptionalLong.of(sinceWallMillis), via, fed, reportedMillis);
+        peer, stateSince, OptionalLong.of(sinceWallMillis), via, viaFeed, reportedMillis);
   }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param labels the node's labels by name, except the one that contains the node's own name
  * @param remediation the value of the setting {@code remediation.mode}; empty if unknown
- * @param page the address of its dashboard for other machines; empty if there is none
+ * @param dashboardUrl the address of its dashboard for other machines; empty if there is none
  * @param actions the actions that other nodes may request, sorted by name
  * @param partial whether the list of actions is incomplete
  * @param consent what the node's owner has accepted; empty if the node does not publish it
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public record NodeProfile(
     SortedMap<String, String> labels,
     String remediation,
-    String page,
+    String dashboardUrl,
     List<Action> actions,
     boolean partial,
     Optional<Consent> consent,
@@ -38,15 +38,15 @@ public record NodeProfile(
   public NodeProfile(
       SortedMap<String, String> labels,
       String remediation,
-      String page,
+      String dashboardUrl,
       List<Action> actions,
       boolean partial) {
-    this(labels, remediation, page, actions, partial, Optional.empty(), Machine.UNKNOWN);
+    this(labels, remediation, dashboardUrl, actions, partial, Optional.empty(), Machine.UNKNOWN);
   }
 
   /** Returns a copy with other facts about the machine. */
-  public NodeProfile with(Machine other) {
-    return new NodeProfile(labels, remediation, page, actions, partial, consent, other);
+  public NodeProfile withMachine(Machine other) {
+    return new NodeProfile(labels, remediation, dashboardUrl, actions, partial, consent, other);
   }
 
   /**
@@ -63,7 +63,7 @@ public record NodeProfile(
     }
 
     /** Returns the part that non-members may read. */
-    public Machine forAnyone() {
+    public Machine publicPart() {
       return new Machine("", List.of(), startSeconds);
     }
 
@@ -89,11 +89,15 @@ public record NodeProfile(
    * An action that a task may name.
    *
    * @param help a short description; may be empty
-   * @param operators whether it is reserved for operators
+   * @param operatorsOnly whether it is reserved for operators
    * @param order whether the action is an order, which also runs in dry-run mode
    */
   public record Action(
-      ActionName name, String help, List<Parameter> parameters, boolean operators, boolean order) {
+      ActionName name,
+      String help,
+      List<Parameter> parameters,
+      boolean operatorsOnly,
+      boolean order) {
     public Action {
       parameters = List.copyOf(parameters);
     }
@@ -105,7 +109,7 @@ public record NodeProfile(
    * @param min the minimum number, or duration in milliseconds
    * @param max the maximum number, duration in milliseconds, or string length in bytes
    * @param choices the permitted values, if there is a fixed list
-   * @param usual the default; empty if a task must give a value
+   * @param defaultValue the default; empty if a task must give a value
    * @param help a short description; may be empty
    */
   public record Parameter(
@@ -114,9 +118,9 @@ public record NodeProfile(
       long min,
       long max,
       List<String> choices,
-      Optional<String> usual,
+      Optional<String> defaultValue,
       String help) {
-    private static final Pattern LEGAL = Pattern.compile("[a-z0-9][a-z0-9_-]{0,31}");
+    private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9][a-z0-9_-]{0,31}");
 
     public Parameter {
       choices = List.copyOf(choices);
@@ -124,7 +128,7 @@ public record NodeProfile(
 
     /** Whether a parameter may have this name. */
     public static boolean isLegalName(String text) {
-      return LEGAL.matcher(text).matches();
+      return NAME_PATTERN.matcher(text).matches();
     }
   }
 

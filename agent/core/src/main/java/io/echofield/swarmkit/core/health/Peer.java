@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param session the session number of its latest beacon
  * @param counter the counter of its latest beacon
  * @param report its newest health report
- * @param heardWallMillis when its newest beacon was sent, by this node's wall clock
- * @param goodbye whether its newest beacon was a shutdown notice
+ * @param lastSeenWallMillis when its newest beacon was sent, by this node's wall clock
+ * @param sentShutdownNotice whether its newest beacon was a shutdown notice
  * @param version its software version; empty if unknown
  * @param profile its latest signed profile; empty if there is none
  */
@@ -25,8 +25,8 @@ public record Peer(
     long session,
     long counter,
     Optional<HealthReport> report,
-    long heardWallMillis,
-    boolean goodbye,
+    long lastSeenWallMillis,
+    boolean sentShutdownNotice,
     String version,
     Optional<NodeProfile> profile) {
   /** A peer without a version and a profile. */
@@ -37,8 +37,8 @@ public record Peer(
       long session,
       long counter,
       Optional<HealthReport> report,
-      long heardWallMillis,
-      boolean goodbye) {
+      long lastSeenWallMillis,
+      boolean sentShutdownNotice) {
     this(
         author,
         name,
@@ -46,32 +46,33 @@ public record Peer(
         session,
         counter,
         report,
-        heardWallMillis,
-        goodbye,
+        lastSeenWallMillis,
+        sentShutdownNotice,
         "",
         Optional.empty());
   }
 
   /** Whether the peer reported its shutdown, even if the signature cannot be checked. */
-  public boolean hasLeft() {
-    return goodbye || report.filter(last -> last.state() == HealthState.OFFLINE).isPresent();
+  public boolean isShutDown() {
+    return sentShutdownNotice
+        || report.filter(last -> last.state() == HealthState.OFFLINE).isPresent();
   }
 
   /**
    * Returns the peer's profile after an update. The old profile is dropped if the version changed.
    * A new session drops its start time, because the machine may have rebooted.
    */
-  Optional<NodeProfile> profileAfter(Peer news) {
-    boolean sameProgram = news.version().isEmpty() || news.version().equals(version);
+  Optional<NodeProfile> profileAfter(Peer update) {
+    boolean sameProgram = update.version().isEmpty() || update.version().equals(version);
     Optional<NodeProfile> kept =
-        news.session() == session
+        update.session() == session
             ? profile
-            : profile.map(old -> old.with(old.machine().withoutStart()));
-    return news.profile().or(() -> sameProgram ? kept : Optional.empty());
+            : profile.map(old -> old.withMachine(old.machine().withoutStart()));
+    return update.profile().or(() -> sameProgram ? kept : Optional.empty());
   }
 
   /** Returns a copy with another report. */
-  Peer reporting(Optional<HealthReport> other) {
+  Peer withReport(Optional<HealthReport> other) {
     return new Peer(
         author,
         name,
@@ -79,20 +80,29 @@ public record Peer(
         session,
         counter,
         other,
-        heardWallMillis,
-        goodbye,
+        lastSeenWallMillis,
+        sentShutdownNotice,
         version,
         profile);
   }
 
   /** Returns a copy with a new last-seen time. */
-  Peer heardAt(long wallMillis) {
+  Peer withLastSeen(long wallMillis) {
     return new Peer(
-        author, name, publicKey, session, counter, report, wallMillis, goodbye, version, profile);
+        author,
+        name,
+        publicKey,
+        session,
+        counter,
+        report,
+        wallMillis,
+        sentShutdownNotice,
+        version,
+        profile);
   }
 
   /** Returns the record of a node that never sent anything. */
-  static Peer unheard(Author author) {
+  static Peer neverSeen(Author author) {
     return new Peer(author, "", Bytes.EMPTY, 0, 0, Optional.empty(), 0, true);
   }
 
@@ -102,7 +112,7 @@ public record Peer(
    */
   Peer tombstone() {
     return new Peer(
-        author, "", Bytes.EMPTY, session, counter, Optional.empty(), heardWallMillis, true);
+        author, "", Bytes.EMPTY, session, counter, Optional.empty(), lastSeenWallMillis, true);
   }
 
   boolean isTombstone() {
@@ -110,12 +120,12 @@ public record Peer(
   }
 
   /** Whether the peer is known to run version 0.1.x (commit 3775dedd or earlier). */
-  public boolean hasFirstVersion() {
+  public boolean runsFirstRelease() {
     return version.startsWith("0.1.");
   }
 
   /** Whether the peer's release is known to send {@link HealthReport#confidential}. */
   public boolean marksConfidential() {
-    return !version.isEmpty() && !hasFirstVersion() && !version.startsWith("0.2.");
+    return !version.isEmpty() && !runsFirstRelease() && !version.startsWith("0.2.");
   }
 }

@@ -15,7 +15,7 @@ public enum PeerState {
   SILENT;
 
   /** Whether the peer appears to be running and reachable. */
-  public boolean isThere() {
+  public boolean isReachable() {
     return compareTo(OFFLINE) < 0;
   }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param author its key ID; empty if only the configuration names it
  * @param peer its record; empty if it never sent anything
  * @param via the member that relayed the latest report; empty if it came directly from the peer
- * @param fed whether the peer is tracked through a feed, which reports every change immediately
+ * @param viaFeed whether the peer is tracked through a feed, which reports every change immediately
  * @param reportedWallMillis when its newest health report came
  */
 public record PeerView(
@@ -25,7 +25,7 @@ public record PeerView(
     Optional<Author> author,
     Optional<Peer> peer,
     Optional<Author> via,
-    boolean fed,
+    boolean viaFeed,
     long reportedWallMillis) {
   /** Creates the view of a peer that is not tracked through a feed. */
   public PeerView(
@@ -44,13 +44,13 @@ public record PeerView(
         peer,
         via,
         false,
-        peer.map(Peer::heardWallMillis).orElse(0L));
+        peer.map(Peer::lastSeenWallMillis).orElse(0L));
   }
 
   /** Returns a copy whose state began at another time. */
-  public PeerView since(long wallMillis) {
+  public PeerView withSince(long wallMillis) {
     return new PeerView(
-        label, state, reason, wallMillis, author, peer, via, fed, reportedWallMillis);
+        label, state, reason, wallMillis, author, peer, via, viaFeed, reportedWallMillis);
   }
 
   /** Returns the newest health report of the peer. */

@@ -12,17 +12,17 @@ import java.util.regex.Pattern;
  * @param state how the check rates it: OK, DEGRADED or CRITICAL
  */
 public record Reading(String name, long milli, HealthState state) {
-  private static final Pattern LEGAL = Pattern.compile("[a-z][a-z0-9_]{0,31}");
+  private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-z0-9_]{0,31}");
 
   public Reading {
     if (!isLegalName(name)) {
       throw new IllegalArgumentException(
-          "reading name must match " + LEGAL + " but was \"" + name + "\"");
+          "reading name must match " + NAME_PATTERN + " but was \"" + name + "\"");
     }
   }
 
   public static boolean isLegalName(String name) {
-    return LEGAL.matcher(name).matches();
+    return NAME_PATTERN.matcher(name).matches();
   }
 
   /**

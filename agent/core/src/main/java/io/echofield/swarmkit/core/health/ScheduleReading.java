@@ -17,34 +17,33 @@ public enum ScheduleReading {
    * Number of runs skipped because another job was running; 0 if a run is only much delayed. Rated
    * degraded; absent if neither happened.
    */
-  LEFT_OUT("_left_out");
+  SKIPPED("_left_out");
 
   /** Maximum length of a schedule's name, which leaves room for the suffix in a reading's name. */
   public static final int NAME_CHARACTERS_MAX = 23;
 
-  private final String ending;
+  private final String suffix;
 
-  ScheduleReading(String ending) {
-    this.ending = ending;
+  ScheduleReading(String suffix) {
+    this.suffix = suffix;
   }
 
   /** Returns the reading of a schedule. */
   public Reading of(String schedule, long value) {
-    HealthState state =
-        this == FAILURES || this == LEFT_OUT ? HealthState.DEGRADED : HealthState.OK;
-    return new Reading(schedule.replace('-', '_') + ending, value * 1_000, state);
+    HealthState state = this == FAILURES || this == SKIPPED ? HealthState.DEGRADED : HealthState.OK;
+    return new Reading(schedule.replace('-', '_') + suffix, value * 1_000, state);
   }
 
   /** Returns the name of the schedule, if a reading is of this kind. */
   public Optional<String> schedule(Reading reading) {
     String name = reading.name();
-    return name.endsWith(ending)
-        ? Optional.of(name.substring(0, name.length() - ending.length()).replace('_', '-'))
+    return name.endsWith(suffix)
+        ? Optional.of(name.substring(0, name.length() - suffix.length()).replace('_', '-'))
         : Optional.empty();
   }
 
   /** Whether a reading is the timestamp of a run rather than a measurement. */
   public static boolean isTime(Reading reading) {
-    return reading.name().endsWith(LAST_RUN.ending) || reading.name().endsWith(NEXT_RUN.ending);
+    return reading.name().endsWith(LAST_RUN.suffix) || reading.name().endsWith(NEXT_RUN.suffix);
   }
 }

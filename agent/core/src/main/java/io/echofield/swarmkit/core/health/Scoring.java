@@ -16,16 +16,16 @@ import java.util.TreeMap;
  * @param score 0 worst to 100 best
  */
 public record Scoring(HealthState state, int score) {
-  static final int BEST = 100;
+  static final int BEST_SCORE = 100;
   static final int DEGRADED_COSTS = 20;
   static final int CRITICAL_COSTS = 50;
 
   public static Scoring of(List<Reading> readings) {
     HealthState worst = HealthState.OK;
-    int score = BEST;
+    int score = BEST_SCORE;
     for (Reading reading : readings) {
       worst = worst.worse(reading.state());
-      score -= costs(reading.state());
+      score -= penalty(reading.state());
     }
     return new Scoring(worst, Math.max(0, score));
   }
@@ -40,22 +40,22 @@ public record Scoring(HealthState state, int score) {
     for (Reading reading : readings) {
       byName.merge(reading.name(), reading, Scoring::worse);
     }
-    List<Reading> carried = new ArrayList<>(byName.values());
-    carried.sort(
+    List<Reading> selected = new ArrayList<>(byName.values());
+    selected.sort(
         Comparator.comparing(Reading::state)
             .reversed()
             .thenComparing(ScheduleReading::isTime)
             .thenComparing(Reading::name));
-    carried = carried.subList(0, Math.min(carried.size(), HealthReport.READINGS_MAX));
-    carried.sort(Comparator.comparing(Reading::name));
-    return carried;
+    selected = selected.subList(0, Math.min(selected.size(), HealthReport.READINGS_MAX));
+    selected.sort(Comparator.comparing(Reading::name));
+    return selected;
   }
 
   private static Reading worse(Reading one, Reading other) {
     return one.state().compareTo(other.state()) >= 0 ? one : other;
   }
 
-  private static int costs(HealthState state) {
+  private static int penalty(HealthState state) {
     return switch (state) {
       case OK -> 0;
       case DEGRADED -> DEGRADED_COSTS;

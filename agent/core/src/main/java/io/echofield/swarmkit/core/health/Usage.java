@@ -13,10 +13,10 @@ public record Usage(Resource resource, long percent, String detail) {
   public static final int FULL_PERCENT = 100;
 
   /** Hysteresis: a state ends this many percentage points below its threshold. */
-  public static final int MARGIN_POINTS = 5;
+  public static final int HYSTERESIS_POINTS = 5;
 
   /** Lowest usage that can affect the health state. Lower values need not be measured exactly. */
-  public static final int NOTABLE_PERCENT = DEGRADED_PERCENT - MARGIN_POINTS;
+  public static final int NOTABLE_PERCENT = DEGRADED_PERCENT - HYSTERESIS_POINTS;
 
   /** Returns a usage that is too low to be measured. */
   public static Usage low(Resource resource) {

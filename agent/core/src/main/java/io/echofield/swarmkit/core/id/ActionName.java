@@ -5,13 +5,13 @@ package io.echofield.swarmkit.core.id;
  * hyphen.
  */
 public record ActionName(String text) implements Comparable<ActionName> {
-  private static final String LEGAL = "[a-z0-9][a-z0-9-]{0,31}";
+  private static final String NAME_PATTERN = "[a-z0-9][a-z0-9-]{0,31}";
   private static final int CHARACTERS_MAX = 32;
 
   public ActionName {
     if (!isLegal(text)) {
       throw new IllegalArgumentException(
-          "action name must match " + LEGAL + " but was \"" + text + "\"");
+          "action name must match " + NAME_PATTERN + " but was \"" + text + "\"");
     }
   }
 

@@ -11,8 +11,8 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
 
   private final int entriesMax;
 
-  private BoundedMap(int entriesMax, boolean byUse) {
-    super(16, 0.75f, byUse);
+  private BoundedMap(int entriesMax, boolean accessOrder) {
+    super(16, 0.75f, accessOrder);
     this.entriesMax = entriesMax;
   }
 
@@ -30,7 +30,7 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
    * Returns a set that evicts the least recently added value. Adding a value again refreshes it; a
    * lookup does not.
    */
-  public static <T> Set<T> recent(int valuesMax) {
+  public static <T> Set<T> recentSet(int valuesMax) {
     return Collections.newSetFromMap(lru(valuesMax));
   }
 

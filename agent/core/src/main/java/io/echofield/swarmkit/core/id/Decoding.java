@@ -20,7 +20,7 @@ public final class Decoding {
   }
 
   /** Accepts a value unless there is a reason to refuse it. */
-  public static <T> Decoded<T> unless(Optional<String> reason, T value) {
+  public static <T> Decoded<T> acceptUnless(Optional<String> reason, T value) {
     return reason.isPresent()
         ? new Decoded.Rejected<>(reason.get())
         : new Decoded.Accepted<>(value);

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
  */
 public record LinkName(String text) implements Comparable<LinkName> {
   private static final int CHARACTERS_MAX = 32;
-  private static final Pattern LEGAL = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
+  private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
   public LinkName {
-    Texts.requireMatch("link name", LEGAL, text);
+    Texts.requireMatch("link name", NAME_PATTERN, text);
   }
 
   /** Returns the proposed name, with the first free numeric suffix if the name is taken. */

@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
  */
 public record NodeId(String text) implements Comparable<NodeId> {
   public static final int CHARACTERS_MAX = 32;
-  private static final Pattern LEGAL = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
+  private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
   public NodeId {
-    Texts.requireMatch("node id", LEGAL, text);
+    Texts.requireMatch("node id", NAME_PATTERN, text);
   }
 
   public static boolean isLegal(String text) {
-    return LEGAL.matcher(text).matches();
+    return NAME_PATTERN.matcher(text).matches();
   }
 
   /**

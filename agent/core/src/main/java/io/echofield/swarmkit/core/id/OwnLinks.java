@@ -8,13 +8,13 @@ public final class OwnLinks {
   /** The link for incoming calls from other nodes. */
   public static final LinkName CALLERS = new LinkName("callers");
 
-  private static final String SHARED = "shared-";
+  private static final String SHARED_PREFIX = "shared-";
 
   private OwnLinks() {}
 
   /** Returns the name of the link to an address that an operator shared. Numbers start at 1. */
   public static LinkName shared(int number) {
-    return new LinkName(SHARED + number);
+    return new LinkName(SHARED_PREFIX + number);
   }
 
   /**
@@ -26,14 +26,14 @@ public final class OwnLinks {
   }
 
   public static boolean isShared(LinkName name) {
-    return name.text().matches(SHARED + "[0-9]+");
+    return name.text().matches(SHARED_PREFIX + "[0-9]+");
   }
 
   /**
    * Whether a name is {@link #LOCAL} or {@link #CALLERS}, which say nothing about where a machine
    * is.
    */
-  public static boolean has(String name) {
+  public static boolean isBuiltIn(String name) {
     return name.equals(LOCAL.text()) || name.equals(CALLERS.text());
   }
 }

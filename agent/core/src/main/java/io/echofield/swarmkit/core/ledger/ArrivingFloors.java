@@ -13,76 +13,76 @@ public final class ArrivingFloors {
   private static final int PAGE_ENTRIES = 256;
 
   /** A floor whose head note has arrived but some of whose parts are missing. */
-  private static final class Incomplete {
+  private static final class IncompleteFloor {
     final Entry entry;
     final FloorNotes.Head head;
     final List<Bytes> parts = new ArrayList<>();
-    Bytes next;
+    Bytes nextPartHash;
 
-    Incomplete(Entry entry, FloorNotes.Head head) {
+    IncompleteFloor(Entry entry, FloorNotes.Head head) {
       this.entry = entry;
       this.head = head;
-      this.next = head.first();
+      this.nextPartHash = head.firstPartHash();
     }
   }
 
   /** The range of an author's log that holds the parts of one floor. */
-  public record Parts(LogId log, long fromSeq, long toSeq) {}
+  public record PartRange(LogId log, long fromSeq, long toSeq) {}
 
   // Set at construction.
   private final SwarmHash hash;
   private final RosterState roster;
   private final LedgerReader reader;
 
-  private final List<Incomplete> incomplete = new ArrayList<>();
-  private Floor sum;
-  private Optional<Entry> newest = Optional.empty();
+  private final List<IncompleteFloor> incompleteFloors = new ArrayList<>();
+  private Floor combinedFloor;
+  private Optional<Entry> newestHead = Optional.empty();
   private long newestNumber;
-  private long readArrival;
+  private long lastReadArrival;
   private boolean stale = true;
 
   ArrivingFloors(SwarmHash hash, RosterState roster, LedgerReader reader, Floor inForce) {
     this.hash = hash;
     this.roster = roster;
     this.reader = reader;
-    this.sum = inForce;
+    this.combinedFloor = inForce;
   }
 
-  void merged(Entry entry) {
-    stale |= FloorNotes.isOne(entry);
+  void onMerged(Entry entry) {
+    stale |= FloorNotes.isFloorNote(entry);
   }
 
   /**
    * Returns the union of all complete floors. The instance stays the same until a floor adds to it.
    */
-  public Floor sum() {
+  public Floor combinedFloor() {
     update();
-    return sum;
+    return combinedFloor;
   }
 
   /** Returns the head note of the floor with the highest number. */
   public Optional<Entry> newestHead() {
     update();
-    return newest;
+    return newestHead;
   }
 
   /** Returns the highest number of a floor, complete or not. */
   public long newestNumber() {
     update();
-    return Math.max(newestNumber, sum.number());
+    return Math.max(newestNumber, combinedFloor.number());
   }
 
   /** Whether a floor that has not arrived completely may have closed this task (O-6). */
   public boolean mayCover(Entry create) {
-    return awaited().anyMatch(floor -> create.hlc().compareTo(floor.head.time()) <= 0);
+    return awaitedFloors().anyMatch(floor -> create.hlc().compareTo(floor.head.time()) <= 0);
   }
 
   /** Returns the log ranges that hold the parts of incomplete floors. */
-  public List<Parts> awaitedParts() {
-    return awaited()
+  public List<PartRange> awaitedParts() {
+    return awaitedFloors()
         .map(
             floor ->
-                new Parts(
+                new PartRange(
                     floor.entry.log(),
                     Math.max(1, floor.entry.seq() - floor.head.parts()),
                     floor.entry.seq()))
@@ -93,55 +93,56 @@ public final class ArrivingFloors {
    * Returns the incomplete floors that no higher floor has superseded. Otherwise a node would wait
    * for ever if the author failed while sending one.
    */
-  private Stream<Incomplete> awaited() {
+  private Stream<IncompleteFloor> awaitedFloors() {
     update();
-    return incomplete.stream().filter(floor -> floor.head.number() >= sum.number());
+    return incompleteFloors.stream().filter(floor -> floor.head.number() >= combinedFloor.number());
   }
 
   private void update() {
-    if (!stale || roster.open()) {
+    if (!stale || roster.isOpen()) {
       return;
     }
-    reader.wholeHistory(FloorNotes.HEADS, readArrival).forEach(this::takeHead);
-    incomplete.removeIf(this::complete);
-    incomplete.removeIf(floor -> sum.forgets(floor.entry));
+    reader.streamHistory(FloorNotes.HEADS_KEY, lastReadArrival).forEach(this::addHead);
+    incompleteFloors.removeIf(this::tryComplete);
+    incompleteFloors.removeIf(floor -> combinedFloor.forgets(floor.entry));
     stale = false;
   }
 
-  private void takeHead(StoredEntry stored) {
-    readArrival = stored.arrival();
+  private void addHead(StoredEntry stored) {
+    lastReadArrival = stored.arrival();
     Optional<FloorNotes.Head> head =
-        FloorNotes.head(stored.entry(), hash, roster)
+        FloorNotes.readHead(stored.entry(), hash, roster)
             .filter(signed -> signed.parts() <= FloorNotes.PARTS_MAX);
     if (head.isPresent()) {
-      incomplete.add(new Incomplete(stored.entry(), head.get()));
+      incompleteFloors.add(new IncompleteFloor(stored.entry(), head.get()));
       if (head.get().number() >= newestNumber) {
         newestNumber = head.get().number();
-        newest = Optional.of(stored.entry());
+        newestHead = Optional.of(stored.entry());
       }
     }
   }
 
   /** Reads the available parts of a floor. Returns whether the floor is complete. */
-  private boolean complete(Incomplete floor) {
+  private boolean tryComplete(IncompleteFloor floor) {
     while (floor.parts.size() < floor.head.parts()) {
       Optional<Bytes> part =
-          reader.history(FloorNotes.key(floor.next), 0, PAGE_ENTRIES).stream()
-              .flatMap(stored -> FloorNotes.part(stored.entry(), floor.next, hash).stream())
+          reader.history(FloorNotes.key(floor.nextPartHash), 0, PAGE_ENTRIES).stream()
+              .flatMap(
+                  stored -> FloorNotes.readPart(stored.entry(), floor.nextPartHash, hash).stream())
               .findFirst();
       if (part.isEmpty()) {
         return false;
       }
-      floor.next = part.get().slice(0, FloorNotes.HASH_BYTES);
+      floor.nextPartHash = part.get().slice(0, FloorNotes.HASH_BYTES);
       floor.parts.add(part.get().slice(FloorNotes.HASH_BYTES, part.get().size()));
     }
     ByteBuffer all = ByteBuffer.allocate(floor.parts.stream().mapToInt(Bytes::size).sum());
     floor.parts.forEach(part -> all.put(part.toArray()));
-    sum =
+    combinedFloor =
         Floor.decode(Bytes.copyOf(all.array()))
-            .map(sum::plus)
-            .filter(more -> !more.equals(sum))
-            .orElse(sum);
+            .map(combinedFloor::plus)
+            .filter(more -> !more.equals(combinedFloor))
+            .orElse(combinedFloor);
     return true;
   }
 }

@@ -24,12 +24,12 @@ public sealed interface Body {
   <R> R accept(Visitor<R> visitor);
 
   /** Returns whether an entry with this body has effect only with a valid signature of its own. */
-  default boolean isSkind() {
+  default boolean requiresSignature() {
     return true;
   }
 
   /** Returns whether this body creates a task or changes its phase. */
-  default boolean isOfTask() {
+  default boolean isTaskLifecycle() {
     return this instanceof Create || this instanceof Life;
   }
 
@@ -39,7 +39,7 @@ public sealed interface Body {
 
     R edit(Edit edit);
 
-    R life(Life life);
+    R phaseChangeOf(Life life);
 
     R cancel(Cancel cancel);
 
@@ -96,13 +96,13 @@ public sealed interface Body {
     public static final int TERM_MAX = 65_535;
 
     @Override
-    public boolean isSkind() {
+    public boolean requiresSignature() {
       return false;
     }
 
     @Override
     public <R> R accept(Visitor<R> visitor) {
-      return visitor.life(this);
+      return visitor.phaseChangeOf(this);
     }
   }
 
@@ -133,7 +133,7 @@ public sealed interface Body {
   /** A free-text note on a task. */
   record Note(String text) implements Body {
     @Override
-    public boolean isSkind() {
+    public boolean requiresSignature() {
       return false;
     }
 
@@ -146,7 +146,7 @@ public sealed interface Body {
   /** The result of the run in this generation and term. */
   record Result(int gen, int term, String text) implements Body {
     @Override
-    public boolean isSkind() {
+    public boolean requiresSignature() {
       return false;
     }
 
@@ -159,7 +159,7 @@ public sealed interface Body {
   /**
    * The first entry of a new log epoch. Lists where the earlier epochs ended, most recent first.
    */
-  record EpochStart(List<Earlier> earlier, Cause cause) implements Body {
+  record EpochStart(List<EarlierEpoch> earlier, Cause cause) implements Body {
     public static final int EARLIER_MAX = 64;
 
     public EpochStart {
@@ -167,7 +167,7 @@ public sealed interface Body {
     }
 
     @Override
-    public boolean isSkind() {
+    public boolean requiresSignature() {
       return false;
     }
 
@@ -177,7 +177,7 @@ public sealed interface Body {
     }
 
     /** A log epoch of this author and the last sequence number in it that the author knows. */
-    public record Earlier(int epoch, long seq) {}
+    public record EarlierEpoch(int epoch, long seq) {}
 
     /** Why the author began a new epoch. */
     public enum Cause {

@@ -20,32 +20,32 @@ import java.util.function.LongPredicate;
  */
 final class CanonicalTasks {
   /** Number of changes buffered before a merge, which copies all bytes. */
-  private static final int FRESH_MAX = 16;
+  private static final int BUFFERED_MAX = 16;
 
-  private final SortedMap<TaskKey, Bytes> fresh = new TreeMap<>();
-  private byte[] merged;
+  private final SortedMap<TaskKey, Bytes> bufferedChanges = new TreeMap<>();
+  private byte[] mergedBytes;
 
-  CanonicalTasks(byte[] all) {
-    this.merged = all;
+  CanonicalTasks(byte[] buffer) {
+    this.mergedBytes = buffer;
   }
 
   /** A position among the tasks of one part. */
   private static final class Cursor {
     private final byte[] bytes;
-    private final ByteBuffer all;
-    private int at;
+    private final ByteBuffer buffer;
+    private int offset;
     private long key;
 
     Cursor(byte[] bytes) {
       this.bytes = bytes;
-      this.all = ByteBuffer.wrap(bytes);
+      this.buffer = ByteBuffer.wrap(bytes);
     }
 
     /** Goes to a position; returns whether a task begins there. */
     boolean moveTo(int position) {
-      at = position;
-      key = at < all.limit() ? key(all, at) : 0;
-      return at < all.limit();
+      offset = position;
+      key = offset < buffer.limit() ? key(buffer, offset) : 0;
+      return offset < buffer.limit();
     }
   }
 
@@ -57,7 +57,7 @@ final class CanonicalTasks {
     // Signed comparison is safe, because all keys in a bucket have the same sign.
     PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparingLong(one -> one.key));
     for (CanonicalTasks part : parts) {
-      Cursor cursor = new Cursor(part.all());
+      Cursor cursor = new Cursor(part.toBytes());
       if (cursor.moveTo(0)) {
         cursors.add(cursor);
       }
@@ -68,8 +68,8 @@ final class CanonicalTasks {
     MessageDigest digest = SwarmHash.sha256();
     while (!cursors.isEmpty()) {
       Cursor first = cursors.remove();
-      int end = cursors.isEmpty() ? first.all.limit() : end(first.all, first.at);
-      digest.update(first.bytes, first.at, end - first.at);
+      int end = cursors.isEmpty() ? first.buffer.limit() : end(first.buffer, first.offset);
+      digest.update(first.bytes, first.offset, end - first.offset);
       if (first.moveTo(end)) {
         cursors.add(first);
       }
@@ -78,12 +78,12 @@ final class CanonicalTasks {
   }
 
   /** Returns a copy with the tasks whose keys pass a test. */
-  CanonicalTasks only(LongPredicate test) {
-    ByteBuffer all = ByteBuffer.wrap(all());
-    ByteArrayOutputStream some = new ByteArrayOutputStream(all.limit());
-    for (int at = 0; at < all.limit(); at = end(all, at)) {
-      if (test.test(key(all, at))) {
-        some.write(merged, at, end(all, at) - at);
+  CanonicalTasks filter(LongPredicate test) {
+    ByteBuffer buffer = ByteBuffer.wrap(toBytes());
+    ByteArrayOutputStream some = new ByteArrayOutputStream(buffer.limit());
+    for (int offset = 0; offset < buffer.limit(); offset = end(buffer, offset)) {
+      if (test.test(key(buffer, offset))) {
+        some.write(mergedBytes, offset, end(buffer, offset) - offset);
       }
     }
     return new CanonicalTasks(some.toByteArray());
@@ -91,62 +91,62 @@ final class CanonicalTasks {
 
   /** Replaces or adds one task. */
   void put(TaskKey key, Bytes canonical) {
-    fresh.put(key, canonical);
-    if (fresh.size() == FRESH_MAX) {
+    bufferedChanges.put(key, canonical);
+    if (bufferedChanges.size() == BUFFERED_MAX) {
       merge();
     }
   }
 
   /** Returns the approximate size, which ignores buffered changes. */
-  int roughBytes() {
-    return merged.length;
+  int approximateBytes() {
+    return mergedBytes.length;
   }
 
   /** Returns all bytes; the caller must not change them. */
-  byte[] all() {
-    if (!fresh.isEmpty()) {
+  byte[] toBytes() {
+    if (!bufferedChanges.isEmpty()) {
       merge();
     }
-    return merged;
+    return mergedBytes;
   }
 
   private void merge() {
-    ByteBuffer old = ByteBuffer.wrap(merged);
-    int more = fresh.values().stream().mapToInt(task -> Short.BYTES + task.size()).sum();
-    ByteBuffer changed = ByteBuffer.allocate(merged.length + more);
-    int at = 0;
-    for (Map.Entry<TaskKey, Bytes> task : fresh.entrySet()) {
-      int from = at;
-      while (at < merged.length && compare(old, at, task.getKey()) < 0) {
-        at = end(old, at);
+    ByteBuffer old = ByteBuffer.wrap(mergedBytes);
+    int more = bufferedChanges.values().stream().mapToInt(task -> Short.BYTES + task.size()).sum();
+    ByteBuffer changed = ByteBuffer.allocate(mergedBytes.length + more);
+    int offset = 0;
+    for (Map.Entry<TaskKey, Bytes> task : bufferedChanges.entrySet()) {
+      int from = offset;
+      while (offset < mergedBytes.length && compare(old, offset, task.getKey()) < 0) {
+        offset = end(old, offset);
       }
-      changed.put(merged, from, at - from);
+      changed.put(mergedBytes, from, offset - from);
       changed.putShort((short) task.getValue().size()).put(task.getValue().toArray());
-      if (at < merged.length && compare(old, at, task.getKey()) == 0) {
-        at = end(old, at);
+      if (offset < mergedBytes.length && compare(old, offset, task.getKey()) == 0) {
+        offset = end(old, offset);
       }
     }
-    changed.put(merged, at, merged.length - at);
-    merged =
+    changed.put(mergedBytes, offset, mergedBytes.length - offset);
+    mergedBytes =
         changed.hasRemaining()
             ? Arrays.copyOf(changed.array(), changed.position())
             : changed.array();
-    fresh.clear();
+    bufferedChanges.clear();
   }
 
-  private static int compare(ByteBuffer all, int at, TaskKey key) {
-    return Long.compareUnsigned(key(all, at), key.bytes().longAt(0));
+  private static int compare(ByteBuffer buffer, int offset, TaskKey key) {
+    return Long.compareUnsigned(key(buffer, offset), key.bytes().longAt(0));
   }
 
   /**
    * Returns the key of the task at an offset. The key is a prefix of the ID, with which the task's
    * bytes begin.
    */
-  private static long key(ByteBuffer all, int at) {
-    return all.getLong(at + Short.BYTES);
+  private static long key(ByteBuffer buffer, int offset) {
+    return buffer.getLong(offset + Short.BYTES);
   }
 
-  private static int end(ByteBuffer all, int at) {
-    return at + Short.BYTES + Short.toUnsignedInt(all.getShort(at));
+  private static int end(ByteBuffer buffer, int offset) {
+    return offset + Short.BYTES + Short.toUnsignedInt(buffer.getShort(offset));
   }
 }

@@ -26,7 +26,7 @@ final class FiledTasks {
    * Number of damaged files after which the disk is considered unreliable and no more files are
    * written.
    */
-  private static final int DAMAGES_MAX = 3;
+  private static final int DAMAGED_FILES_MAX = 3;
 
   /**
    * Size limits, in tasks. A task takes about 140 bytes, in the heap or in a file.
@@ -37,32 +37,32 @@ final class FiledTasks {
    *     pauses
    */
   record Sizes(int fileTasks, int newestTasks, int waitingTasksMax) {
-    static final Sizes USUAL = new Sizes(16_384, 1_024, 131_072);
+    static final Sizes DEFAULT = new Sizes(16_384, 1_024, 131_072);
   }
 
-  private Optional<TaskFiles> port = Optional.empty();
-  private Sizes sizes = Sizes.USUAL;
+  private Optional<TaskFiles> storage = Optional.empty();
+  private Sizes sizes = Sizes.DEFAULT;
   private final List<TaskFile> files = new ArrayList<>();
   private long canonicalBytes;
   private boolean damaged;
-  private int damages;
-  private boolean lacksRoom;
+  private int damageCount;
+  private boolean outOfSpace;
 
   /** Sets the storage for task files. Without it, all tasks stay in the heap. */
-  void use(TaskFiles newPort, Sizes newSizes) {
-    port = Optional.of(newPort);
+  void setStorage(TaskFiles newStorage, Sizes newSizes) {
+    storage = Optional.of(newStorage);
     sizes = newSizes;
   }
 
-  Optional<TaskFiles> port() {
-    return port;
+  Optional<TaskFiles> storage() {
+    return storage;
   }
 
   Sizes sizes() {
     return sizes;
   }
 
-  List<Long> numbers() {
+  List<Long> fileNumbers() {
     return files.stream().map(TaskFile::number).toList();
   }
 
@@ -70,15 +70,15 @@ final class FiledTasks {
     return damaged;
   }
 
-  /** Whether the last {@link #takeFrom} had to leave too many tasks in heap. */
-  boolean lacksRoom() {
-    return lacksRoom;
+  /** Whether the last {@link #spillFrom} had to leave too many tasks in heap. */
+  boolean isOutOfSpace() {
+    return outOfSpace;
   }
 
   void clear() {
-    damages += damaged ? 1 : 0;
+    damageCount += damaged ? 1 : 0;
     damaged = false;
-    lacksRoom = false;
+    outOfSpace = false;
     files.clear();
     canonicalBytes = 0;
   }
@@ -89,33 +89,35 @@ final class FiledTasks {
    * @param unreadTo tasks created up to this arrival number stay in the heap
    * @return whether a file was written
    */
-  boolean takeFrom(List<TaskBucket> buckets, long unreadTo) {
-    lacksRoom = false;
+  boolean spillFrom(List<TaskBucket> buckets, long unreadTo) {
+    outOfSpace = false;
     long finished =
         buckets.stream().mapToLong(b -> b.rows().count(flags -> !flags.staysInHeap())).sum();
-    if (port.isEmpty() || finished < sizes.fileTasks()) {
+    if (storage.isEmpty() || finished < sizes.fileTasks()) {
       return false;
     }
-    Choice choice = new Choice(buckets, unreadTo);
-    if (choice.movable < sizes.fileTasks()) {
+    SpillSelection choice = new SpillSelection(buckets, unreadTo);
+    if (choice.movableCount < sizes.fileTasks()) {
       return false;
     }
     List<TaskBucket> moved = new ArrayList<>();
     OptionalLong number =
-        damages >= DAMAGES_MAX
+        damageCount >= DAMAGED_FILES_MAX
             ? OptionalLong.empty()
-            : port.get()
+            : storage
+                .get()
                 .add(
                     () -> {
-                      buckets.forEach(each -> moved.add(each.only(choice.moves(each.rows()))));
+                      buckets.forEach(
+                          each -> moved.add(each.filter(choice.selectedRows(each.rows()))));
                       return TaskFile.parts(moved);
                     });
     if (number.isEmpty()) {
-      lacksRoom = choice.movable >= sizes.waitingTasksMax();
+      outOfSpace = choice.movableCount >= sizes.waitingTasksMax();
       return false;
     }
-    add(TaskFile.of(port.get(), number.getAsLong(), moved));
-    buckets.forEach(each -> each.keepOnly(choice.moves(each.rows()).negate()));
+    add(TaskFile.of(storage.get(), number.getAsLong(), moved));
+    buckets.forEach(each -> each.keepOnly(choice.selectedRows(each.rows()).negate()));
     return true;
   }
 
@@ -125,29 +127,29 @@ final class FiledTasks {
   }
 
   /** Selects the tasks for the next file. */
-  private final class Choice {
+  private final class SpillSelection {
     private final long unreadTo;
 
     /**
      * For each combination of flags, the hybrid time of the newest task that may leave the heap.
      */
-    private final SortedMap<Integer, Long> newest = new TreeMap<>();
+    private final SortedMap<Integer, Long> newestMovableByFlags = new TreeMap<>();
 
-    private final int movable;
+    private final int movableCount;
 
     /** The hybrid time of the newest task that fits into the file. */
-    private final long last;
+    private final long cutoffTime;
 
-    Choice(List<TaskBucket> buckets, long unreadTo) {
+    SpillSelection(List<TaskBucket> buckets, long unreadTo) {
       this.unreadTo = unreadTo;
       SortedMap<Integer, LongStream.Builder> times = new TreeMap<>();
       for (TaskBucket bucket : buckets) {
         TaskRows rows = bucket.rows();
         for (int row = 0; row < rows.size(); row++) {
-          if (mayLeave(rows, row)) {
+          if (isMovable(rows, row)) {
             times
                 .computeIfAbsent(rows.flags(row).bits(), any -> LongStream.builder())
-                .add(rows.created(row));
+                .add(rows.createdTime(row));
           }
         }
       }
@@ -157,33 +159,34 @@ final class FiledTasks {
             long[] sorted = ofFlags.build().sorted().toArray();
             for (int i = 0; i < sorted.length - sizes.newestTasks(); i++) {
               older.add(sorted[i]);
-              newest.put(flags, sorted[i]);
+              newestMovableByFlags.put(flags, sorted[i]);
             }
           });
       long[] all = older.build().sorted().toArray();
-      movable = all.length;
-      last = movable < sizes.fileTasks() ? -1 : all[sizes.fileTasks() - 1];
+      movableCount = all.length;
+      cutoffTime = movableCount < sizes.fileTasks() ? -1 : all[sizes.fileTasks() - 1];
     }
 
-    private boolean mayLeave(TaskRows rows, int row) {
+    private boolean isMovable(TaskRows rows, int row) {
       return !rows.flags(row).staysInHeap() && rows.createArrival(row) > unreadTo;
     }
 
-    IntPredicate moves(TaskRows rows) {
+    IntPredicate selectedRows(TaskRows rows) {
       return row ->
-          mayLeave(rows, row)
-              && rows.created(row) <= last
-              && rows.created(row) <= newest.getOrDefault(rows.flags(row).bits(), -1L);
+          isMovable(rows, row)
+              && rows.createdTime(row) <= cutoffTime
+              && rows.createdTime(row)
+                  <= newestMovableByFlags.getOrDefault(rows.flags(row).bits(), -1L);
     }
   }
 
   /** Moves the row of a task back to the heap, if it is in a file. */
-  void giveBack(TaskKey key, long createArrival, TaskRows heap) {
-    find(key, file -> file.mayHave(createArrival))
+  void moveToHeap(TaskKey key, long createArrival, TaskRows heap) {
+    find(key, file -> file.mayContain(createArrival))
         .ifPresent(
             found -> {
               heap.copy(found.rows(), found.row());
-              found.file().giveBack(found.rows(), found.row());
+              found.file().markMovedToHeap(found.rows(), found.row());
               if (found.file().isEmpty()) {
                 files.remove(found.file());
                 canonicalBytes -= found.file().canonicalBytes();
@@ -192,18 +195,19 @@ final class FiledTasks {
   }
 
   /** Returns a task's sort key; empty if the task is not in any file. */
-  Optional<TaskSortKey> place(TaskKey key, long arrivals) {
+  Optional<TaskSortKey> sortKey(TaskKey key, long arrivals) {
     return find(key, any -> true).map(found -> TaskSortKey.of(found.rows(), found.row(), arrivals));
   }
 
-  private record Found(TaskFile file, TaskRows rows, int row) {}
+  private record RowLocation(TaskFile file, TaskRows rows, int row) {}
 
-  private Optional<Found> find(TaskKey key, Predicate<TaskFile> mayHave) {
+  private Optional<RowLocation> find(TaskKey key, Predicate<TaskFile> mayHave) {
     for (TaskFile file : files) {
-      if (mayHave.test(file) && !file.hasReturned(key.bytes().longAt(0))) {
-        for (TaskRows rows : checked(file.rows(TaskBucket.of(key), 1)).orElse(List.of())) {
+      if (mayHave.test(file) && !file.isMovedToHeap(key.bytes().longAt(0))) {
+        for (TaskRows rows :
+            markDamagedIfEmpty(file.rows(TaskBucket.indexOf(key), 1)).orElse(List.of())) {
           if (rows.find(key) >= 0) {
-            return Optional.of(new Found(file, rows, rows.find(key)));
+            return Optional.of(new RowLocation(file, rows, rows.find(key)));
           }
         }
       }
@@ -213,17 +217,18 @@ final class FiledTasks {
 
   /** Fills a page from the files that may contain matching tasks. */
   void fill(TaskPage page) {
-    record Fitting(TaskFile file, long newest) {}
-    List<Fitting> newestFirst =
+    record Candidate(TaskFile file, long newest) {}
+    List<Candidate> newestFirst =
         files.stream()
-            .map(file -> new Fitting(file, file.newest(page.filter())))
+            .map(file -> new Candidate(file, file.newestTime(page.filter())))
             .filter(each -> each.newest() >= 0)
-            .sorted(Comparator.comparingLong(Fitting::newest).reversed())
+            .sorted(Comparator.comparingLong(Candidate::newest).reversed())
             .toList();
-    for (Fitting each : newestFirst) {
-      if (page.mayTakeSettled(each.file().oldest(), each.newest())) {
-        LongPredicate returned = each.file()::hasReturned;
-        for (TaskRows rows : checked(each.file().rows(0, TaskBucket.COUNT)).orElse(List.of())) {
+    for (Candidate each : newestFirst) {
+      if (page.mayIncludeSettled(each.file().oldestTime(), each.newest())) {
+        LongPredicate returned = each.file()::isMovedToHeap;
+        for (TaskRows rows :
+            markDamagedIfEmpty(each.file().rows(0, TaskBucket.COUNT)).orElse(List.of())) {
           page.offer(rows, row -> !returned.test(rows.key(row)));
         }
       }
@@ -233,11 +238,11 @@ final class FiledTasks {
   /** Reads a bucket's canonical bytes from all files. */
   List<CanonicalTasks> canonical(int bucket) {
     List<CanonicalTasks> all = new ArrayList<>();
-    files.forEach(file -> checked(file.canonical(bucket)).ifPresent(all::add));
+    files.forEach(file -> markDamagedIfEmpty(file.canonical(bucket)).ifPresent(all::add));
     return all;
   }
 
-  private <T> Optional<T> checked(Optional<T> read) {
+  private <T> Optional<T> markDamagedIfEmpty(Optional<T> read) {
     damaged |= read.isEmpty();
     return read;
   }
@@ -274,9 +279,10 @@ final class FiledTasks {
   boolean load(ByteBuffer from) {
     clear();
     int saved = from.getInt();
-    for (int i = 0; i < saved && port.isPresent(); i++) {
-      add(TaskFile.load(port.get(), from));
+    for (int i = 0; i < saved && storage.isPresent(); i++) {
+      add(TaskFile.load(storage.get(), from));
     }
-    return files.size() == saved && files.stream().allMatch(file -> port.get().has(file.number()));
+    return files.size() == saved
+        && files.stream().allMatch(file -> storage.get().has(file.number()));
   }
 }

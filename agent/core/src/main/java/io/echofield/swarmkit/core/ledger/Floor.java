@@ -166,10 +166,10 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
   public static Optional<Floor> decode(Bytes bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes.toArray());
     try {
-      long number = unsigned(in);
+      long number = readUnsignedInt(in);
       SortedMap<LogId, Mark> marks = new TreeMap<>();
       while (in.hasRemaining()) {
-        marks.put(LogId.ofKey(take(in, LogId.KEY_BYTES)), mark(in));
+        marks.put(LogId.ofKey(readBytes(in, LogId.KEY_BYTES)), mark(in));
       }
       return Optional.of(new Floor(number, marks))
           .filter(floor -> floor.exists() && floor.encode().equals(bytes));
@@ -179,14 +179,14 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
   }
 
   private static Mark mark(ByteBuffer in) {
-    long seq = unsigned(in);
-    Bytes chain = take(in, SwarmHash.CHAIN_BYTES);
-    long count = unsigned(in);
-    IdSum sum = IdSum.of(take(in, IdSum.BYTES));
-    HybridTime time = new HybridTime(take(in, TIME_BYTES).longAt(0));
+    long seq = readUnsignedInt(in);
+    Bytes chain = readBytes(in, SwarmHash.CHAIN_BYTES);
+    long count = readUnsignedInt(in);
+    IdSum sum = IdSum.of(readBytes(in, IdSum.BYTES));
+    HybridTime time = new HybridTime(readBytes(in, TIME_BYTES).longAt(0));
     SortedMap<EntryId, Long> kept = new TreeMap<>();
-    for (long left = unsigned(in); left > 0; left--) {
-      kept.put(new EntryId(take(in, EntryId.BYTES)), unsigned(in));
+    for (long left = readUnsignedInt(in); left > 0; left--) {
+      kept.put(new EntryId(readBytes(in, EntryId.BYTES)), readUnsignedInt(in));
     }
     if (seq < 1
         || count - kept.size() < seq - kept.values().stream().distinct().count()
@@ -196,11 +196,11 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     return new Mark(seq, chain, count, sum, time, kept);
   }
 
-  private static long unsigned(ByteBuffer in) {
-    return Integer.toUnsignedLong(take(in, Integer.BYTES).intAt(0));
+  private static long readUnsignedInt(ByteBuffer in) {
+    return Integer.toUnsignedLong(readBytes(in, Integer.BYTES).intAt(0));
   }
 
-  private static Bytes take(ByteBuffer in, int length) {
+  private static Bytes readBytes(ByteBuffer in, int length) {
     if (in.remaining() < length) {
       throw new IllegalArgumentException("truncated floor");
     }

@@ -18,75 +18,76 @@ public final class FloorChange {
   private static final int PAGE_SEQS = 512;
 
   /** The stored entries below a log's new mark that the earlier floor does not forget. */
-  private static final class Below {
+  private static final class CoveredEntries {
     final Set<EntryId> kept = new TreeSet<>();
     long count;
     IdSum sum = IdSum.ZERO;
     long forkArrival = Long.MAX_VALUE;
   }
 
-  private final Floor from;
-  private final Floor to;
-  private final SortedMap<LogId, Below> logs = new TreeMap<>();
+  private final Floor oldFloor;
+  private final Floor newFloor;
+  private final SortedMap<LogId, CoveredEntries> coveredByLog = new TreeMap<>();
   private final LogWalk walk;
 
-  FloorChange(LedgerReader reader, Floor from, Floor to) {
-    this.from = from;
-    this.to = to;
+  FloorChange(LedgerReader reader, Floor oldFloor, Floor newFloor) {
+    this.oldFloor = oldFloor;
+    this.newFloor = newFloor;
     SortedMap<LogId, Long> ends = new TreeMap<>();
-    to.marks()
+    newFloor
+        .marks()
         .forEach(
             (log, mark) -> {
-              if (!mark.equals(from.mark(log))) {
+              if (!mark.equals(oldFloor.mark(log))) {
                 ends.put(log, mark.seq());
-                logs.put(log, new Below());
+                coveredByLog.put(log, new CoveredEntries());
               }
             });
     this.walk = new LogWalk(reader, ends, PAGE_SEQS);
   }
 
   public Floor floor() {
-    return to;
+    return newFloor;
   }
 
   /** Reads the next entries; returns whether all are read. */
-  public boolean next() {
+  public boolean readNextPage() {
     List<StoredEntry> page = walk.next();
     page.forEach(stored -> count(stored.entry()));
     for (int i = 1; i < page.size(); i++) {
       Entry entry = page.get(i).entry();
       Entry before = page.get(i - 1).entry();
       if (entry.seq() == before.seq() && entry.log().equals(before.log())) {
-        Below below = logs.get(entry.log());
+        CoveredEntries below = coveredByLog.get(entry.log());
         long first = Math.min(page.get(i).arrival(), page.get(i - 1).arrival());
         below.forkArrival = Math.min(below.forkArrival, first);
       }
     }
-    return walk.isOver();
+    return walk.isFinished();
   }
 
-  void merged(Entry entry) {
-    if (logs.containsKey(entry.log())
-        && entry.seq() <= to.mark(entry.log()).seq()
+  void onMerged(Entry entry) {
+    if (coveredByLog.containsKey(entry.log())
+        && entry.seq() <= newFloor.mark(entry.log()).seq()
         && walk.hasPassed(entry)) {
       count(entry);
     }
   }
 
   private void count(Entry entry) {
-    if (!from.forgets(entry)) {
-      Below below = logs.get(entry.log());
+    if (!oldFloor.forgets(entry)) {
+      CoveredEntries below = coveredByLog.get(entry.log());
       below.count++;
       below.sum = below.sum.plus(entry.id());
-      if (!to.forgets(entry)) {
+      if (!newFloor.forgets(entry)) {
         below.kept.add(entry.id());
       }
     }
   }
 
   /** Returns the logs whose marks change. */
-  public Set<LogId> logs() {
-    return Collections.unmodifiableSet(logs.keySet());
+  public Set<LogId> changedLogs() {
+    return Collections.unmodifiableSet(coveredByLog.keySet());
   }
 
   /**
@@ -94,17 +95,17 @@ public final class FloorChange {
    * if there is none.
    */
   public long forkArrival(LogId log) {
-    return logs.get(log).forkArrival;
+    return coveredByLog.get(log).forkArrival;
   }
 
-  /** Returns the new state of one of the {@link #logs}, once all entries are read. */
-  public LogState after(LogState now) {
-    Below below = logs.get(now.log());
-    LogState forgotten = from.state(now.log());
-    LogState covered = to.state(now.log(), below.kept);
+  /** Returns the new state of one of the {@link #coveredByLog}, once all entries are read. */
+  public LogState newState(LogState now) {
+    CoveredEntries below = coveredByLog.get(now.log());
+    LogState forgotten = oldFloor.state(now.log());
+    LogState covered = newFloor.state(now.log(), below.kept);
     return new LogState(
         now.log(),
-        covered.held().followedBy(now.held().above(to.mark(now.log()).seq())),
+        covered.held().followedBy(now.held().above(newFloor.mark(now.log()).seq())),
         now.count() - forgotten.count() - below.count + covered.count(),
         now.sum().minus(forgotten.sum()).minus(below.sum).plus(covered.sum()),
         now.proof(),

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class FloorNotes {
   /** The task key under which the head notes of all floors are written. */
-  public static final TaskKey HEADS = new TaskKey(Bytes.ofHex("0000000000000001"));
+  public static final TaskKey HEADS_KEY = new TaskKey(Bytes.ofHex("0000000000000001"));
 
   /** Maximum number of parts per floor (2 MB). All parts are written in one event. */
   public static final int PARTS_MAX = 6_000;
@@ -43,9 +43,9 @@ public final class FloorNotes {
    * The signed header of a floor.
    *
    * @param time no entry with a later timestamp is covered
-   * @param first the hash of the first part
+   * @param firstPartHash the hash of the first part
    */
-  record Head(long number, long parts, HybridTime time, Bytes first) {}
+  record Head(long number, long parts, HybridTime time, Bytes firstPartHash) {}
 
   /** Returns the number of notes that a floor needs, excluding its head note. */
   public static int parts(Floor floor) {
@@ -65,7 +65,7 @@ public final class FloorNotes {
     ByteBuffer head = ByteBuffer.allocate(SIGNED_BYTES);
     head.putInt((int) floor.number()).putInt(notes.size()).putLong(floor.time().bits());
     Bytes signed = Bytes.copyOf(head.put(next.toArray()).array());
-    notes.addLast(note(HEADS, signed.concat(authority.sign(hash.floorSignInput(signed)))));
+    notes.addLast(note(HEADS_KEY, signed.concat(authority.sign(hash.floorSignInput(signed)))));
     return List.copyOf(notes);
   }
 
@@ -74,12 +74,12 @@ public final class FloorNotes {
   }
 
   /** Whether an entry looks like the head note or a part of a floor. */
-  public static boolean isOne(Entry entry) {
+  public static boolean isFloorNote(Entry entry) {
     return entry.body() instanceof Body.Note note && note.text().startsWith(PREFIX);
   }
 
   /** Reads a head; empty if the authority has not signed it. */
-  static Optional<Head> head(Entry entry, SwarmHash hash, RosterState roster) {
+  static Optional<Head> readHead(Entry entry, SwarmHash hash, RosterState roster) {
     return content(entry)
         .filter(all -> all.size() == SIGNED_BYTES + SIGNATURE_BYTES && all.longAt(8) >>> 48 == 0)
         .filter(
@@ -97,7 +97,7 @@ public final class FloorNotes {
   }
 
   /** Returns the hash of the next part followed by this one's bytes, if it has the wanted hash. */
-  static Optional<Bytes> part(Entry entry, Bytes wanted, SwarmHash hash) {
+  static Optional<Bytes> readPart(Entry entry, Bytes wanted, SwarmHash hash) {
     return content(entry).filter(all -> all.size() > HASH_BYTES && hash(all, hash).equals(wanted));
   }
 
@@ -110,12 +110,12 @@ public final class FloorNotes {
   }
 
   private static Optional<Bytes> content(Entry entry) {
-    if (!isOne(entry)) {
+    if (!isFloorNote(entry)) {
       return Optional.empty();
     }
-    String letters = ((Body.Note) entry.body()).text().substring(PREFIX.length());
+    String encoded = ((Body.Note) entry.body()).text().substring(PREFIX.length());
     try {
-      return Optional.of(Bytes.copyOf(Base64.getUrlDecoder().decode(letters)));
+      return Optional.of(Bytes.copyOf(Base64.getUrlDecoder().decode(encoded)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

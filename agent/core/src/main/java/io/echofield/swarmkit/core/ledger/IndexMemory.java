@@ -12,14 +12,14 @@ public final class IndexMemory {
    * Maximum number of entries added since a snapshot for it to be restored. With more, recomputing
    * the newest tasks gives the first answer sooner.
    */
-  private static final int RECALL_ENTRIES_MAX = 100_000;
+  private static final int SNAPSHOT_LAG_ENTRIES_MAX = 100_000;
 
   /**
    * Version of the snapshot format. Increment it whenever rows or task states change their meaning.
    */
-  private static final int MEMORY_FORMAT = 8;
+  private static final int SNAPSHOT_FORMAT = 8;
 
-  private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
+  private static final int SNAPSHOT_HEADER_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
   private final Ledger ledger;
 
@@ -30,27 +30,29 @@ public final class IndexMemory {
   /**
    * Keeps finished tasks in files from now on, and restores the task states that were saved there.
    *
-   * @return as {@link #recall}
+   * @return as {@link #restore}
    */
-  public long use(TaskFiles files) {
-    return use(files, FiledTasks.Sizes.USUAL);
+  public long attachFiles(TaskFiles files) {
+    return attachFiles(files, FiledTasks.Sizes.DEFAULT);
   }
 
-  long use(TaskFiles files, FiledTasks.Sizes sizes) {
-    ledger.index().filed().use(files, sizes);
-    return files.memory().map(this::recall).orElse(0L);
+  long attachFiles(TaskFiles files, FiledTasks.Sizes sizes) {
+    ledger.index().filedTasks().setStorage(files, sizes);
+    return files.loadSnapshot().map(this::restore).orElse(0L);
   }
 
-  /** Returns the numbers of the files that {@link #remember} refers to. */
+  /** Returns the numbers of the files that {@link #snapshot} refers to. */
   public List<Long> taskFiles() {
-    return ledger.index().filed().numbers();
+    return ledger.index().filedTasks().fileNumbers();
   }
 
   /** Continues with the task states of another ledger on the same, fully committed store. */
   public void takeOver(Ledger earlier) {
-    FiledTasks filed = earlier.index().filed();
-    filed.port().ifPresent(files -> ledger.index().filed().use(files, filed.sizes()));
-    long unused = recall(earlier.memory().remember());
+    FiledTasks filed = earlier.index().filedTasks();
+    filed
+        .storage()
+        .ifPresent(files -> ledger.index().filedTasks().setStorage(files, filed.sizes()));
+    long unused = restore(earlier.indexSnapshots().snapshot());
   }
 
   /**
@@ -58,25 +60,25 @@ public final class IndexMemory {
    * already has task files.
    */
   public void resume(Ledger earlier) {
-    FiledTasks filed = earlier.index().filed();
-    if (ledger.index().filed().port().isEmpty() && filed.port().isPresent()) {
-      long unused = use(filed.port().get(), filed.sizes());
+    FiledTasks filed = earlier.index().filedTasks();
+    if (ledger.index().filedTasks().storage().isEmpty() && filed.storage().isPresent()) {
+      long unused = attachFiles(filed.storage().get(), filed.sizes());
     }
   }
 
   /**
-   * Returns the task states computed so far, for {@link #recall} in a later process. Without them
+   * Returns the task states computed so far, for {@link #restore} in a later process. Without them
    * that process computes every task before it can return the ledger hash or list old tasks.
    */
-  public ByteBuffer remember() {
-    ByteBuffer memory =
-        ByteBuffer.allocate(MEMORY_HEAD_BYTES + ledger.index().savedBytes())
-            .putInt(MEMORY_FORMAT)
-            .putLong(ledger.standing())
+  public ByteBuffer snapshot() {
+    ByteBuffer snapshot =
+        ByteBuffer.allocate(SNAPSHOT_HEADER_BYTES + ledger.index().savedBytes())
+            .putInt(SNAPSHOT_FORMAT)
+            .putLong(ledger.trustFingerprint())
             .putLong(ledger.arrivals())
             .putLong(idAt(ledger.arrivals()));
-    ledger.index().save(memory);
-    return memory.flip();
+    ledger.index().save(snapshot);
+    return snapshot.flip();
   }
 
   /**
@@ -86,19 +88,21 @@ public final class IndexMemory {
    * <p>The snapshot's live entries are checked against the store before use, so a wrong snapshot
    * only costs time.
    *
-   * @param memory a snapshot from {@link #remember}
+   * @param snapshot a snapshot from {@link #snapshot}
    * @return the last arrival number in the snapshot; 0 if the snapshot is rejected
    */
-  public long recall(ByteBuffer memory) {
-    if (memory.getInt() != MEMORY_FORMAT) {
+  public long restore(ByteBuffer snapshot) {
+    if (snapshot.getInt() != SNAPSHOT_FORMAT) {
       return 0;
     }
-    long standing = memory.getLong();
-    long last = memory.getLong();
-    long lastId = memory.getLong();
+    long trustFingerprint = snapshot.getLong();
+    long last = snapshot.getLong();
+    long lastId = snapshot.getLong();
     boolean valid =
-        standing == ledger.standing() && last <= ledger.arrivals() && lastId == idAt(last);
-    return ledger.index().recall(memory, valid, RECALL_ENTRIES_MAX);
+        trustFingerprint == ledger.trustFingerprint()
+            && last <= ledger.arrivals()
+            && lastId == idAt(last);
+    return ledger.index().restore(snapshot, valid, SNAPSHOT_LAG_ENTRIES_MAX);
   }
 
   /** Returns the beginning of an entry's ID, 0 if there is none at this arrival. */

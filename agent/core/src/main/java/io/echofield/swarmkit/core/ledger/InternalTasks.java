@@ -31,10 +31,10 @@ public final class InternalTasks {
   public static final String RECORD_VALUE = "value";
 
   /** Actions of the records that represent a user's request. */
-  private static final List<String> ORDERS =
+  private static final List<String> ORDER_ACTIONS =
       List.of("swarm-pause", "swarm-keep", "swarm-links", SettingsTasks.HEAD.text());
 
-  private static final List<String> STATES =
+  private static final List<String> STATE_ACTIONS =
       List.of(
           "swarm-alarm",
           "swarm-notices",
@@ -44,7 +44,7 @@ public final class InternalTasks {
           RECORD.text());
 
   /** Internal actions that {@code TaskIndex.records} never lists. */
-  private static final List<String> OTHERS = List.of("swarm-notify", GROUP_PART.text());
+  private static final List<String> UNLISTED_ACTIONS = List.of("swarm-notify", GROUP_PART.text());
 
   private InternalTasks() {}
 
@@ -54,24 +54,25 @@ public final class InternalTasks {
    */
   public static ActionName reserved(String name) {
     ActionName action = new ActionName(name);
-    if (!has(action, TaskStatus.DONE)) {
+    if (!isInternal(action, TaskStatus.DONE)) {
       throw new IllegalArgumentException("not a reserved action name: " + name);
     }
     return action;
   }
 
   /** Returns whether a task is internal. A failed one never is, because it needs attention. */
-  public static boolean has(ActionName action, TaskStatus status) {
-    return status != TaskStatus.FAILED && (isRecord(action) || OTHERS.contains(action.text()));
+  public static boolean isInternal(ActionName action, TaskStatus status) {
+    return status != TaskStatus.FAILED
+        && (isRecord(action) || UNLISTED_ACTIONS.contains(action.text()));
   }
 
-  public static boolean has(TaskView task) {
-    return has(task.body().action(), task.status());
+  public static boolean isInternal(TaskView task) {
+    return isInternal(task.body().action(), task.status());
   }
 
   /** Returns whether tasks with this action record a state, which applies however old they are. */
   public static boolean isRecord(ActionName action) {
-    return ORDERS.contains(action.text()) || STATES.contains(action.text());
+    return ORDER_ACTIONS.contains(action.text()) || STATE_ACTIONS.contains(action.text());
   }
 
   /**
@@ -79,7 +80,8 @@ public final class InternalTasks {
    * it (O-7).
    */
   public static boolean isOrder(TaskView task) {
-    return ORDERS.contains(task.body().action().text()) || (isTyped(task.body()) && !isPart(task));
+    return ORDER_ACTIONS.contains(task.body().action().text())
+        || (isTyped(task.body()) && !isPart(task));
   }
 
   /** Whether a task is a typed record, or a part of one. */

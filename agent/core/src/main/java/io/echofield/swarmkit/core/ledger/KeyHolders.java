@@ -11,11 +11,11 @@ import java.util.TreeSet;
  * Compares the recipients of the newest swarm key with the members (K-21). They differ if an
  * authority changed the roster without knowing all of it.
  *
- * @param leftOut members that do not have the key
- * @param exact whether there is one newest key, which all members have and no other machine
+ * @param membersWithoutKey members that do not have the key
+ * @param consistent whether there is one newest key, which all members have and no other machine
  */
-public record KeyHolders(List<Author> leftOut, boolean exact) {
-  static final KeyHolders EXACT = new KeyHolders(List.of(), true);
+public record KeyHolders(List<Author> membersWithoutKey, boolean consistent) {
+  static final KeyHolders CONSISTENT = new KeyHolders(List.of(), true);
 
   /** Identifies a roster change by its version and the authority's log epoch. */
   private record Change(int version, long epoch) {}
@@ -26,8 +26,9 @@ public record KeyHolders(List<Author> leftOut, boolean exact) {
    */
   static KeyHolders of(List<Entry> items, RosterState roster) {
     Comparator<Change> byEpoch = Comparator.comparingLong(Change::epoch);
-    TreeMap<Change, Set<Author>> given = new TreeMap<>(byEpoch.thenComparingInt(Change::version));
-    Set<Change> admissions = new TreeSet<>(given.comparator());
+    TreeMap<Change, Set<Author>> recipientsByChange =
+        new TreeMap<>(byEpoch.thenComparingInt(Change::version));
+    Set<Change> admissions = new TreeSet<>(recipientsByChange.comparator());
     for (Entry entry : items) {
       Body.RosterItem body = (Body.RosterItem) entry.body();
       Change change = new Change(body.version(), Integer.toUnsignedLong(entry.log().epoch()));
@@ -37,21 +38,25 @@ public record KeyHolders(List<Author> leftOut, boolean exact) {
           && key.keyVersion() == roster.keyVersion()
           && body.version() <= roster.version()
           && !roster.isAuthority(key.member())) {
-        given.computeIfAbsent(change, any -> new TreeSet<>()).add(key.member());
+        recipientsByChange.computeIfAbsent(change, any -> new TreeSet<>()).add(key.member());
       }
     }
-    List<Change> made = given.keySet().stream().filter(one -> !admissions.contains(one)).toList();
-    if (made.isEmpty()) {
+    List<Change> rotations =
+        recipientsByChange.keySet().stream().filter(one -> !admissions.contains(one)).toList();
+    if (rotations.isEmpty()) {
       // The key is the initial one, or the roster version that created it has not arrived.
-      return EXACT;
+      return CONSISTENT;
     }
-    Set<Author> holders = new TreeSet<>(given.get(made.get(made.size() - 1)));
-    if (made.size() == 1) {
-      given.values().forEach(holders::addAll);
+    Set<Author> holders =
+        new TreeSet<>(recipientsByChange.get(rotations.get(rotations.size() - 1)));
+    if (rotations.size() == 1) {
+      recipientsByChange.values().forEach(holders::addAll);
     }
     List<Author> members = roster.members().stream().map(Member::author).toList();
-    List<Author> leftOut = members.stream().filter(member -> !holders.contains(member)).toList();
+    List<Author> membersWithoutKey =
+        members.stream().filter(member -> !holders.contains(member)).toList();
     return new KeyHolders(
-        leftOut, made.size() == 1 && leftOut.isEmpty() && holders.size() == members.size());
+        membersWithoutKey,
+        rotations.size() == 1 && membersWithoutKey.isEmpty() && holders.size() == members.size());
   }
 }

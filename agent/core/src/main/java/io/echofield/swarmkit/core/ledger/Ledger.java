@@ -30,7 +30,7 @@ public final class Ledger implements Trust {
    * Maximum number of cached results for signatures that could not be verified when their entry
    * arrived. When full, the least recently used one is dropped and verified again on demand.
    */
-  static final int VERDICTS_MAX = 16_384;
+  static final int SIGNATURE_CACHE_MAX = 16_384;
 
   /** A ledger with at most this many entries is computed in one step: about 50 ms. */
   public static final int SMALL_ENTRIES_MAX = 1_024;
@@ -50,29 +50,29 @@ public final class Ledger implements Trust {
   private Floor floor;
 
   // In-memory state, lost on restart.
-  private final ArrivingFloors arriving;
-  private Optional<FloorChange> change = Optional.empty();
-  private long removed;
+  private final ArrivingFloors arrivingFloors;
+  private Optional<FloorChange> floorChange = Optional.empty();
+  private long removedCount;
   // Caches.
-  private final RevokedLogs revoked;
+  private final RevokedLogs revokedLogs;
   private final LiveIndex liveIndex;
   private final TaskIndex index;
-  private final Map<EntryId, Boolean> verdicts = BoundedMap.lru(VERDICTS_MAX);
+  private final Map<EntryId, Boolean> signatureValidById = BoundedMap.lru(SIGNATURE_CACHE_MAX);
 
   /**
    * The changes of a merge, which the caller stores.
    *
-   * @param reopens whether the change in trust may alter or orphan a known task
-   * @param newStanding whether the set of accepted entries changed, which may affect any task: a
+   * @param affectsKnownTasks whether the change in trust may alter or orphan a known task
+   * @param trustChanged whether the set of accepted entries changed, which may affect any task: a
    *     new roster took effect, or a revoked author's accepted entries became known
    */
-  public record Merged(
+  public record MergeResult(
       StoredEntry stored,
       LogState log,
       Optional<TaskKey> task,
       List<EntryId> liveEntries,
-      boolean newStanding,
-      boolean reopens) {}
+      boolean trustChanged,
+      boolean affectsKnownTasks) {}
 
   public Ledger(
       SwarmHash hash,
@@ -89,14 +89,14 @@ public final class Ledger implements Trust {
     logs.forEach(state -> this.logs.put(state.log(), state));
     this.live = live;
     this.arrivals = arrivals;
-    this.arriving = new ArrivingFloors(hash, roster, reader, floor);
-    this.revoked = new RevokedLogs(hash, roster, reader, this::log, this::floor, this);
+    this.arrivingFloors = new ArrivingFloors(hash, roster, reader, floor);
+    this.revokedLogs = new RevokedLogs(hash, roster, reader, this::log, this::floor, this);
     this.liveIndex = new LiveIndex(reader, () -> this.live.count());
     this.index =
         new TaskIndex(
             new TaskIndex.Source(
-                reader, this::view, fold, revoked::revoked, this::arrivals, this::taskSum));
-    RosterEntries.after(0, reader).forEach(this::addToRoster);
+                reader, this::view, fold, revokedLogs::isRevoked, this::arrivals, this::taskSum));
+    RosterEntries.arrivedAfter(0, reader).forEach(this::addToRoster);
     roster.update();
   }
 
@@ -110,53 +110,55 @@ public final class Ledger implements Trust {
     return index;
   }
 
-  public IndexMemory memory() {
+  public IndexMemory indexSnapshots() {
     return new IndexMemory(this);
   }
 
   /** Records that all merges so far are committed. */
-  public void settled() {
-    reader.settled();
+  public void onCommitted() {
+    reader.onCommitted();
   }
 
   /** Announces entries that are merged next, so that their signatures can be checked ahead. */
-  public void expect(List<Entry> entries) {
-    roster.expect(
+  public void preverify(List<Entry> entries) {
+    roster.preverify(
         entries.stream().filter(entry -> !log(entry.log()).held().contains(entry.seq())).toList());
   }
 
   /** Adds an entry; returns its changes, or empty if it is known already or forgotten. */
-  public Optional<Merged> merge(Entry entry) {
+  public Optional<MergeResult> merge(Entry entry) {
     return merge(entry, false);
   }
 
   /** Adds an entry that this node just composed with its own key: its signature needs no check. */
-  public Optional<Merged> mergeOwn(Entry entry) {
+  public Optional<MergeResult> mergeOwn(Entry entry) {
     return merge(entry, true);
   }
 
-  private Optional<Merged> merge(Entry entry, boolean genuine) {
+  private Optional<MergeResult> merge(Entry entry, boolean selfSigned) {
     LogState state = log(entry.log());
     if (knows(entry)) {
       return Optional.empty();
     }
-    arriving.merged(entry);
-    change.ifPresent(counting -> counting.merged(entry));
-    boolean proven = entry.body().isSkind() && (genuine || roster.valid(entry));
+    arrivingFloors.onMerged(entry);
+    floorChange.ifPresent(counting -> counting.onMerged(entry));
+    boolean proven =
+        entry.body().requiresSignature() && (selfSigned || roster.hasValidSignature(entry));
     StoredEntry stored = new StoredEntry(entry, ++arrivals, proven);
-    LogState grown = state.plus(entry);
+    LogState updated = state.plus(entry);
     Optional<TaskKey> key = entry.key();
-    boolean othersCount = add(stored, grown);
+    boolean acceptanceChanged = add(stored, updated);
     if (key.filter(TaskKey.ROSTER::equals).isPresent()) {
-      return Optional.of(mergeRoster(stored, grown, othersCount));
+      return Optional.of(mergeRoster(stored, updated, acceptanceChanged));
     }
-    List<EntryId> liveEntries = select(key, stored);
+    List<EntryId> liveEntries = updateLiveEntries(key, stored);
     // Compute the task now, while its entries are in memory. Later, thousands would have to be read
     // from disk again.
     if (!isSmall()) {
-      key.ifPresent(index::foldNow);
+      key.ifPresent(index::computeNow);
     }
-    return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
+    return Optional.of(
+        new MergeResult(stored, updated, key, liveEntries, acceptanceChanged, acceptanceChanged));
   }
 
   /** Whether an entry is stored or forgotten. */
@@ -166,31 +168,33 @@ public final class Ledger implements Trust {
   }
 
   /** Makes an entry of the roster live, and applies the versions that it completes. */
-  private Merged mergeRoster(StoredEntry stored, LogState grown, boolean othersCount) {
+  private MergeResult mergeRoster(StoredEntry stored, LogState updated, boolean acceptanceChanged) {
     live = live.plus(stored.entry().id());
-    liveIndex.changed(TaskKey.ROSTER, List.of(), List.of(stored));
+    liveIndex.replace(TaskKey.ROSTER, List.of(), List.of(stored));
     boolean newRoster = false;
-    boolean reopens = false;
-    int removed = roster.revoked().size();
+    boolean affectsKnownTasks = false;
+    int removedCount = roster.revoked().size();
     if (addToRoster(stored)) {
       SortedMap<LogId, Rights> before = new TreeMap<>();
       logs.keySet().forEach(log -> before.put(log, rights(log.author())));
       newRoster = roster.update();
-      reopens = newRoster && (isSmall() || !before.entrySet().stream().allMatch(this::stillHold));
+      affectsKnownTasks =
+          newRoster
+              && (isSmall() || !before.entrySet().stream().allMatch(this::hasEquivalentRights));
     }
     if (newRoster) {
-      revoked.forgetAll();
+      revokedLogs.invalidateAll();
     }
-    if (reopens) {
-      standingChanged();
+    if (affectsKnownTasks) {
+      onTrustChanged();
     }
-    return new Merged(
+    return new MergeResult(
         stored,
-        grown,
+        updated,
         Optional.of(TaskKey.ROSTER),
         rosterEntries.liveList(),
-        newRoster || othersCount,
-        reopens || othersCount || roster.revoked().size() > removed);
+        newRoster || acceptanceChanged,
+        affectsKnownTasks || acceptanceChanged || roster.revoked().size() > removedCount);
   }
 
   /** Registers a roster entry. Returns whether the roster must be updated. */
@@ -200,25 +204,25 @@ public final class Ledger implements Trust {
   }
 
   /** Adds an entry; returns whether it changes which other entries are accepted. */
-  private boolean add(StoredEntry stored, LogState grown) {
+  private boolean add(StoredEntry stored, LogState updated) {
     Entry entry = stored.entry();
     Runnable add =
         () -> {
-          logs.put(entry.log(), grown);
+          logs.put(entry.log(), updated);
           reader.add(stored);
         };
-    if (!revoked.revoked(entry.author())) {
+    if (!revokedLogs.isRevoked(entry.author())) {
       add.run();
       return false;
     }
-    boolean othersCount = revoked.adding(entry, add);
-    if (othersCount) {
-      standingChanged();
+    boolean acceptanceChanged = revokedLogs.addEntry(entry, add);
+    if (acceptanceChanged) {
+      onTrustChanged();
     }
     // Recompute the task: this entry may be accepted even if a rejected one displaces it from the
     // live set.
-    entry.key().ifPresent(index::forget);
-    return othersCount;
+    entry.key().ifPresent(index::invalidate);
+    return acceptanceChanged;
   }
 
   /** Returns the floor in force. */
@@ -228,36 +232,36 @@ public final class Ledger implements Trust {
 
   /** Returns the floors found in the ledger's notes, including those not yet applied. */
   public ArrivingFloors floors() {
-    return arriving;
+    return arrivingFloors;
   }
 
   /** Returns the change to a complete floor that is not in force yet; empty if there is none. */
   public Optional<FloorChange> floorChange() {
-    if (change.isEmpty() && !arriving.sum().equals(floor)) {
-      change = Optional.of(new FloorChange(reader, floor, arriving.sum()));
+    if (floorChange.isEmpty() && !arrivingFloors.combinedFloor().equals(floor)) {
+      floorChange = Optional.of(new FloorChange(reader, floor, arrivingFloors.combinedFloor()));
     }
-    return change;
+    return floorChange;
   }
 
   /**
    * Applies the floor of a finished change; the caller stores it with the log states. Forgotten
    * entries are ignored from now on, but stay stored until {@link #remove}.
    */
-  public void raise(FloorChange finished) {
-    finished.logs().forEach(log -> logs.put(log, finished.after(log(log))));
+  public void applyFloor(FloorChange finished) {
+    finished.changedLogs().forEach(log -> logs.put(log, finished.newState(log(log))));
     floor = finished.floor();
-    change = Optional.empty();
-    revoked.forgetAll();
-    if (finished.logs().stream()
-        .anyMatch(log -> revoked.revoked(log.author()) && log(log).forked())) {
-      standingChanged();
+    floorChange = Optional.empty();
+    revokedLogs.invalidateAll();
+    if (finished.changedLogs().stream()
+        .anyMatch(log -> revokedLogs.isRevoked(log.author()) && log(log).isForked())) {
+      onTrustChanged();
     }
   }
 
   /** Removes a forgotten entry that belongs to no task. */
   public void remove(StoredEntry forgotten) {
     reader.remove(forgotten);
-    removed++;
+    removedCount++;
   }
 
   /**
@@ -268,9 +272,10 @@ public final class Ledger implements Trust {
    */
   public List<EntryId> remove(TaskKey key, List<StoredEntry> history) {
     boolean isRoster = key.equals(TaskKey.ROSTER);
-    Map<Long, StoredEntry> atHand = new TreeMap<>();
-    history.forEach(stored -> atHand.put(stored.arrival(), stored));
-    List<StoredEntry> before = isRoster ? LiveSelection.byId(history) : reader.live(key, atHand);
+    Map<Long, StoredEntry> loadedByArrival = new TreeMap<>();
+    history.forEach(stored -> loadedByArrival.put(stored.arrival(), stored));
+    List<StoredEntry> before =
+        isRoster ? LiveSelection.sortById(history) : reader.live(key, loadedByArrival);
     List<StoredEntry> rest = new ArrayList<>();
     for (StoredEntry stored : history) {
       if (floor.forgets(stored.entry())) {
@@ -279,38 +284,38 @@ public final class Ledger implements Trust {
         rest.add(stored);
       }
     }
-    List<StoredEntry> after = isRoster ? LiveSelection.byId(rest) : LiveSelection.select(rest);
-    index.unfile(key, before);
-    decide(key, before, after);
+    List<StoredEntry> after = isRoster ? LiveSelection.sortById(rest) : LiveSelection.select(rest);
+    index.moveToHeap(key, before);
+    replaceLiveEntries(key, before, after);
     if (isRoster) {
       // This happens only if a member has written roster items under its own key.
       rosterEntries = RosterEntries.of(reader);
       return rosterEntries.liveList();
     }
-    index.foldNow(key);
+    index.computeNow(key);
     return after.stream().map(stored -> stored.entry().id()).toList();
   }
 
   /** Returns how many entries this object has removed. */
   public long removedEntries() {
-    return removed;
+    return removedCount;
   }
 
   /** Returns the last sequence number of a log up to which nothing above the floor is missing. */
-  long prefix(LogState log) {
-    return log.held().runAfter(floor.mark(log.log()).seq(), log.maxSeq());
+  long contiguousSeq(LogState log) {
+    return log.held().contiguousEndAfter(floor.mark(log.log()).seq(), log.maxSeq());
   }
 
   /** Stores a verified head signature as the proof of its log. */
-  public LogState prove(HeadSig proof) {
-    LogState proven = log(proof.log()).proven(proof);
+  public LogState storeProof(HeadSig proof) {
+    LogState proven = log(proof.log()).withProof(proof);
     logs.put(proof.log(), proven);
     return proven;
   }
 
   /** Stores a valid head signature, whether or not it proves the entries held. */
-  public void hold(HeadSig signature) {
-    logs.put(signature.log(), log(signature.log()).signed(signature));
+  public void storeSignature(HeadSig signature) {
+    logs.put(signature.log(), log(signature.log()).withSignature(signature));
   }
 
   /** Returns the state of a log; an empty one if nothing is held. */
@@ -363,7 +368,7 @@ public final class Ledger implements Trust {
   }
 
   private Optional<TaskView> view(TaskKey key, List<StoredEntry> live) {
-    return fold.fold(revoked.completed(key, live), this);
+    return fold.fold(revokedLogs.withDisplacedEntries(key, live), this);
   }
 
   /** Returns the lowest word of the sum over all live entries of tasks. */
@@ -375,14 +380,14 @@ public final class Ledger implements Trust {
    * Returns a fingerprint of the roster and the known public keys, which determine the accepted
    * entries.
    */
-  public long standing() {
-    return roster.keySum() + rosterEntries.digest().sum().w3();
+  public long trustFingerprint() {
+    return roster.keyFingerprint() + rosterEntries.digest().sum().w3();
   }
 
   /** Invalidates the task states that may differ now that the key of an author is known. */
-  public void keyLearned(Author author) {
+  public void onKeyLearned(Author author) {
     if (isSmall() || hasLogOf(author)) {
-      standingChanged();
+      onTrustChanged();
     }
   }
 
@@ -390,32 +395,33 @@ public final class Ledger implements Trust {
    * Invalidates all task states: keys or the roster changed, so they may differ without a new
    * entry.
    */
-  private void standingChanged() {
-    verdicts.clear();
-    index.forgetAll();
+  private void onTrustChanged() {
+    signatureValidById.clear();
+    index.invalidateAll();
   }
 
   /** Returns whether new entries of an author are accepted. */
   public boolean mayWrite(Author author) {
-    return roster.open() || roster.member(author).isPresent();
+    return roster.isOpen() || roster.member(author).isPresent();
   }
 
   /** Returns whether an author may cancel, reopen and approve a task. */
-  public boolean governs(Author author, TaskView task) {
-    return task.creator().equals(author) || (mayWrite(author) && operator(author));
+  public boolean mayManage(Author author, TaskView task) {
+    return task.creator().equals(author) || (mayWrite(author) && isOperator(author));
   }
 
   @Override
-  public boolean counts(Entry entry) {
-    return mayWrite(entry.author()) || (revoked.revoked(entry.author()) && revoked.accept(entry));
+  public boolean isAccepted(Entry entry) {
+    return mayWrite(entry.author())
+        || (revokedLogs.isRevoked(entry.author()) && revokedLogs.isAccepted(entry));
   }
 
   @Override
-  public boolean operator(Author author) {
+  public boolean isOperator(Author author) {
     return roster
         .member(author)
         .or(() -> roster.formerMember(author))
-        .filter(member -> member.may(Capability.OPERATOR))
+        .filter(member -> member.hasCapability(Capability.OPERATOR))
         .isPresent();
   }
 
@@ -427,14 +433,14 @@ public final class Ledger implements Trust {
   public List<Body.RosterItem.Head> headsOf(Author author) {
     return LogState.of(author, logs).stream()
         .flatMap(log -> log.proof().stream())
-        .sorted(Comparator.comparing(this::written).reversed())
+        .sorted(Comparator.comparing(this::lastSignedTime).reversed())
         .limit(HEADS_MAX)
         .map(proof -> new Body.RosterItem.Head(proof.log().epoch(), proof.seq(), proof.chain()))
         .toList();
   }
 
   /** Returns the time of the last entry that a signature covers. */
-  private HybridTime written(HeadSig proof) {
+  private HybridTime lastSignedTime(HeadSig proof) {
     return reader.log(proof.log(), proof.seq(), proof.seq(), 1).stream()
         .map(stored -> stored.entry().hlc())
         .findFirst()
@@ -442,44 +448,44 @@ public final class Ledger implements Trust {
   }
 
   @Override
-  public boolean proven(StoredEntry stored) {
-    if (stored.proven()) {
+  public boolean hasValidSignature(StoredEntry stored) {
+    if (stored.signatureValid()) {
       return true;
     }
-    Boolean known = verdicts.get(stored.entry().id());
+    Boolean known = signatureValidById.get(stored.entry().id());
     if (known == null) {
-      known = roster.valid(stored.entry());
-      verdicts.put(stored.entry().id(), known);
+      known = roster.hasValidSignature(stored.entry());
+      signatureValidById.put(stored.entry().id(), known);
     }
     return known;
   }
 
   /** Recomputes the live entries of a task and the digest over all. */
-  private List<EntryId> select(Optional<TaskKey> key, StoredEntry added) {
+  private List<EntryId> updateLiveEntries(Optional<TaskKey> key, StoredEntry added) {
     if (key.isEmpty()) {
       return List.of();
     }
     TaskKey task = key.get();
     List<StoredEntry> before = reader.live(task);
-    Optional<List<StoredEntry>> grown = LiveSelection.plus(before, added);
-    grown.ifPresent(after -> decide(task, before, after));
-    List<StoredEntry> after = grown.orElse(before);
+    Optional<List<StoredEntry>> updated = LiveSelection.plus(before, added);
+    updated.ifPresent(after -> replaceLiveEntries(task, before, after));
+    List<StoredEntry> after = updated.orElse(before);
     List<EntryId> ids = new ArrayList<>(after.size());
     after.forEach(stored -> ids.add(stored.entry().id()));
     return ids;
   }
 
-  private void decide(TaskKey task, List<StoredEntry> before, List<StoredEntry> after) {
-    live = live.changed(before, after);
-    liveIndex.changed(task, before, after);
+  private void replaceLiveEntries(TaskKey task, List<StoredEntry> before, List<StoredEntry> after) {
+    live = live.replace(before, after);
+    liveIndex.replace(task, before, after);
     reader.putLive(task, after);
-    index.forget(task);
+    index.invalidate(task);
   }
 
   /** Everything in the roster that affects how one author's entries change task states. */
   private record Rights(
       Optional<Bytes> key,
-      boolean writes,
+      boolean mayWrite,
       boolean operator,
       Optional<List<Body.RosterItem.Head>> revokedAt) {}
 
@@ -487,7 +493,7 @@ public final class Ledger implements Trust {
     return new Rights(
         roster.publicKey(author),
         mayWrite(author),
-        operator(author),
+        isOperator(author),
         Optional.ofNullable(roster.revoked().get(author)));
   }
 
@@ -495,14 +501,14 @@ public final class Ledger implements Trust {
    * Returns whether a roster change leaves the treatment of a log's entries unchanged. That
    * includes a normal removal, which accepts everything that the member wrote.
    */
-  private boolean stillHold(Map.Entry<LogId, Rights> earlier) {
+  private boolean hasEquivalentRights(Map.Entry<LogId, Rights> earlier) {
     LogState log = log(earlier.getKey());
     Rights before = earlier.getValue();
     Rights now = rights(log.log().author());
     return now.equals(before)
-        || (before.writes()
+        || (before.mayWrite()
             && now.operator() == before.operator()
-            && !log.forked()
+            && !log.isForked()
             && now.revokedAt().orElse(List.of()).stream()
                 .anyMatch(head -> head.epoch() == log.log().epoch() && head.seq() >= log.maxSeq()));
   }
@@ -514,13 +520,13 @@ public final class Ledger implements Trust {
 
   /** Whether a head signature covers an entry, and the log is not forked at its sequence number. */
   public boolean isVerified(Entry entry) {
-    long verified = Math.max(log(entry.log()).provenSeq(), floor.mark(entry.log()).seq());
+    long verified = Math.max(log(entry.log()).verifiedSeq(), floor.mark(entry.log()).seq());
     return verified >= entry.seq() && !isForked(entry);
   }
 
   /** Whether the log has another entry with the same sequence number. */
   public boolean isForked(Entry entry) {
-    return log(entry.log()).forked()
+    return log(entry.log()).isForked()
         && reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() != 1;
   }
 }

@@ -37,7 +37,7 @@ public interface LedgerReader extends HistoryReader {
    * Like {@link #live(TaskKey)}, but may reuse the given entries, keyed by arrival number, instead
    * of reading them.
    */
-  default List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
+  default List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> loadedByArrival) {
     return live(key);
   }
 

@@ -14,22 +14,22 @@ public record LiveDigest(long count, IdSum sum) {
   }
 
   /** Returns the digest after the live entries of one task changed; both lists ascend by ID. */
-  LiveDigest changed(List<StoredEntry> before, List<StoredEntry> after) {
+  LiveDigest replace(List<StoredEntry> before, List<StoredEntry> after) {
     IdSum changed = sum;
-    int gone = 0;
-    int come = 0;
-    while (gone < before.size() || come < after.size()) {
-      int order = order(before, gone, after, come);
-      changed = order < 0 ? changed.minus(before.get(gone).entry().id()) : changed;
-      changed = order > 0 ? changed.plus(after.get(come).entry().id()) : changed;
-      gone += order <= 0 ? 1 : 0;
-      come += order >= 0 ? 1 : 0;
+    int beforeIndex = 0;
+    int afterIndex = 0;
+    while (beforeIndex < before.size() || afterIndex < after.size()) {
+      int order = compareAt(before, beforeIndex, after, afterIndex);
+      changed = order < 0 ? changed.minus(before.get(beforeIndex).entry().id()) : changed;
+      changed = order > 0 ? changed.plus(after.get(afterIndex).entry().id()) : changed;
+      beforeIndex += order <= 0 ? 1 : 0;
+      afterIndex += order >= 0 ? 1 : 0;
     }
     return new LiveDigest(count - before.size() + after.size(), changed);
   }
 
   /** Compares the IDs at the given indexes of two lists. The end of a list sorts last. */
-  private static int order(List<StoredEntry> a, int inA, List<StoredEntry> b, int inB) {
+  private static int compareAt(List<StoredEntry> a, int inA, List<StoredEntry> b, int inB) {
     if (inA == a.size() || inB == b.size()) {
       return inA == a.size() ? 1 : -1;
     }

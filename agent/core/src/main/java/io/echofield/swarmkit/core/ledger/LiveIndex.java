@@ -37,41 +37,41 @@ public final class LiveIndex {
   static final int STEP_TASKS = 128;
 
   private final LedgerReader reader;
-  private final LongSupplier entries;
+  private final LongSupplier liveEntryCount;
   private FingerprintTree tree = new FingerprintTree(KEY_BYTES);
-  private boolean wanted;
-  private boolean anySize;
+  private boolean requested;
+  private boolean unbounded;
   private boolean rosterRead;
-  private Optional<TaskKey> readTo = Optional.empty();
+  private Optional<TaskKey> lastIndexedKey = Optional.empty();
   private boolean ready;
 
-  /** {@code entries}: returns the size of the live set. */
-  LiveIndex(LedgerReader reader, LongSupplier entries) {
+  /** {@code liveEntryCount}: returns the size of the live set. */
+  LiveIndex(LedgerReader reader, LongSupplier liveEntryCount) {
     this.reader = reader;
-    this.entries = entries;
+    this.liveEntryCount = liveEntryCount;
   }
 
   /** Allows the index at any size: a live-only node can compare nothing else. */
   public void allowAnySize() {
-    anySize = true;
+    unbounded = true;
   }
 
   /** Returns whether the size of the live set permits building the index. */
-  public boolean allowed() {
-    return anySize || entries.getAsLong() <= ENTRIES_MAX;
+  public boolean isAllowed() {
+    return unbounded || liveEntryCount.getAsLong() <= ENTRIES_MAX;
   }
 
   /** Requests the index, which subsequent calls of {@link #build} then build. */
-  public void want() {
-    wanted = true;
+  public void request() {
+    requested = true;
   }
 
-  public boolean wanted() {
-    return wanted;
+  public boolean isRequested() {
+    return requested;
   }
 
   /** Returns whether the index is complete. */
-  public boolean ready() {
+  public boolean isReady() {
     return ready;
   }
 
@@ -79,46 +79,46 @@ public final class LiveIndex {
    * Reads the next tasks into the index, if it is requested; drops it if it is no longer allowed.
    */
   public void build() {
-    if (wanted && !allowed()) {
+    if (requested && !isAllowed()) {
       tree = new FingerprintTree(KEY_BYTES);
-      wanted = false;
+      requested = false;
       rosterRead = false;
-      readTo = Optional.empty();
+      lastIndexedKey = Optional.empty();
       ready = false;
     }
-    if (!wanted || ready) {
+    if (!requested || ready) {
       return;
     }
     if (!rosterRead) {
       rosterRead = true;
-      RosterEntries.after(0, reader).forEach(stored -> tree.add(record(stored.entry())));
+      RosterEntries.arrivedAfter(0, reader).forEach(stored -> tree.add(record(stored.entry())));
     }
-    List<TaskKey> page = reader.tasks(readTo, STEP_TASKS);
+    List<TaskKey> page = reader.tasks(lastIndexedKey, STEP_TASKS);
     for (TaskKey key : page) {
       reader.live(key).forEach(stored -> tree.add(record(stored.entry())));
-      readTo = Optional.of(key);
+      lastIndexedKey = Optional.of(key);
     }
     ready = page.size() < STEP_TASKS;
   }
 
   /** Replaces the live entries of a task. */
-  void changed(TaskKey key, List<StoredEntry> before, List<StoredEntry> after) {
-    if (!read(key)) {
+  void replace(TaskKey key, List<StoredEntry> before, List<StoredEntry> after) {
+    if (!isIndexed(key)) {
       return;
     }
-    SortedSet<Bytes> gone = records(before);
-    SortedSet<Bytes> come = records(after);
-    come.removeAll(gone);
-    gone.removeAll(records(after));
-    gone.forEach(tree::remove);
-    come.forEach(tree::add);
+    SortedSet<Bytes> removed = records(before);
+    SortedSet<Bytes> added = records(after);
+    added.removeAll(removed);
+    removed.removeAll(records(after));
+    removed.forEach(tree::remove);
+    added.forEach(tree::add);
   }
 
   /** Returns whether the index already covers this task. */
-  private boolean read(TaskKey key) {
+  private boolean isIndexed(TaskKey key) {
     return ready
         || (rosterRead && key.equals(TaskId.ROSTER.key()))
-        || readTo.filter(last -> key.compareTo(last) <= 0).isPresent();
+        || lastIndexedKey.filter(last -> key.compareTo(last) <= 0).isPresent();
   }
 
   /** Returns the records of hybrid time and ID; call only if {@link #ready}. */
@@ -134,9 +134,9 @@ public final class LiveIndex {
     return new EntryId(record.slice(KEY_BYTES, KEY_BYTES + EntryId.BYTES));
   }
 
-  private static SortedSet<Bytes> records(List<StoredEntry> entries) {
-    List<Bytes> records = new ArrayList<>(entries.size());
-    entries.forEach(stored -> records.add(record(stored.entry())));
+  private static SortedSet<Bytes> records(List<StoredEntry> liveEntryCount) {
+    List<Bytes> records = new ArrayList<>(liveEntryCount.size());
+    liveEntryCount.forEach(stored -> records.add(record(stored.entry())));
     return new TreeSet<>(records);
   }
 

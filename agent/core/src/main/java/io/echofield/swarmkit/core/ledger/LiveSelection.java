@@ -51,17 +51,17 @@ public final class LiveSelection {
     }
     List<StoredEntry> selected = new ArrayList<>();
     for (Map.Entry<Register, StoredEntry> register : registers.entrySet()) {
-      if (!overtaken(register.getKey(), register.getValue(), registers)) {
+      if (!isSuperseded(register.getKey(), register.getValue(), registers)) {
         selected.add(register.getValue());
       }
     }
     for (List<StoredEntry> ofRegister : remarks.values()) {
       selected.addAll(newest(ofRegister));
     }
-    return byId(selected);
+    return sortById(selected);
   }
 
-  static List<StoredEntry> byId(List<StoredEntry> entries) {
+  static List<StoredEntry> sortById(List<StoredEntry> entries) {
     List<StoredEntry> sorted = new ArrayList<>(entries);
     sorted.sort(Comparator.comparing(e -> e.entry().id()));
     return sorted;
@@ -75,10 +75,10 @@ public final class LiveSelection {
    */
   static Optional<List<StoredEntry>> plus(List<StoredEntry> selected, StoredEntry added) {
     if (added.entry().body() instanceof Body.Life life) {
-      return plusLife(selected, added, life);
+      return plusPhaseChange(selected, added, life);
     }
-    return added.entry().body().isSkind()
-        ? inserted(selected, added, gone -> false)
+    return added.entry().body().requiresSignature()
+        ? insert(selected, added, gone -> false)
         : plusRemark(selected, added);
   }
 
@@ -86,31 +86,32 @@ public final class LiveSelection {
    * Adds a phase change to a selection. It competes only with those of the same author, generation
    * and form of task reference.
    */
-  private static Optional<List<StoredEntry>> plusLife(
+  private static Optional<List<StoredEntry>> plusPhaseChange(
       List<StoredEntry> selected, StoredEntry added, Body.Life life) {
-    boolean started = life.phase().started();
+    boolean started = life.phase().isStarted();
     for (StoredEntry known : selected) {
-      if (known.entry().body() instanceof Body.Life other && sameLife(known, added, other, life)) {
+      if (known.entry().body() instanceof Body.Life other
+          && isSameAuthorAndGeneration(known, added, other, life)) {
         boolean rival =
-            other.phase().started() == started && (!started || other.term() == life.term());
-        boolean overtakes = !started && other.phase().started() && other.term() >= life.term();
+            other.phase().isStarted() == started && (!started || other.term() == life.term());
+        boolean overtakes = !started && other.phase().isStarted() && other.term() >= life.term();
         if (overtakes || (rival && isGreater(known, added))) {
           return Optional.empty();
         }
       }
     }
-    return inserted(
+    return insert(
         selected,
         added,
         known ->
             known.entry().body() instanceof Body.Life other
-                && sameLife(known, added, other, life)
-                && (other.phase().started()
+                && isSameAuthorAndGeneration(known, added, other, life)
+                && (other.phase().isStarted()
                     ? started && other.term() == life.term()
                     : !started || other.term() <= life.term()));
   }
 
-  private static boolean sameLife(
+  private static boolean isSameAuthorAndGeneration(
       StoredEntry known, StoredEntry added, Body.Life other, Body.Life life) {
     return other.gen() == life.gen()
         && known.entry().author().equals(added.entry().author())
@@ -129,20 +130,20 @@ public final class LiveSelection {
       }
     }
     if (remarks <= REMARKS_MAX) {
-      return inserted(selected, added, known -> false);
+      return insert(selected, added, known -> false);
     }
     Entry gone = oldest;
     return gone.equals(added.entry())
         ? Optional.empty()
-        : inserted(selected, added, known -> known.entry().equals(gone));
+        : insert(selected, added, known -> known.entry().equals(gone));
   }
 
   /**
    * Returns the selection with an entry inserted in ID order and the displaced entries removed;
    * empty if it already contains the entry.
    */
-  private static Optional<List<StoredEntry>> inserted(
-      List<StoredEntry> selected, StoredEntry added, Predicate<StoredEntry> goes) {
+  private static Optional<List<StoredEntry>> insert(
+      List<StoredEntry> selected, StoredEntry added, Predicate<StoredEntry> isDisplaced) {
     List<StoredEntry> grown = new ArrayList<>(selected.size() + 1);
     boolean placed = false;
     for (StoredEntry known : selected) {
@@ -154,7 +155,7 @@ public final class LiveSelection {
         grown.add(added);
         placed = true;
       }
-      if (!goes.test(known)) {
+      if (!isDisplaced.test(known)) {
         grown.add(known);
       }
     }
@@ -168,7 +169,7 @@ public final class LiveSelection {
    * Returns whether a claim or release has no effect, because its author started an attempt in the
    * same or a later term.
    */
-  private static boolean overtaken(
+  private static boolean isSuperseded(
       Register key, StoredEntry value, SortedMap<Register, StoredEntry> registers) {
     if (key.kind() != Kind.UNSTARTED) {
       return false;
@@ -211,7 +212,7 @@ public final class LiveSelection {
 
   private enum Kind {
     /** Entries of a signed kind, each with its own register. */
-    GOVERNING,
+    SIGNED,
     /** Started attempts: one register per generation, term and author. */
     STARTED,
     /** Claims and releases: one register per generation and author. */
@@ -237,12 +238,12 @@ public final class LiveSelection {
 
     static Register of(Entry entry) {
       if (entry.body() instanceof Body.Life life) {
-        return life.phase().started()
+        return life.phase().isStarted()
             ? new Register(Kind.STARTED, entry.author(), entry.task(), life.gen(), life.term())
             : new Register(Kind.UNSTARTED, entry.author(), entry.task(), life.gen(), 0);
       }
-      return entry.body().isSkind()
-          ? new Register(Kind.GOVERNING, entry.author(), entry.id().bytes(), 0, 0)
+      return entry.body().requiresSignature()
+          ? new Register(Kind.SIGNED, entry.author(), entry.id().bytes(), 0, 0)
           : new Register(Kind.REMARK, entry.author(), entry.task(), 0, 0);
     }
 

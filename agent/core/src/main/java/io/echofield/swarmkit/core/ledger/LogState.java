@@ -49,7 +49,7 @@ public record LogState(
   }
 
   /** Returns the end of the verified prefix; 0 if there is none. */
-  public long provenSeq() {
+  public long verifiedSeq() {
     return proof.map(HeadSig::seq).orElse(0L);
   }
 
@@ -59,17 +59,17 @@ public record LogState(
   }
 
   /** Returns whether a signature is greater than the one held. */
-  public boolean surpassedBy(HeadSig newer) {
+  public boolean isOlderThan(HeadSig newer) {
     return signature.isEmpty() || BY_SEQ.compare(newer, signature.get()) > 0;
   }
 
   /** Returns whether the log is forked: two entries have the same sequence number. */
-  public boolean forked() {
-    return branched() > 0;
+  public boolean isForked() {
+    return forkedEntryCount() > 0;
   }
 
   /** Returns the number of extra entries due to forks: all but one for each sequence number. */
-  public long branched() {
+  public long forkedEntryCount() {
     return count - held.countTo(held.max());
   }
 
@@ -78,13 +78,13 @@ public record LogState(
         log, held.plus(entry.seq()), count + 1, sum.plus(entry.id()), proof, signature);
   }
 
-  public LogState proven(HeadSig newer) {
-    return new LogState(log, held, count, sum, Optional.of(newer), signature).signed(newer);
+  public LogState withProof(HeadSig newer) {
+    return new LogState(log, held, count, sum, Optional.of(newer), signature).withSignature(newer);
   }
 
   /** Returns the state with a valid signature, if that is greater than the one held. */
-  public LogState signed(HeadSig newer) {
-    return surpassedBy(newer)
+  public LogState withSignature(HeadSig newer) {
+    return isOlderThan(newer)
         ? new LogState(log, held, count, sum, proof, Optional.of(newer))
         : this;
   }

@@ -18,27 +18,27 @@ public final class LogWalk {
   private static final int LOOK_UPS_MAX = 32;
 
   private final LedgerReader reader;
-  private final NavigableMap<LogId, Long> left;
+  private final NavigableMap<LogId, Long> remainingEndByLog;
   private final int pageSeqs;
   private long nextSeq = 1;
 
   /** {@code ends}: the last sequence number to read of each log. */
   public LogWalk(LedgerReader reader, SortedMap<LogId, Long> ends, int pageSeqs) {
     this.reader = reader;
-    this.left = new TreeMap<>(ends);
+    this.remainingEndByLog = new TreeMap<>(ends);
     this.pageSeqs = pageSeqs;
   }
 
-  public boolean isOver() {
-    return left.isEmpty();
+  public boolean isFinished() {
+    return remainingEndByLog.isEmpty();
   }
 
   /** Returns the next entries, perhaps none. Those with one sequence number stay together. */
   public List<StoredEntry> next() {
     List<StoredEntry> page = new ArrayList<>();
-    for (int i = 0; i < LOOK_UPS_MAX && page.size() < pageSeqs && !isOver(); i++) {
-      LogId log = left.firstKey();
-      long end = left.get(log);
+    for (int i = 0; i < LOOK_UPS_MAX && page.size() < pageSeqs && !isFinished(); i++) {
+      LogId log = remainingEndByLog.firstKey();
+      long end = remainingEndByLog.get(log);
       long to = end;
       for (StoredEntry first : reader.log(log, nextSeq, end, 1)) {
         to = Math.min(end, first.entry().seq() + pageSeqs - page.size() - 1);
@@ -46,7 +46,7 @@ public final class LogWalk {
       }
       nextSeq = to + 1;
       if (to == end) {
-        left.remove(log);
+        remainingEndByLog.remove(log);
         nextSeq = 1;
       }
     }
@@ -58,7 +58,7 @@ public final class LogWalk {
    * logs.
    */
   boolean hasPassed(Entry entry) {
-    return !left.containsKey(entry.log())
-        || (entry.log().equals(left.firstKey()) && entry.seq() < nextSeq);
+    return !remainingEndByLog.containsKey(entry.log())
+        || (entry.log().equals(remainingEndByLog.firstKey()) && entry.seq() < nextSeq);
   }
 }

@@ -11,7 +11,7 @@ public record Member(NodeId name, Author author, Bytes publicKey, List<Capabilit
     capabilities = List.copyOf(capabilities);
   }
 
-  public boolean may(Capability capability) {
+  public boolean hasCapability(Capability capability) {
     return capabilities.contains(capability);
   }
 
@@ -20,7 +20,7 @@ public record Member(NodeId name, Author author, Bytes publicKey, List<Capabilit
    * in the order of the capabilities, because earlier releases reject unknown capabilities.
    */
   public boolean hasAuthority() {
-    return may(Capability.OPERATOR)
+    return hasCapability(Capability.OPERATOR)
         && capabilities.get(capabilities.size() - 1) == Capability.OPERATOR;
   }
 }

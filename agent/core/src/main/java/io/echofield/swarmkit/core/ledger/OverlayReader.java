@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 /**
  * A reader that includes uncommitted writes.
  *
- * <p>Holds one batch: the driver commits and calls {@link #settled} before it exceeds the store's
- * batch limit. Not thread-safe.
+ * <p>Holds one batch: the driver commits and calls {@link #onCommitted} before it exceeds the
+ * store's batch limit. Not thread-safe.
  */
 final class OverlayReader implements LedgerReader {
   private static final Comparator<StoredEntry> BY_ID = Comparator.comparing(e -> e.entry().id());
@@ -31,11 +31,11 @@ final class OverlayReader implements LedgerReader {
   // Set at construction.
   private final LedgerReader base;
   // Changes since the last commit.
-  private final List<StoredEntry> byArrival = new ArrayList<>();
-  private final Set<EntryId> ids = new LinkedHashSet<>();
-  private final Map<TaskKey, List<StoredEntry>> live = new LinkedHashMap<>();
+  private final List<StoredEntry> addedEntries = new ArrayList<>();
+  private final Set<EntryId> addedIds = new LinkedHashSet<>();
+  private final Map<TaskKey, List<StoredEntry>> liveByTask = new LinkedHashMap<>();
 
-  private final Set<EntryId> removed = new LinkedHashSet<>();
+  private final Set<EntryId> removedIds = new LinkedHashSet<>();
 
   OverlayReader(LedgerReader base) {
     this.base = base;
@@ -43,38 +43,38 @@ final class OverlayReader implements LedgerReader {
 
   /** Adds an entry; arrival numbers must increase. */
   void add(StoredEntry stored) {
-    byArrival.add(stored);
-    ids.add(stored.entry().id());
+    addedEntries.add(stored);
+    addedIds.add(stored.entry().id());
   }
 
   void remove(StoredEntry stored) {
-    removed.add(stored.entry().id());
-    if (ids.remove(stored.entry().id())) {
-      byArrival.removeIf(fresh -> fresh.arrival() == stored.arrival());
+    removedIds.add(stored.entry().id());
+    if (addedIds.remove(stored.entry().id())) {
+      addedEntries.removeIf(fresh -> fresh.arrival() == stored.arrival());
     }
   }
 
   void putLive(TaskKey key, List<StoredEntry> entries) {
-    live.put(key, entries);
+    liveByTask.put(key, entries);
   }
 
   /** Clears the batch after the store has committed it. */
-  void settled() {
-    byArrival.clear();
-    ids.clear();
-    live.clear();
-    removed.clear();
+  void onCommitted() {
+    addedEntries.clear();
+    addedIds.clear();
+    liveByTask.clear();
+    removedIds.clear();
   }
 
   @Override
   public boolean contains(EntryId id) {
-    return ids.contains(id) || (!removed.contains(id) && base.contains(id));
+    return addedIds.contains(id) || (!removedIds.contains(id) && base.contains(id));
   }
 
   @Override
   public List<StoredEntry> byPrefix(Bytes idPrefix, int max) {
-    return merged(
-        committed(more -> base.byPrefix(idPrefix, more), max),
+    return mergeWithAdded(
+        readCommitted(more -> base.byPrefix(idPrefix, more), max),
         e -> e.entry().id().bytes().startsWith(idPrefix),
         BY_ID,
         max);
@@ -84,26 +84,27 @@ final class OverlayReader implements LedgerReader {
   public List<StoredEntry> log(LogId log, long fromSeq, long toSeq, int max) {
     Predicate<StoredEntry> inside =
         e -> e.entry().log().equals(log) && e.entry().seq() >= fromSeq && e.entry().seq() <= toSeq;
-    return merged(committed(more -> base.log(log, fromSeq, toSeq, more), max), inside, BY_SEQ, max);
+    return mergeWithAdded(
+        readCommitted(more -> base.log(log, fromSeq, toSeq, more), max), inside, BY_SEQ, max);
   }
 
   @Override
   public List<StoredEntry> live(TaskKey key) {
-    List<StoredEntry> fresh = live.get(key);
+    List<StoredEntry> fresh = liveByTask.get(key);
     return fresh != null ? fresh : base.live(key);
   }
 
   @Override
-  public List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
-    List<StoredEntry> fresh = live.get(key);
-    return fresh != null ? fresh : base.live(key, atHand);
+  public List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> loadedByArrival) {
+    List<StoredEntry> fresh = liveByTask.get(key);
+    return fresh != null ? fresh : base.live(key, loadedByArrival);
   }
 
   @Override
   public List<StoredEntry> history(TaskKey key, long afterArrival, int max) {
     List<StoredEntry> found =
-        new ArrayList<>(committed(more -> base.history(key, afterArrival, more), max));
-    for (StoredEntry stored : byArrival) {
+        new ArrayList<>(readCommitted(more -> base.history(key, afterArrival, more), max));
+    for (StoredEntry stored : addedEntries) {
       if (found.size() < max
           && stored.arrival() > afterArrival
           && stored.entry().key().filter(key::equals).isPresent()) {
@@ -116,7 +117,7 @@ final class OverlayReader implements LedgerReader {
   @Override
   public List<TaskKey> tasks(Optional<TaskKey> after, int max) {
     return mergedKeys(
-        base.tasks(after, withRemoved(max)),
+        base.tasks(after, limitPlusRemoved(max)),
         key -> after.isEmpty() || key.compareTo(after.get()) > 0,
         max);
   }
@@ -124,7 +125,7 @@ final class OverlayReader implements LedgerReader {
   @Override
   public List<TaskKey> tasksByHexPrefix(String hexDigits, int max) {
     return mergedKeys(
-        base.tasksByHexPrefix(hexDigits, withRemoved(max)),
+        base.tasksByHexPrefix(hexDigits, limitPlusRemoved(max)),
         key -> key.bytes().hex().startsWith(hexDigits),
         max);
   }
@@ -132,8 +133,8 @@ final class OverlayReader implements LedgerReader {
   @Override
   public List<StoredEntry> arrivals(long afterArrival, int max) {
     List<StoredEntry> found =
-        new ArrayList<>(committed(more -> base.arrivals(afterArrival, more), max));
-    for (StoredEntry stored : byArrival) {
+        new ArrayList<>(readCommitted(more -> base.arrivals(afterArrival, more), max));
+    for (StoredEntry stored : addedEntries) {
       if (found.size() < max && stored.arrival() > afterArrival) {
         found.add(stored);
       }
@@ -141,17 +142,17 @@ final class OverlayReader implements LedgerReader {
     return found;
   }
 
-  private List<StoredEntry> merged(
+  private List<StoredEntry> mergeWithAdded(
       List<StoredEntry> stored,
-      Predicate<StoredEntry> fits,
+      Predicate<StoredEntry> filter,
       Comparator<StoredEntry> order,
       int max) {
-    if (byArrival.isEmpty()) {
+    if (addedEntries.isEmpty()) {
       return stored;
     }
     List<StoredEntry> all = new ArrayList<>(stored);
-    for (StoredEntry fresh : byArrival) {
-      if (fits.test(fresh)) {
+    for (StoredEntry fresh : addedEntries) {
+      if (filter.test(fresh)) {
         all.add(fresh);
       }
     }
@@ -160,28 +161,29 @@ final class OverlayReader implements LedgerReader {
   }
 
   /** Returns the result of a look-up in the store without the entries that are removed. */
-  private List<StoredEntry> committed(IntFunction<List<StoredEntry>> lookUp, int max) {
+  private List<StoredEntry> readCommitted(IntFunction<List<StoredEntry>> lookUp, int max) {
     List<StoredEntry> found = lookUp.apply(max);
-    if (removed.isEmpty() || found.stream().noneMatch(e -> removed.contains(e.entry().id()))) {
+    if (removedIds.isEmpty()
+        || found.stream().noneMatch(e -> removedIds.contains(e.entry().id()))) {
       return found;
     }
-    return (found.size() < max ? found : lookUp.apply(withRemoved(max)))
-        .stream().filter(e -> !removed.contains(e.entry().id())).limit(max).toList();
+    return (found.size() < max ? found : lookUp.apply(limitPlusRemoved(max)))
+        .stream().filter(e -> !removedIds.contains(e.entry().id())).limit(max).toList();
   }
 
-  private int withRemoved(int max) {
-    return (int) Math.min(Integer.MAX_VALUE, (long) max + removed.size());
+  private int limitPlusRemoved(int max) {
+    return (int) Math.min(Integer.MAX_VALUE, (long) max + removedIds.size());
   }
 
-  private List<TaskKey> mergedKeys(List<TaskKey> stored, Predicate<TaskKey> fits, int max) {
+  private List<TaskKey> mergedKeys(List<TaskKey> stored, Predicate<TaskKey> filter, int max) {
     SortedSet<TaskKey> keys = new TreeSet<>(stored);
-    for (TaskKey key : live.keySet()) {
-      if (!key.equals(TaskKey.ROSTER) && fits.test(key)) {
+    for (TaskKey key : liveByTask.keySet()) {
+      if (!key.equals(TaskKey.ROSTER) && filter.test(key)) {
         keys.add(key);
       }
     }
     List<TaskKey> list = new ArrayList<>(keys);
-    list.removeIf(key -> live.containsKey(key) && live.get(key).isEmpty());
+    list.removeIf(key -> liveByTask.containsKey(key) && liveByTask.get(key).isEmpty());
     return list.subList(0, Math.min(max, list.size()));
   }
 }

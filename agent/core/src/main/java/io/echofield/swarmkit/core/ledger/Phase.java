@@ -20,7 +20,7 @@ public enum Phase {
   }
 
   /** Returns whether the attempt was started: RUNNING, FAILED or DONE. */
-  public boolean started() {
+  public boolean isStarted() {
     return number >= RUNNING.number;
   }
 }

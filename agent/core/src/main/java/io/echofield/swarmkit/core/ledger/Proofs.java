@@ -28,7 +28,7 @@ public final class Proofs {
    * Maximum number of head signatures kept for logs that have no entries yet, one per log. Further
    * ones are dropped and requested again.
    */
-  public static final int WAITING_MAX = 1_024;
+  public static final int DEFERRED_MAX = 1_024;
 
   private static final int PAGE_ENTRIES = 512;
 
@@ -36,16 +36,16 @@ public final class Proofs {
    * Number of new entries per page read for a checkpoint, which limits the reads that one frame
    * causes.
    */
-  private static final int ENTRIES_A_CHECKPOINT = 128;
+  private static final int ENTRIES_PER_CHECKPOINT = 128;
 
   // Set at construction.
   private final SwarmHash hash;
   private final Ledger ledger;
   private final RosterState roster;
   private final Verifier verifier;
-  private final Signer self;
+  private final Signer signer;
   // Head signatures that arrived before any entry of their log.
-  private final SortedMap<LogId, HeadSig> waiting = new TreeMap<>();
+  private final SortedMap<LogId, HeadSig> deferredByLog = new TreeMap<>();
 
   /**
    * Chain values after the verified prefix of logs, by sequence number: one for each page, and the
@@ -53,12 +53,13 @@ public final class Proofs {
    */
   private final SortedMap<LogId, NavigableMap<Long, Bytes>> checkpoints = new TreeMap<>();
 
-  public Proofs(SwarmHash hash, Ledger ledger, RosterState roster, Verifier verifier, Signer self) {
+  public Proofs(
+      SwarmHash hash, Ledger ledger, RosterState roster, Verifier verifier, Signer signer) {
     this.hash = hash;
     this.ledger = ledger;
     this.roster = roster;
     this.verifier = verifier;
-    this.self = self;
+    this.signer = signer;
   }
 
   /**
@@ -67,12 +68,12 @@ public final class Proofs {
    * forged entries in this log.
    */
   public Optional<LogState> sign(LogId own, long seq, Bytes chain) {
-    if (seq <= ledger.log(own).provenSeq()) {
+    if (seq <= ledger.log(own).verifiedSeq()) {
       return Optional.empty();
     }
-    Bytes signature = self.sign(hash.headSignInput(own, seq, chain));
-    Bytes publicKey = roster.open() ? self.publicKey() : Bytes.EMPTY;
-    return Optional.of(ledger.prove(new HeadSig(own, seq, chain, signature, publicKey)));
+    Bytes signature = signer.sign(hash.headSignInput(own, seq, chain));
+    Bytes publicKey = roster.isOpen() ? signer.publicKey() : Bytes.EMPTY;
+    return Optional.of(ledger.storeProof(new HeadSig(own, seq, chain, signature, publicKey)));
   }
 
   /**
@@ -80,7 +81,7 @@ public final class Proofs {
    * their number.
    */
   public static boolean hasTooManyBranches(LogState log) {
-    return log.branched() > Integer.numberOfTrailingZeros(BRANCHES_MAX);
+    return log.forkedEntryCount() > Integer.numberOfTrailingZeros(BRANCHES_MAX);
   }
 
   /**
@@ -89,7 +90,7 @@ public final class Proofs {
    */
   public Optional<Bytes> chainAt(LogId log, long seq) {
     LogState state = ledger.log(log);
-    if (seq < verifiedSeq(state) || seq > ledger.prefix(state)) {
+    if (seq < verifiedSeq(state) || seq > ledger.contiguousSeq(state)) {
       return Optional.empty();
     }
     List<Bytes> chains = chainsAfterProof(state, seq);
@@ -100,7 +101,7 @@ public final class Proofs {
    * Returns whether no branch after a signed prefix has this chain at {@code seq}; false if that is
    * unknown because of a gap or too many branches.
    */
-  public boolean leadsElsewhere(HeadSig from, long seq, Bytes chain) {
+  public boolean divergesFrom(HeadSig from, long seq, Bytes chain) {
     List<Bytes> chains = chains(ledger.log(from.log()), Optional.of(from), seq);
     return !chains.isEmpty() && !chains.contains(chain);
   }
@@ -111,30 +112,30 @@ public final class Proofs {
    * may be deferred. The greatest is kept even if it verifies nothing here, so that all nodes
    * converge on it.
    */
-  public Optional<LogState> admit(HeadSig sig) {
+  public Optional<LogState> acceptSignature(HeadSig sig) {
     LogState state = ledger.log(sig.log());
-    if (!(state.surpassedBy(sig) || provable(sig)) || !genuine(sig)) {
+    if (!(state.isOlderThan(sig) || isVerifiable(sig)) || !isValidSignature(sig)) {
       return Optional.empty();
     }
     if (state.count() == 0) {
-      HeadSig known = waiting.get(sig.log());
-      if (known == null ? waiting.size() < WAITING_MAX : known.seq() < sig.seq()) {
-        waiting.put(sig.log(), sig);
+      HeadSig known = deferredByLog.get(sig.log());
+      if (known == null ? deferredByLog.size() < DEFERRED_MAX : known.seq() < sig.seq()) {
+        deferredByLog.put(sig.log(), sig);
       }
       return Optional.empty();
     }
-    ledger.hold(sig);
-    prove(sig);
-    return changed(state);
+    ledger.storeSignature(sig);
+    tryVerify(sig);
+    return stateIfChanged(state);
   }
 
-  private Optional<LogState> changed(LogState before) {
+  private Optional<LogState> stateIfChanged(LogState before) {
     return Optional.of(ledger.log(before.log())).filter(after -> !after.equals(before));
   }
 
-  private void prove(HeadSig sig) {
-    if (provable(sig) && matches(sig)) {
-      ledger.prove(sig);
+  private void tryVerify(HeadSig sig) {
+    if (isVerifiable(sig) && matches(sig)) {
+      ledger.storeProof(sig);
       checkpoints.remove(sig.log());
     }
   }
@@ -143,23 +144,23 @@ public final class Proofs {
    * Returns whether a signature covers more than the verified prefix, and no entry under it is
    * missing.
    */
-  private boolean provable(HeadSig sig) {
+  private boolean isVerifiable(HeadSig sig) {
     LogState state = ledger.log(sig.log());
-    return sig.seq() > state.provenSeq()
+    return sig.seq() > state.verifiedSeq()
         && sig.seq() >= verifiedSeq(state)
-        && ledger.prefix(state) >= sig.seq();
+        && ledger.contiguousSeq(state) >= sig.seq();
   }
 
   /** Returns the highest sequence number of a log that a head signature or the floor verifies. */
   private long verifiedSeq(LogState state) {
-    return Math.max(state.provenSeq(), ledger.floor().mark(state.log()).seq());
+    return Math.max(state.verifiedSeq(), ledger.floor().mark(state.log()).seq());
   }
 
   /** Verifies a log's head signature again after the floor was raised. */
-  public void floorRose(LogId log) {
+  public void onFloorRaised(LogId log) {
     checkpoints.remove(log);
-    Optional.ofNullable(waiting.remove(log)).ifPresent(ledger::hold);
-    ledger.log(log).signature().ifPresent(this::prove);
+    Optional.ofNullable(deferredByLog.remove(log)).ifPresent(ledger::storeSignature);
+    ledger.log(log).signature().ifPresent(this::tryVerify);
   }
 
   /**
@@ -189,7 +190,7 @@ public final class Proofs {
   private boolean matches(HeadSig sig) {
     LogState state = ledger.log(sig.log());
     return chainsAfterProof(state, sig.seq()).contains(sig.chain())
-        || (state.forked() && chains(state, Optional.empty(), sig.seq()).contains(sig.chain()));
+        || (state.isForked() && chains(state, Optional.empty(), sig.seq()).contains(sig.chain()));
   }
 
   /**
@@ -197,33 +198,33 @@ public final class Proofs {
    * changed.
    */
   public Optional<LogState> retry(Entry entry) {
-    HeadSig early = waiting.remove(entry.log());
+    HeadSig early = deferredByLog.remove(entry.log());
     if (early != null) {
-      return admit(early);
+      return acceptSignature(early);
     }
     LogState before = ledger.log(entry.log());
     addCheckpoint(before, entry);
-    before.signature().filter(sig -> entry.seq() <= sig.seq()).ifPresent(this::prove);
-    return changed(before);
+    before.signature().filter(sig -> entry.seq() <= sig.seq()).ifPresent(this::tryVerify);
+    return stateIfChanged(before);
   }
 
   private void addCheckpoint(LogState state, Entry added) {
     // The own log needs no checkpoints: this node signs what it wrote, not what is stored.
-    if (state.forked() || state.log().author().equals(self.author())) {
+    if (state.isForked() || state.log().author().equals(signer.author())) {
       return;
     }
     long last = checkpoint(state, Long.MAX_VALUE).map(Map.Entry::getKey).orElse(verifiedSeq(state));
-    long next = Math.min(last + PAGE_ENTRIES, ledger.prefix(state));
+    long next = Math.min(last + PAGE_ENTRIES, ledger.contiguousSeq(state));
     if (added.seq() == last + 1) {
       for (Bytes chain : chainsAfterProof(state, last)) {
-        keep(state.log(), added.seq(), hash.chain(chain, added.id()));
+        putCheckpoint(state.log(), added.seq(), hash.chain(chain, added.id()));
       }
-    } else if (added.seq() % ENTRIES_A_CHECKPOINT == 0 && next > last) {
-      chainsAfterProof(state, next).forEach(chain -> keep(state.log(), next, chain));
+    } else if (added.seq() % ENTRIES_PER_CHECKPOINT == 0 && next > last) {
+      chainsAfterProof(state, next).forEach(chain -> putCheckpoint(state.log(), next, chain));
     }
   }
 
-  private void keep(LogId log, long seq, Bytes chain) {
+  private void putCheckpoint(LogId log, long seq, Bytes chain) {
     NavigableMap<Long, Bytes> known = checkpoints.computeIfAbsent(log, any -> new TreeMap<>());
     if ((seq - 1) % PAGE_ENTRIES != 0) {
       known.remove(seq - 1);
@@ -236,7 +237,7 @@ public final class Proofs {
    */
   private Optional<Map.Entry<Long, Bytes>> checkpoint(LogState state, long seq) {
     NavigableMap<Long, Bytes> chainBySeq = checkpoints.get(state.log());
-    if (chainBySeq == null || state.forked()) {
+    if (chainBySeq == null || state.isForked()) {
       return Optional.empty();
     }
     return Optional.ofNullable(chainBySeq.floorEntry(seq));
@@ -248,7 +249,7 @@ public final class Proofs {
         .orElseGet(() -> chains(state, state.proof(), seq));
   }
 
-  private boolean genuine(HeadSig sig) {
+  private boolean isValidSignature(HeadSig sig) {
     Optional<Bytes> key = roster.publicKey(sig.log().author());
     return key.isPresent()
         && verifier.verify(
@@ -274,27 +275,27 @@ public final class Proofs {
       long to = Math.min(seq, next + PAGE_ENTRIES - 1);
       List<StoredEntry> page =
           ledger.reader().log(state.log(), next, to, PAGE_ENTRIES * BRANCHES_MAX);
-      chains = follow(chains, page, next, to);
+      chains = extendChains(chains, page, next, to);
       next = to + 1;
     }
     return chains;
   }
 
-  private List<Bytes> follow(List<Bytes> start, List<StoredEntry> page, long from, long to) {
+  private List<Bytes> extendChains(List<Bytes> start, List<StoredEntry> page, long from, long to) {
     List<Bytes> chains = start;
     int index = 0;
     for (long seq = from; seq <= to; seq++) {
-      List<Bytes> grown = new ArrayList<>();
+      List<Bytes> extended = new ArrayList<>();
       while (index < page.size() && page.get(index).entry().seq() == seq) {
         for (Bytes chain : chains) {
-          grown.add(hash.chain(chain, page.get(index).entry().id()));
+          extended.add(hash.chain(chain, page.get(index).entry().id()));
         }
         index++;
       }
-      if (grown.isEmpty() || grown.size() > BRANCHES_MAX) {
+      if (extended.isEmpty() || extended.size() > BRANCHES_MAX) {
         return List.of();
       }
-      chains = grown;
+      chains = extended;
     }
     return chains;
   }

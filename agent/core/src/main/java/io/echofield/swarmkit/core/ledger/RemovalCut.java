@@ -19,46 +19,46 @@ public final class RemovalCut {
   /**
    * Returns revocations that keep the member's entries stored on this node, up to the first gap.
    */
-  public static List<Revoke> now(Ledger ledger, Author member) {
+  public static List<Revoke> atCurrentEntries(Ledger ledger, Author member) {
     List<Head> unsigned = new ArrayList<>();
     for (LogState log : LogState.of(member, ledger.logs())) {
-      long end = log.held().runAfter(log.provenSeq(), log.maxSeq());
-      if (end > log.provenSeq()) {
+      long end = log.held().contiguousEndAfter(log.verifiedSeq(), log.maxSeq());
+      if (end > log.verifiedSeq()) {
         unsigned.add(new Head(log.log().epoch(), end, NO_CHAIN));
       }
     }
-    return with(new Revoke(member, ledger.headsOf(member)), unsigned);
+    return withExtraHeads(new Revoke(member, ledger.headsOf(member)), unsigned);
   }
 
   /**
    * Returns revocations that keep all of the member's entries, including those that arrive later.
    */
-  public static List<Revoke> open(Ledger ledger, Author member) {
+  public static List<Revoke> openEnded(Ledger ledger, Author member) {
     // Earlier releases need a head for each log.
-    List<Head> heads = new ArrayList<>(List.of(open(0)));
-    LogState.of(member, ledger.logs()).forEach(log -> heads.add(open(log.log().epoch())));
-    return with(new Revoke(member, ledger.headsOf(member)), heads);
+    List<Head> heads = new ArrayList<>(List.of(openEnded(0)));
+    LogState.of(member, ledger.logs()).forEach(log -> heads.add(openEnded(log.log().epoch())));
+    return withExtraHeads(new Revoke(member, ledger.headsOf(member)), heads);
   }
 
-  private static Head open(int epoch) {
+  private static Head openEnded(int epoch) {
     return new Head(epoch, Entry.SEQ_MAX, NO_CHAIN);
   }
 
   /** Whether a head accepts every log of its author. No log has the epoch 0. */
   static boolean coversAllLogs(Head head) {
-    return head.equals(open(0));
+    return head.equals(openEnded(0));
   }
 
   /**
    * Returns revocations for the logs of lost members that the roster does not list yet. Earlier
    * releases need them.
    */
-  public static List<Revoke> missing(Ledger ledger, RosterState roster) {
+  public static List<Revoke> forUnlistedLogs(Ledger ledger, RosterState roster) {
     List<Revoke> revokes = new ArrayList<>();
     for (Author member : roster.revoked().keySet()) {
-      if (roster.lost(member).isPresent()) {
+      if (roster.lostMember(member).isPresent()) {
         for (LogState log : LogState.of(member, ledger.logs())) {
-          Head head = open(log.log().epoch());
+          Head head = openEnded(log.log().epoch());
           if (!roster.revoked().get(member).contains(head)) {
             revokes.add(new Revoke(member, List.of(head)));
           }
@@ -69,11 +69,11 @@ public final class RemovalCut {
   }
 
   /** Whether a head accepts its whole log. */
-  public static boolean isOpen(Head head) {
+  public static boolean isOpenEnded(Head head) {
     return head.seq() == Entry.SEQ_MAX;
   }
 
-  private static List<Revoke> with(Revoke signed, List<Head> more) {
+  private static List<Revoke> withExtraHeads(Revoke signed, List<Head> more) {
     List<Head> heads = more.stream().limit(Ledger.HEADS_MAX).toList();
     return heads.isEmpty() ? List.of(signed) : List.of(signed, new Revoke(signed.author(), heads));
   }

@@ -33,7 +33,7 @@ final class RevokedLogs {
   static final int BRANCHES_MAX = 16;
 
   /** Maximum number of duplicate sequence numbers in a log for which a branch is still searched. */
-  static final int BRANCHED_MAX = 256;
+  static final int FORKED_ENTRIES_MAX = 256;
 
   private static final int PAGE_ENTRIES = 512;
 
@@ -43,9 +43,9 @@ final class RevokedLogs {
   private final LedgerReader reader;
   private final Function<LogId, LogState> logs;
   private final Supplier<Floor> floor;
-  private final Trust standing;
+  private final Trust trust;
   // Caches.
-  private final SortedMap<LogId, List<Prefix>> prefixes = new TreeMap<>();
+  private final SortedMap<LogId, List<Prefix>> prefixesByLog = new TreeMap<>();
 
   RevokedLogs(
       SwarmHash hash,
@@ -53,51 +53,51 @@ final class RevokedLogs {
       LedgerReader reader,
       Function<LogId, LogState> logs,
       Supplier<Floor> floor,
-      Trust standing) {
+      Trust trust) {
     this.floor = floor;
     this.hash = hash;
     this.roster = roster;
     this.reader = reader;
     this.logs = logs;
-    this.standing = standing;
+    this.trust = trust;
   }
 
   /**
    * The prefix of a revoked author's log that stays accepted.
    *
    * @param seq the last sequence number of the prefix
-   * @param found whether its branch is known; true for a log without forks
-   * @param chosen its entries at the forked sequence numbers
+   * @param branchKnown whether its branch is known; true for a log without forks
+   * @param entryByForkedSeq its entries at the forked sequence numbers
    */
-  private record Prefix(long seq, boolean found, SortedMap<Long, EntryId> chosen) {}
+  private record Prefix(long seq, boolean branchKnown, SortedMap<Long, EntryId> entryByForkedSeq) {}
 
   /**
    * One branch of a forked log.
    *
-   * @param doubts higher if this branch is less likely to be the one that the author wrote first
-   * @param stamp the timestamp of the branch's last entry
+   * @param penalty higher if this branch is less likely to be the one that the author wrote first
+   * @param timestamp the timestamp of the branch's last entry
    */
-  private record Branch(Bytes chain, int doubts, HybridTime stamp, Optional<Fork> last) {
+  private record Branch(Bytes chain, int penalty, HybridTime timestamp, Optional<Fork> lastFork) {
 
     /**
      * Returns the penalty after appending an entry; {@code earliest}: no other entry at its
      * sequence number has a lower timestamp.
      */
     int penaltyWith(Entry next, boolean earliest) {
-      int falls = next.hlc().compareTo(stamp) < 0 ? BRANCHES_MAX : 0;
-      return doubts + (earliest ? 0 : 1) + falls;
+      int falls = next.hlc().compareTo(timestamp) < 0 ? BRANCHES_MAX : 0;
+      return penalty + (earliest ? 0 : 1) + falls;
     }
   }
 
   /** The entry of a branch at a forked sequence number. */
-  private record Fork(Entry taken, Optional<Fork> before) {}
+  private record Fork(Entry entry, Optional<Fork> previous) {}
 
-  boolean revoked(Author author) {
+  boolean isRevoked(Author author) {
     return roster.revoked().containsKey(author);
   }
 
   /** Returns whether an entry of a revoked author is accepted. */
-  boolean accept(Entry entry) {
+  boolean isAccepted(Entry entry) {
     for (Prefix prefix : prefixes(entry.log())) {
       if (entry.seq() <= prefix.seq() && contains(prefix, entry)) {
         return true;
@@ -107,8 +107,8 @@ final class RevokedLogs {
   }
 
   private boolean contains(Prefix prefix, Entry entry) {
-    return prefix.found()
-        ? prefix.chosen().getOrDefault(entry.seq(), entry.id()).equals(entry.id())
+    return prefix.branchKnown()
+        ? prefix.entryByForkedSeq().getOrDefault(entry.seq(), entry.id()).equals(entry.id())
         : reader.log(entry.log(), entry.seq(), entry.seq(), 2).size() == 1;
   }
 
@@ -117,26 +117,26 @@ final class RevokedLogs {
    * accepted, these may have displaced earlier ones that are, which are then added from the
    * history.
    */
-  List<StoredEntry> completed(TaskKey key, List<StoredEntry> live) {
+  List<StoredEntry> withDisplacedEntries(TaskKey key, List<StoredEntry> live) {
     boolean complete =
         roster.revoked().isEmpty()
             || live.stream()
                 .map(StoredEntry::entry)
-                .allMatch(entry -> !revoked(entry.author()) || accept(entry));
+                .allMatch(entry -> !isRevoked(entry.author()) || isAccepted(entry));
     if (complete) {
       return live;
     }
     List<StoredEntry> all = new ArrayList<>(live);
     reader
-        .wholeHistory(key, 0)
-        .filter(stored -> revoked(stored.entry().author()) && accept(stored.entry()))
+        .streamHistory(key, 0)
+        .filter(stored -> isRevoked(stored.entry().author()) && isAccepted(stored.entry()))
         .forEach(all::add);
     return all;
   }
 
   /** Clears the cached prefixes. Call when the roster or the floor changes. */
-  void forgetAll() {
-    prefixes.clear();
+  void invalidateAll() {
+    prefixesByLog.clear();
   }
 
   /**
@@ -145,30 +145,31 @@ final class RevokedLogs {
    * @param add makes the entry visible to the reader and in the state of its log
    * @return whether the entry changes which other entries are accepted
    */
-  boolean adding(Entry entry, Runnable add) {
+  boolean addEntry(Entry entry, Runnable add) {
     List<Prefix> before = prefixes(entry.log());
-    boolean beside = logs.apply(entry.log()).held().contains(entry.seq());
+    boolean isFork = logs.apply(entry.log()).held().contains(entry.seq());
     add.run();
-    prefixes.remove(entry.log());
+    prefixesByLog.remove(entry.log());
     List<Prefix> after = prefixes(entry.log());
     for (int i = 0; i < after.size(); i++) {
-      if (differ(before.get(i), after.get(i), entry, beside)) {
+      if (changesAcceptance(before.get(i), after.get(i), entry, isFork)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean differ(Prefix before, Prefix after, Entry added, boolean beside) {
-    if (before.found() != after.found()) {
+  private static boolean changesAcceptance(
+      Prefix before, Prefix after, Entry added, boolean isFork) {
+    if (before.branchKnown() != after.branchKnown()) {
       return true;
-    } else if (!after.found()) {
-      return beside && added.seq() <= after.seq();
+    } else if (!after.branchKnown()) {
+      return isFork && added.seq() <= after.seq();
     }
-    SortedMap<Long, EntryId> then = new TreeMap<>(before.chosen());
-    SortedMap<Long, EntryId> now = new TreeMap<>(after.chosen());
+    SortedMap<Long, EntryId> then = new TreeMap<>(before.entryByForkedSeq());
+    SortedMap<Long, EntryId> now = new TreeMap<>(after.entryByForkedSeq());
     then.remove(added.seq());
-    boolean displaces = beside && added.id().equals(now.remove(added.seq()));
+    boolean displaces = isFork && added.id().equals(now.remove(added.seq()));
     return displaces || !then.equals(now);
   }
 
@@ -177,7 +178,7 @@ final class RevokedLogs {
    * heads.
    */
   private List<Prefix> prefixes(LogId log) {
-    List<Prefix> known = prefixes.get(log);
+    List<Prefix> known = prefixesByLog.get(log);
     if (known == null) {
       known = new ArrayList<>();
       for (Body.RosterItem.Head head : roster.revoked().getOrDefault(log.author(), List.of())) {
@@ -185,40 +186,41 @@ final class RevokedLogs {
           known.add(prefix(log, head));
         }
       }
-      prefixes.put(log, known);
+      prefixesByLog.put(log, known);
     }
     return known;
   }
 
   private Prefix prefix(LogId log, Body.RosterItem.Head head) {
-    long branched = logs.apply(log).branched();
+    long branched = logs.apply(log).forkedEntryCount();
     if (branched == 0) {
       return new Prefix(head.seq(), true, new TreeMap<>());
     }
-    SortedMap<Long, EntryId> chosen = new TreeMap<>();
-    Optional<Branch> branch = branched > BRANCHED_MAX ? Optional.empty() : branch(log, head);
-    Optional<Fork> fork = branch.flatMap(Branch::last);
+    SortedMap<Long, EntryId> entryByForkedSeq = new TreeMap<>();
+    Optional<Branch> branch =
+        branched > FORKED_ENTRIES_MAX ? Optional.empty() : findBranch(log, head);
+    Optional<Fork> fork = branch.flatMap(Branch::lastFork);
     while (fork.isPresent()) {
-      chosen.put(fork.get().taken().seq(), fork.get().taken().id());
-      fork = fork.get().before();
+      entryByForkedSeq.put(fork.get().entry().seq(), fork.get().entry().id());
+      fork = fork.get().previous();
     }
-    return new Prefix(head.seq(), branch.isPresent(), chosen);
+    return new Prefix(head.seq(), branch.isPresent(), entryByForkedSeq);
   }
 
   /** Returns the branch with the head's chain; empty if it is not found or an entry is missing. */
-  private Optional<Branch> branch(LogId log, Body.RosterItem.Head head) {
+  private Optional<Branch> findBranch(LogId log, Body.RosterItem.Head head) {
     // A floor keeps only accepted entries of a removed author.
     Floor.Mark mark = floor.get().mark(log);
     Branch start = new Branch(mark.chain(), 0, HybridTime.ZERO, Optional.empty());
     if (head.seq() < mark.seq()) {
       return Optional.of(start);
-    } else if (logs.apply(log).held().runAfter(mark.seq(), head.seq()) < head.seq()) {
+    } else if (logs.apply(log).held().contiguousEndAfter(mark.seq(), head.seq()) < head.seq()) {
       return Optional.empty();
     }
     List<Branch> branches = List.of(start);
     for (long from = mark.seq() + 1; from <= head.seq(); from += PAGE_ENTRIES) {
       long to = Math.min(head.seq(), from + PAGE_ENTRIES - 1);
-      List<StoredEntry> page = reader.log(log, from, to, PAGE_ENTRIES + BRANCHED_MAX);
+      List<StoredEntry> page = reader.log(log, from, to, PAGE_ENTRIES + FORKED_ENTRIES_MAX);
       int next = 0;
       while (next < page.size()) {
         int begin = next;
@@ -226,38 +228,40 @@ final class RevokedLogs {
             && page.get(next).entry().seq() == page.get(begin).entry().seq()) {
           next++;
         }
-        branches = grown(branches, page.subList(begin, next));
+        branches = extend(branches, page.subList(begin, next));
       }
     }
     return branches.stream().filter(branch -> branch.chain().equals(head.chain())).findFirst();
   }
 
   /** Returns the branches, each extended by every entry of the next sequence number. */
-  private List<Branch> grown(List<Branch> branches, List<StoredEntry> ofSeq) {
-    List<Branch> grown = new ArrayList<>();
+  private List<Branch> extend(List<Branch> branches, List<StoredEntry> ofSeq) {
+    List<Branch> extended = new ArrayList<>();
     List<Entry> candidates = new ArrayList<>();
     for (StoredEntry stored : ofSeq) {
       // An entry that lacks its required signature cannot be part of the author's log.
-      if (!stored.entry().body().isSkind() || standing.proven(stored)) {
+      if (!stored.entry().body().requiresSignature() || trust.hasValidSignature(stored)) {
         candidates.add(stored.entry());
       }
     }
     candidates.sort(LiveSelection.BY_TIME);
     for (Branch branch : branches) {
       for (int i = 0; i < candidates.size(); i++) {
-        Entry taken = candidates.get(i);
-        grown.add(
+        Entry entry = candidates.get(i);
+        extended.add(
             new Branch(
-                hash.chain(branch.chain(), taken.id()),
-                branch.penaltyWith(taken, i == 0),
-                taken.hlc(),
-                ofSeq.size() > 1 ? Optional.of(new Fork(taken, branch.last())) : branch.last()));
+                hash.chain(branch.chain(), entry.id()),
+                branch.penaltyWith(entry, i == 0),
+                entry.hlc(),
+                ofSeq.size() > 1
+                    ? Optional.of(new Fork(entry, branch.lastFork()))
+                    : branch.lastFork()));
       }
     }
-    if (grown.size() > BRANCHES_MAX) {
-      grown.sort(Comparator.comparingInt(Branch::doubts));
-      return new ArrayList<>(grown.subList(0, BRANCHES_MAX));
+    if (extended.size() > BRANCHES_MAX) {
+      extended.sort(Comparator.comparingInt(Branch::penalty));
+      return new ArrayList<>(extended.subList(0, BRANCHES_MAX));
     }
-    return grown;
+    return extended;
   }
 }

@@ -17,13 +17,13 @@ public interface Roster {
    * Returns whether the swarm has no key: anyone on a link can write, and no node runs a task of
    * another.
    */
-  boolean open();
+  boolean isOpen();
 
   /**
    * Returns whether remote remediation is paused: no member may start an action that changes
    * something.
    */
-  default boolean paused() {
+  default boolean isPaused() {
     return false;
   }
 
@@ -33,7 +33,7 @@ public interface Roster {
   Optional<Member> member(Author author);
 
   /** Returns a member that was removed as lost: its entries and its orders stay valid (K-20). */
-  default Optional<Member> lost(Author author) {
+  default Optional<Member> lostMember(Author author) {
     return Optional.empty();
   }
 

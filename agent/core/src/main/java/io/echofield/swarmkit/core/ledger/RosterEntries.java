@@ -19,34 +19,34 @@ public final class RosterEntries {
    * Maximum number of roster entries for which a live list is stored. The list is rewritten in each
    * commit, and only releases limited to store format 2 read it.
    */
-  public static final int LISTED_MAX = 4_096;
+  public static final int LIVE_LIST_MAX = 4_096;
 
   private LiveDigest digest = LiveDigest.EMPTY;
-  private final ArrayList<EntryId> listed = new ArrayList<>();
+  private final ArrayList<EntryId> liveIds = new ArrayList<>();
 
   /**
    * Returns the roster's entries that arrived after the given arrival number, in the order of
    * arrival.
    */
-  public static Stream<StoredEntry> after(long arrival, HistoryReader reader) {
-    return reader.wholeHistory(TaskKey.ROSTER, arrival);
+  public static Stream<StoredEntry> arrivedAfter(long arrival, HistoryReader reader) {
+    return reader.streamHistory(TaskKey.ROSTER, arrival);
   }
 
   /** Reads all roster entries of a ledger into a new digest. */
   public static RosterEntries of(HistoryReader reader) {
     RosterEntries all = new RosterEntries();
-    after(0, reader).forEach(stored -> all.add(stored.entry().id()));
+    arrivedAfter(0, reader).forEach(stored -> all.add(stored.entry().id()));
     return all;
   }
 
   /** Adds an entry, which must not have been added before. */
   void add(EntryId id) {
     digest = digest.plus(id);
-    if (isListed()) {
-      listed.add(-Collections.binarySearch(listed, id) - 1, id);
+    if (hasLiveList()) {
+      liveIds.add(-Collections.binarySearch(liveIds, id) - 1, id);
     } else {
-      listed.clear();
-      listed.trimToSize();
+      liveIds.clear();
+      liveIds.trimToSize();
     }
   }
 
@@ -56,12 +56,12 @@ public final class RosterEntries {
   }
 
   /** Returns whether the roster is short enough to have a live list. */
-  public boolean isListed() {
-    return digest.count() <= LISTED_MAX;
+  public boolean hasLiveList() {
+    return digest.count() <= LIVE_LIST_MAX;
   }
 
   /** Returns the live list for the store, in the order of IDs; empty if the roster has none. */
   public List<EntryId> liveList() {
-    return List.copyOf(listed);
+    return List.copyOf(liveIds);
   }
 }

@@ -31,7 +31,7 @@ public final class RosterState implements Roster {
    * Maximum number of public keys learned from peers in an open swarm. Further keys are ignored,
    * and their authors' entries stay unverified.
    */
-  static final int HEARSAY_KEYS_MAX = 4_096;
+  static final int LEARNED_KEYS_MAX = 4_096;
 
   /** Length of one link in the swarm key chain: an authentication tag and an encrypted key. */
   private static final int KEY_LINK_BYTES = 48;
@@ -44,19 +44,20 @@ public final class RosterState implements Roster {
   private final Author self;
   // Roster items received so far.
   private final SortedMap<Integer, RosterVersion> versions = new TreeMap<>();
-  private int items;
-  private boolean outdated;
+  private int itemCount;
+  private boolean needsRebuild;
   private boolean forked;
   private Optional<KeyHolders> keyHolders = Optional.empty();
   // The roster currently in force.
   private int version;
   private int keyVersion;
-  private int ownVersion;
+  private int ownAdmissionVersion;
   private final SortedMap<Author, Member> members = new TreeMap<>();
-  private final SortedMap<Author, Long> since = new TreeMap<>();
-  private final SortedMap<Author, Bytes> named = new TreeMap<>();
-  private final SortedMap<Author, List<Body.RosterItem.Head>> revoked = new TreeMap<>();
-  private final SortedMap<Author, Member> former = new TreeMap<>();
+  private final SortedMap<Author, Long> joinedMillisByMember = new TreeMap<>();
+  private final SortedMap<Author, Bytes> rosterKeyByAuthor = new TreeMap<>();
+  private final SortedMap<Author, List<Body.RosterItem.Head>> headsByRevokedAuthor =
+      new TreeMap<>();
+  private final SortedMap<Author, Member> formerMembers = new TreeMap<>();
   private final SortedMap<Author, NodeId> formerNames = new TreeMap<>();
   private final List<Author> takeovers = new ArrayList<>(); // most recent takeover first
   private final List<KeyGrant> grants = new ArrayList<>();
@@ -64,8 +65,8 @@ public final class RosterState implements Roster {
   private int pauseVersion;
   private boolean paused;
   // Public keys known from outside the roster.
-  private final SortedMap<Author, Bytes> hearsay = new TreeMap<>();
-  private final SortedMap<Author, Bytes> own = new TreeMap<>();
+  private final SortedMap<Author, Bytes> learnedKeyByAuthor = new TreeMap<>();
+  private final SortedMap<Author, Bytes> ownKeyByAuthor = new TreeMap<>();
 
   /**
    * A swarm key for this node, from the roster in force. Two authorities may issue the same version
@@ -73,7 +74,7 @@ public final class RosterState implements Roster {
    *
    * @param epoch the epoch of the authority's log, as an unsigned number
    */
-  public record KeyGrant(int keyVersion, long epoch, Bytes wrapped)
+  public record KeyGrant(int keyVersion, long epoch, Bytes wrappedKey)
       implements Comparable<KeyGrant> {
     @Override
     public int compareTo(KeyGrant other) {
@@ -89,7 +90,7 @@ public final class RosterState implements Roster {
     this.authorityKey = authorityKey;
     this.authority = authorityKey.map(verifier::author);
     this.self = self.author();
-    own.put(self.author(), self.publicKey());
+    ownKeyByAuthor.put(self.author(), self.publicKey());
   }
 
   @Override
@@ -98,7 +99,7 @@ public final class RosterState implements Roster {
   }
 
   @Override
-  public boolean open() {
+  public boolean isOpen() {
     return authority.isEmpty();
   }
 
@@ -109,7 +110,7 @@ public final class RosterState implements Roster {
    * pauses.
    */
   @Override
-  public boolean paused() {
+  public boolean isPaused() {
     return paused;
   }
 
@@ -141,7 +142,7 @@ public final class RosterState implements Roster {
 
   /** Returns when a member joined, by the authority's clock; 0 if the author is not a member. */
   public long memberSinceMillis(Author author) {
-    return since.getOrDefault(author, 0L);
+    return joinedMillisByMember.getOrDefault(author, 0L);
   }
 
   @Override
@@ -149,16 +150,16 @@ public final class RosterState implements Roster {
     if (authority.isPresent() && authority.get().equals(author)) {
       return authorityKey;
     }
-    Bytes key = named.getOrDefault(author, own.get(author));
-    return Optional.ofNullable(key != null ? key : hearsay.get(author));
+    Bytes key = rosterKeyByAuthor.getOrDefault(author, ownKeyByAuthor.get(author));
+    return Optional.ofNullable(key != null ? key : learnedKeyByAuthor.get(author));
   }
 
   /**
    * Returns whether every node with this roster can verify the author's signatures: it is or was a
    * member, it is the authority, or the swarm is open, where signatures come with their key.
    */
-  public boolean vouchesFor(Author author) {
-    return open() || authority.get().equals(author) || named.containsKey(author);
+  public boolean isVerifiableByAll(Author author) {
+    return isOpen() || authority.get().equals(author) || rosterKeyByAuthor.containsKey(author);
   }
 
   /** Returns the swarm keys for this node in the roster in force, the newest last. */
@@ -208,13 +209,13 @@ public final class RosterState implements Roster {
    * Returns the number of the authority's items, in force or not. The roster changes only when it
    * grows.
    */
-  public int items() {
-    return items;
+  public int itemCount() {
+    return itemCount;
   }
 
   /** Returns the revoked authors with the ends of the prefixes that stay accepted. */
   public SortedMap<Author, List<Body.RosterItem.Head>> revoked() {
-    return Collections.unmodifiableSortedMap(revoked);
+    return Collections.unmodifiableSortedMap(headsByRevokedAuthor);
   }
 
   /**
@@ -222,13 +223,14 @@ public final class RosterState implements Roster {
    * was one.
    */
   public Optional<Member> formerMember(Author author) {
-    return Optional.ofNullable(former.get(author));
+    return Optional.ofNullable(formerMembers.get(author));
   }
 
   @Override
-  public Optional<Member> lost(Author author) {
+  public Optional<Member> lostMember(Author author) {
     Optional<Member> member = formerMember(author);
-    if (member.isPresent() && revoked.get(author).stream().anyMatch(RemovalCut::isOpen)) {
+    if (member.isPresent()
+        && headsByRevokedAuthor.get(author).stream().anyMatch(RemovalCut::isOpenEnded)) {
       return member;
     }
     return Optional.empty();
@@ -236,13 +238,13 @@ public final class RosterState implements Roster {
 
   /** Returns the entries that make this node a member; none if it never was one. */
   public List<Entry> ownAdmission(LedgerReader reader) {
-    return ownVersion == 0
+    return ownAdmissionVersion == 0
         ? List.of()
-        : read(reader, ownVersion, 1).stream()
+        : read(reader, ownAdmissionVersion, 1).stream()
             .filter(
                 entry ->
                     ((Body.RosterItem) entry.body()).item() instanceof Body.RosterItem.Member member
-                        && member.publicKey().equals(own.get(self)))
+                        && member.publicKey().equals(ownKeyByAuthor.get(self)))
             .toList();
   }
 
@@ -257,25 +259,26 @@ public final class RosterState implements Roster {
           Optional.of(
               (forked || lacksKey) && keyVersion > 0
                   ? KeyHolders.of(read(reader, versionOfNewestKey(), Integer.MAX_VALUE), this)
-                  : KeyHolders.EXACT);
+                  : KeyHolders.CONSISTENT);
     }
     return keyHolders.get();
   }
 
   /** Learns a key that a peer sent, only in an open swarm; returns whether it is new. */
-  public boolean learn(Bytes publicKey) {
-    if (!open() || publicKey.size() != 32 || hearsay.size() >= HEARSAY_KEYS_MAX) {
+  public boolean learnKey(Bytes publicKey) {
+    if (!isOpen() || publicKey.size() != 32 || learnedKeyByAuthor.size() >= LEARNED_KEYS_MAX) {
       return false;
     }
     Author author = verifier.author(publicKey);
-    return !own.containsKey(author) && hearsay.putIfAbsent(author, publicKey) == null;
+    return !ownKeyByAuthor.containsKey(author)
+        && learnedKeyByAuthor.putIfAbsent(author, publicKey) == null;
   }
 
   /** Returns the beginning of a hash over the authority and the authors of learned keys. */
-  long keySum() {
+  long keyFingerprint() {
     MessageDigest digest = SwarmHash.sha256();
     authority.ifPresent(author -> author.bytes().into(digest));
-    hearsay.keySet().forEach(author -> author.bytes().into(digest));
+    learnedKeyByAuthor.keySet().forEach(author -> author.bytes().into(digest));
     return Bytes.copyOf(digest.digest()).longAt(0);
   }
 
@@ -283,22 +286,22 @@ public final class RosterState implements Roster {
   public boolean add(StoredEntry stored) {
     if (isAuthoritative(stored)) {
       int number = versionOf(stored.entry());
-      RosterVersion its = versions.computeIfAbsent(number, any -> new RosterVersion());
-      boolean changes = its.add(stored, self);
-      items++;
-      forked |= its.isForked();
+      RosterVersion rosterVersion = versions.computeIfAbsent(number, any -> new RosterVersion());
+      boolean changes = rosterVersion.add(stored, self);
+      itemCount++;
+      forked |= rosterVersion.isForked();
       keyHolders = Optional.empty();
       if (number <= version) {
-        outdated |= changes || !its.isComplete();
-        keyVersion = Math.max(keyVersion, its.keyVersion());
+        needsRebuild |= changes || !rosterVersion.isComplete();
+        keyVersion = Math.max(keyVersion, rosterVersion.keyVersion());
       }
     }
-    return outdated || isNextComplete();
+    return needsRebuild || isNextComplete();
   }
 
   /** Applies the entries that were added; returns whether the roster in force changed. */
   public boolean update() {
-    return outdated ? applyAll() : applyNext();
+    return needsRebuild ? applyAll() : applyNext();
   }
 
   private boolean isNextComplete() {
@@ -311,7 +314,7 @@ public final class RosterState implements Roster {
     while (isNextComplete()) {
       version++;
       RosterVersion next = versions.get(version);
-      next.changes().forEach(this::enforce);
+      next.changes().forEach(this::applyChange);
       keyVersion = Math.max(keyVersion, next.keyVersion());
     }
     return version != before;
@@ -321,16 +324,17 @@ public final class RosterState implements Roster {
     int before = version;
     boolean pausedBefore = paused;
     List<Member> membersBefore = members();
-    SortedMap<Author, List<Body.RosterItem.Head>> revokedBefore = new TreeMap<>(revoked);
-    outdated = false;
+    SortedMap<Author, List<Body.RosterItem.Head>> revokedBefore =
+        new TreeMap<>(headsByRevokedAuthor);
+    needsRebuild = false;
     version = 0;
     keyVersion = 0;
-    ownVersion = 0;
+    ownAdmissionVersion = 0;
     members.clear();
-    since.clear();
-    named.clear();
-    revoked.clear();
-    former.clear();
+    joinedMillisByMember.clear();
+    rosterKeyByAuthor.clear();
+    headsByRevokedAuthor.clear();
+    formerMembers.clear();
     takeovers.clear();
     formerNames.clear();
     grants.clear();
@@ -341,21 +345,21 @@ public final class RosterState implements Roster {
     return version != before
         || paused != pausedBefore
         || !members().equals(membersBefore)
-        || !revoked.equals(revokedBefore);
+        || !headsByRevokedAuthor.equals(revokedBefore);
   }
 
   /**
    * Reads the authority's items from a version on, in the order of versions. Ends with the version
-   * in which their number reaches {@code enough}.
+   * in which their number reaches {@code targetCount}.
    */
-  public List<Entry> read(LedgerReader reader, int fromVersion, int enough) {
+  public List<Entry> read(LedgerReader reader, int fromVersion, int targetCount) {
     int count = 0;
     int last = fromVersion;
     long firstArrival = Long.MAX_VALUE;
     for (Map.Entry<Integer, RosterVersion> each : versions.tailMap(fromVersion).entrySet()) {
-      if (count < enough) {
+      if (count < targetCount) {
         last = each.getKey();
-        count += each.getValue().items();
+        count += each.getValue().itemCount();
         firstArrival = Math.min(firstArrival, each.getValue().firstArrival());
       }
     }
@@ -363,7 +367,7 @@ public final class RosterState implements Roster {
       return List.of();
     }
     int toVersion = last;
-    return RosterEntries.after(firstArrival - 1, reader)
+    return RosterEntries.arrivedAfter(firstArrival - 1, reader)
         .filter(this::isAuthoritative)
         .map(StoredEntry::entry)
         .filter(entry -> versionOf(entry) >= fromVersion && versionOf(entry) <= toVersion)
@@ -387,15 +391,16 @@ public final class RosterState implements Roster {
     Entry entry = stored.entry();
     return entry.body() instanceof Body.RosterItem
         && isAuthority(entry.author())
-        && stored.proven();
+        && stored.signatureValid();
   }
 
   /**
    * Returns whether the entry's own signature is valid under its author's key; false if no key is
    * known.
    */
-  public boolean valid(Entry entry) {
-    return entry.signed() && publicKey(entry.author()).filter(key -> valid(entry, key)).isPresent();
+  public boolean hasValidSignature(Entry entry) {
+    return entry.signed()
+        && publicKey(entry.author()).filter(key -> hasValidSignature(entry, key)).isPresent();
   }
 
   /** Whether this is the authority's key ID. */
@@ -408,34 +413,35 @@ public final class RosterState implements Roster {
   }
 
   /**
-   * Hints that {@link #valid} will be called for these entries in order, so that they can be
-   * verified in advance.
+   * Hints that {@link #hasValidSignature} will be called for these entries in order, so that they
+   * can be verified in advance.
    */
-  void expect(List<Entry> entries) {
-    List<Verifier.Expected> checks = new ArrayList<>();
+  void preverify(List<Entry> entries) {
+    List<Verifier.SignatureCheck> checks = new ArrayList<>();
     for (Entry entry : entries) {
       if (entry.signed()) {
         Bytes message = hash.entrySignInput(entry.unsignedPart());
         publicKey(entry.author())
-            .ifPresent(key -> checks.add(new Verifier.Expected(key, message, entry.signature())));
+            .ifPresent(
+                key -> checks.add(new Verifier.SignatureCheck(key, message, entry.signature())));
       }
     }
-    verifier.expect(checks);
+    verifier.preverify(checks);
   }
 
-  private boolean valid(Entry entry, Bytes publicKey) {
+  private boolean hasValidSignature(Entry entry, Bytes publicKey) {
     return verifier.verify(publicKey, hash.entrySignInput(entry.unsignedPart()), entry.signature());
   }
 
-  private void enforce(RosterVersion.Change change) {
+  private void applyChange(RosterVersion.Change change) {
     Body.RosterItem.Item item = change.item();
     if (item instanceof Body.RosterItem.Member member) {
       Author author = verifier.author(member.publicKey());
-      named.put(author, member.publicKey());
-      revoked.remove(author);
-      former.remove(author);
-      ownVersion = author.equals(self) ? version : ownVersion;
-      since.putIfAbsent(author, change.wallMillis());
+      rosterKeyByAuthor.put(author, member.publicKey());
+      headsByRevokedAuthor.remove(author);
+      formerMembers.remove(author);
+      ownAdmissionVersion = author.equals(self) ? version : ownAdmissionVersion;
+      joinedMillisByMember.putIfAbsent(author, change.wallMillis());
       member(author)
           .map(Member::name)
           .filter(old -> !old.equals(member.name()))
@@ -467,12 +473,13 @@ public final class RosterState implements Roster {
   private void revoke(Body.RosterItem.Revoke revoke) {
     Author author = revoke.author();
     Member member = members.remove(author);
-    since.remove(author);
+    joinedMillisByMember.remove(author);
     if (member != null) {
-      former.put(author, member);
+      formerMembers.put(author, member);
     }
-    List<Body.RosterItem.Head> heads = new ArrayList<>(revoked.getOrDefault(author, List.of()));
+    List<Body.RosterItem.Head> heads =
+        new ArrayList<>(headsByRevokedAuthor.getOrDefault(author, List.of()));
     heads.addAll(revoke.heads());
-    revoked.put(author, heads.stream().distinct().toList());
+    headsByRevokedAuthor.put(author, heads.stream().distinct().toList());
   }
 }

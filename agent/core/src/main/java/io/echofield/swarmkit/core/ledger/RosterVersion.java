@@ -22,12 +22,12 @@ final class RosterVersion {
   record Change(EntryId id, Body.RosterItem.Item item, long wallMillis, long epoch) {}
 
   private final List<Change> changes = new ArrayList<>(2);
-  private int items;
+  private int itemCount;
   private int keyVersion;
   private long firstArrival = Long.MAX_VALUE;
 
   // Two authorities may write the same version: the entry with the lowest ID states its size.
-  private Optional<EntryId> lowest = Optional.empty();
+  private Optional<EntryId> lowestEntryId = Optional.empty();
   private int announcedItems;
   private Optional<LogId> log = Optional.empty();
   private boolean forked;
@@ -36,12 +36,12 @@ final class RosterVersion {
   boolean add(StoredEntry stored, Author self) {
     Entry entry = stored.entry();
     Body.RosterItem body = (Body.RosterItem) entry.body();
-    items++;
+    itemCount++;
     forked |= log.filter(other -> !other.equals(entry.log())).isPresent();
     log = Optional.of(entry.log());
     firstArrival = Math.min(firstArrival, stored.arrival());
-    if (lowest.isEmpty() || entry.id().compareTo(lowest.get()) < 0) {
-      lowest = Optional.of(entry.id());
+    if (lowestEntryId.isEmpty() || entry.id().compareTo(lowestEntryId.get()) < 0) {
+      lowestEntryId = Optional.of(entry.id());
       announcedItems = body.items();
     }
     if (body.item() instanceof Body.RosterItem.WrappedKey key) {
@@ -61,7 +61,7 @@ final class RosterVersion {
   }
 
   boolean isComplete() {
-    return items >= announcedItems;
+    return itemCount >= announcedItems;
   }
 
   /** Returns the changes in the order in which they apply. */
@@ -70,8 +70,8 @@ final class RosterVersion {
     return changes;
   }
 
-  int items() {
-    return items;
+  int itemCount() {
+    return itemCount;
   }
 
   /** Returns the greatest version of a swarm key, for any member; 0 if there is none. */

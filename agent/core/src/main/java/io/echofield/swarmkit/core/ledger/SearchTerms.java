@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * as in Harrison 1971. Immutable.
  */
 public final class SearchTerms {
-  static final int MARK_WORDS = 2;
+  static final int SIGNATURE_WORDS = 2;
   static final SearchTerms NONE = new SearchTerms(List.of());
 
-  private static final int MARK_BITS = MARK_WORDS * Long.SIZE;
+  private static final int SIGNATURE_BITS = SIGNATURE_WORDS * Long.SIZE;
 
   /** Minimum length of an ID prefix. A shorter one would match nearly every task. */
   private static final int ID_DIGITS_MIN = 4;
@@ -35,7 +35,7 @@ public final class SearchTerms {
     private final Set<Author> nodes;
 
     /** The word's signatures. A matching task has all bits of at least one. */
-    private final long[][] marks;
+    private final long[][] signatures;
 
     /** Mask of the task key bits that the word specifies; 0 if the word is not an ID prefix. */
     private final long keyMask;
@@ -45,10 +45,10 @@ public final class SearchTerms {
     Word(String text, Set<Author> nodes) {
       this.text = text;
       this.nodes = nodes;
-      this.marks =
+      this.signatures =
           Stream.concat(
-                  Stream.of(mark(text, List.of())),
-                  nodes.stream().map(node -> mark("", List.of(node))))
+                  Stream.of(signature(text, List.of())),
+                  nodes.stream().map(node -> signature("", List.of(node))))
               .toArray(long[][]::new);
       String digits = text.substring(0, Math.min(KEY_DIGITS, text.length()));
       boolean id = digits.length() >= ID_DIGITS_MIN && digits.matches("[0-9a-f]+");
@@ -57,17 +57,17 @@ public final class SearchTerms {
       this.key = id ? Long.parseUnsignedLong(digits, 16) << shift : 0;
     }
 
-    boolean begins(long taskKey) {
+    boolean isPrefixOf(long taskKey) {
       return keyMask != 0 && (taskKey & keyMask) == key;
     }
 
-    boolean mayBeIn(long[] row, int at) {
-      for (long[] mark : marks) {
-        long lacking = 0;
-        for (int i = 0; i < MARK_WORDS; i++) {
-          lacking |= mark[i] & ~row[at + i];
+    boolean mayMatch(long[] row, int offset) {
+      for (long[] signature : signatures) {
+        long missingBits = 0;
+        for (int i = 0; i < SIGNATURE_WORDS; i++) {
+          missingBits |= signature[i] & ~row[offset + i];
         }
-        if (lacking == 0) {
+        if (missingBits == 0) {
           return true;
         }
       }
@@ -84,17 +84,17 @@ public final class SearchTerms {
   /**
    * Splits a text into words.
    *
-   * @param named returns the nodes whose names contain a word
+   * @param nodesMatching returns the nodes whose names contain a word
    */
-  public static SearchTerms of(String text, Function<String, Set<Author>> named) {
+  public static SearchTerms of(String text, Function<String, Set<Author>> nodesMatching) {
     return new SearchTerms(
         Arrays.stream(text.toLowerCase(Locale.ROOT).strip().split("\\s+"))
-            .map(word -> new Word(word, named.apply(word)))
+            .map(word -> new Word(word, nodesMatching.apply(word)))
             .toList());
   }
 
   /** Returns whether a task matches all search words. */
-  public boolean areIn(TaskView task) {
+  public boolean matches(TaskView task) {
     String text = text(task);
     long key = task.id().key().bytes().longAt(0);
     return Arrays.stream(words)
@@ -102,38 +102,38 @@ public final class SearchTerms {
             word ->
                 text.contains(word.text)
                     || nodes(task).stream().anyMatch(word.nodes::contains)
-                    || word.begins(key));
+                    || word.isPrefixOf(key));
   }
 
   /** Returns false if the task whose signature begins at this index certainly lacks a word. */
-  boolean mayBeIn(long key, long[] row, int at) {
+  boolean mayMatch(long key, long[] row, int offset) {
     for (Word word : words) {
-      if (!word.mayBeIn(row, at) && !word.begins(key)) {
+      if (!word.mayMatch(row, offset) && !word.isPrefixOf(key)) {
         return false;
       }
     }
     return true;
   }
 
-  static long[] mark(TaskView task) {
-    return mark(text(task), nodes(task));
+  static long[] signature(TaskView task) {
+    return signature(text(task), nodes(task));
   }
 
-  private static long[] mark(String text, List<Author> nodes) {
-    long[] mark = new long[MARK_WORDS];
+  private static long[] signature(String text, List<Author> nodes) {
+    long[] signature = new long[SIGNATURE_WORDS];
     for (int i = 2; i < text.length(); i++) {
-      set(mark, (text.charAt(i - 2) * 131 + text.charAt(i - 1)) * 131 + text.charAt(i));
+      setBit(signature, (text.charAt(i - 2) * 131 + text.charAt(i - 1)) * 131 + text.charAt(i));
     }
     for (Author node : nodes) {
-      set(mark, node.bytes().intAt(0));
-      set(mark, node.bytes().intAt(2));
+      setBit(signature, node.bytes().intAt(0));
+      setBit(signature, node.bytes().intAt(2));
     }
-    return mark;
+    return signature;
   }
 
-  private static void set(long[] mark, int number) {
-    int bit = ((number * 0x9e37_79b1) >>> 24) % MARK_BITS;
-    mark[bit / Long.SIZE] |= 1L << (bit % Long.SIZE);
+  private static void setBit(long[] signature, int number) {
+    int bit = ((number * 0x9e37_79b1) >>> 24) % SIGNATURE_BITS;
+    signature[bit / Long.SIZE] |= 1L << (bit % Long.SIZE);
   }
 
   private static String text(TaskView task) {

@@ -71,7 +71,7 @@ public record SeqRanges(List<Range> ranges) {
    * Returns the end of the contiguous run after {@code seq}, at most {@code to}; {@code seq} itself
    * if the next number is missing.
    */
-  public long runAfter(long seq, long to) {
+  public long contiguousEndAfter(long seq, long to) {
     return seq >= to
         ? seq
         : missing(seq + 1, to, 1).stream().mapToLong(gap -> gap.from() - 1).findFirst().orElse(to);

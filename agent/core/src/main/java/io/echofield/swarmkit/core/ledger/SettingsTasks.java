@@ -12,7 +12,7 @@ public final class SettingsTasks {
 
   private SettingsTasks() {}
 
-  public static boolean has(Body.Create create) {
+  public static boolean isSettingsTask(Body.Create create) {
     return create.action().equals(HEAD)
         || (create.action().equals(PART) && !InternalTasks.isTyped(create));
   }

@@ -38,15 +38,15 @@ public final class SwarmHash {
   private final Bytes swarmId;
 
   /** Digest primed with the common prefix of all entries. Each entry ID is computed from a copy. */
-  private final MessageDigest entries = sha256();
+  private final MessageDigest entryPrefixDigest = sha256();
 
   public SwarmHash(SwarmId swarmId) {
     this.swarmId = swarmId.bytes();
-    input(ENTRY, Bytes.EMPTY).into(entries);
+    input(ENTRY, Bytes.EMPTY).into(entryPrefixDigest);
   }
 
   public EntryId entryId(Bytes canonical) {
-    MessageDigest digest = begun(entries);
+    MessageDigest digest = copyOf(entryPrefixDigest);
     canonical.into(digest);
     return new EntryId(Bytes.copyOf(digest.digest()));
   }
@@ -64,7 +64,7 @@ public final class SwarmHash {
 
   /** Returns the bytes that an author signs in a head signature. */
   public Bytes headSignInput(LogId log, long seq, Bytes chain) {
-    return input(HEAD, log.key().concat(number(seq)).concat(chain));
+    return input(HEAD, log.key().concat(encodeInt(seq)).concat(chain));
   }
 
   /** Returns the bytes that the sender of a signed frame signs. */
@@ -115,7 +115,8 @@ public final class SwarmHash {
    * forged collision useless for the next beacon.
    */
   public long fingerprint(int space, long salt, IdSum sum, long count) {
-    Bytes content = number(space).concat(number(salt)).concat(sum.bytes()).concat(number(count));
+    Bytes content =
+        encodeInt(space).concat(encodeInt(salt)).concat(sum.bytes()).concat(encodeInt(count));
     return firstLong(sha256().digest(input(FINGERPRINT, content).toArray()));
   }
 
@@ -129,11 +130,11 @@ public final class SwarmHash {
   }
 
   /** Returns the digest of the input so far, without resetting it. */
-  public static byte[] soFar(MessageDigest digest) {
-    return begun(digest).digest();
+  public static byte[] peekDigest(MessageDigest digest) {
+    return copyOf(digest).digest();
   }
 
-  private static MessageDigest begun(MessageDigest digest) {
+  private static MessageDigest copyOf(MessageDigest digest) {
     try {
       return (MessageDigest) digest.clone();
     } catch (CloneNotSupportedException e) {
@@ -151,7 +152,7 @@ public final class SwarmHash {
   }
 
   /** Encodes a number for hashing: its low 32 bits, big-endian. */
-  public static Bytes number(long value) {
+  public static Bytes encodeInt(long value) {
     return Bytes.copyOf(ByteBuffer.allocate(Integer.BYTES).putInt((int) value).array());
   }
 

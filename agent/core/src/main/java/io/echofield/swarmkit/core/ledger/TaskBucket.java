@@ -14,7 +14,7 @@ final class TaskBucket {
   static final int COUNT = 256;
 
   /** Tasks that must be computed again. */
-  private final NavigableSet<TaskKey> changed = new TreeSet<>();
+  private final NavigableSet<TaskKey> dirtyTasks = new TreeSet<>();
 
   private TaskRows rows;
   private CanonicalTasks canonical;
@@ -34,7 +34,7 @@ final class TaskBucket {
   }
 
   /** Returns the number of a task's bucket. */
-  static int of(TaskKey key) {
+  static int indexOf(TaskKey key) {
     return key.bytes().at(0) & 0xff;
   }
 
@@ -46,28 +46,28 @@ final class TaskBucket {
     return canonical;
   }
 
-  NavigableSet<TaskKey> changed() {
-    return changed;
+  NavigableSet<TaskKey> dirtyTasks() {
+    return dirtyTasks;
   }
 
   Optional<Bytes> hash() {
     return hash;
   }
 
-  void hashed(Bytes value) {
+  void setHash(Bytes value) {
     hash = Optional.of(value);
   }
 
-  void forget(TaskKey key) {
+  void invalidate(TaskKey key) {
     hash = Optional.empty();
-    changed.add(key);
+    dirtyTasks.add(key);
   }
 
   /** Drops all tasks, except that those which always stay in heap are marked as changed. */
-  void forgetAll() {
+  void invalidateAll() {
     keepOnly(row -> rows.flags(row).staysInHeap());
     for (int row = 0; row < rows.size(); row++) {
-      changed.add(TaskKey.of(rows.key(row)));
+      dirtyTasks.add(TaskKey.of(rows.key(row)));
     }
     hash = Optional.empty();
   }
@@ -77,7 +77,7 @@ final class TaskBucket {
       TaskKey key, List<StoredEntry> live, Optional<TaskView> view, TaskFold fold, long arrivals) {
     hash = Optional.empty();
     int old = rows.find(key);
-    if (old >= 0 && view.isEmpty() && (live.isEmpty() || rows.known(old))) {
+    if (old >= 0 && view.isEmpty() && (live.isEmpty() || rows.isCreateKnown(old))) {
       // A repaired or restored store may lack entries that an earlier process had.
       keepOnly(row -> row != old);
     }
@@ -88,14 +88,14 @@ final class TaskBucket {
   }
 
   /** Returns a copy with some of the rows and their canonical bytes. */
-  TaskBucket only(IntPredicate row) {
-    TaskRows some = rows.only(row);
-    return new TaskBucket(some, canonical.only(key -> some.find(key) >= 0));
+  TaskBucket filter(IntPredicate row) {
+    TaskRows some = rows.filter(row);
+    return new TaskBucket(some, canonical.filter(key -> some.find(key) >= 0));
   }
 
   /** Drops the tasks that do not match. The hash is kept, because they may have moved to a file. */
   void keepOnly(IntPredicate row) {
-    TaskBucket rest = only(row);
+    TaskBucket rest = filter(row);
     rows = rest.rows;
     canonical = rest.canonical;
   }
@@ -104,24 +104,24 @@ final class TaskBucket {
   int savedBytes() {
     return rows.savedBytes()
         + 3 * Integer.BYTES
-        + canonical.all().length
+        + canonical.toBytes().length
         + hash.map(Bytes::size).orElse(0)
-        + changed.size() * TaskKey.BYTES;
+        + dirtyTasks.size() * TaskKey.BYTES;
   }
 
   void save(ByteBuffer to) {
     rows.save(to);
-    putBytes(to, canonical.all());
+    putBytes(to, canonical.toBytes());
     putBytes(to, hash.orElse(Bytes.EMPTY).toArray());
-    to.putInt(changed.size());
-    changed.forEach(key -> to.put(key.bytes().toArray()));
+    to.putInt(dirtyTasks.size());
+    dirtyTasks.forEach(key -> to.put(key.bytes().toArray()));
   }
 
   static TaskBucket load(ByteBuffer from) {
     TaskBucket bucket = new TaskBucket(TaskRows.load(from), new CanonicalTasks(getBytes(from)));
     bucket.hash = Optional.of(Bytes.copyOf(getBytes(from))).filter(value -> !value.isEmpty());
     for (int left = from.getInt(); left > 0; left--) {
-      bucket.changed.add(TaskKey.of(from.getLong()));
+      bucket.dirtyTasks.add(TaskKey.of(from.getLong()));
     }
     return bucket;
   }

@@ -17,13 +17,13 @@ import java.util.function.Predicate;
  * <p>A task that changes returns to the heap, and is ignored here from then on. Not thread-safe.
  */
 final class TaskFile {
-  private static final int NUMBERS = 7;
+  private static final int HEADER_LONGS = 7;
   private static final int KIND_BYTES = 3 * Long.BYTES;
 
   /** Summary of the tasks with the same flags and action. */
-  private static final class Kind {
+  private static final class KindSummary {
     private long count;
-    private long newest;
+    private long newestTime;
   }
 
   // Set at construction.
@@ -31,10 +31,10 @@ final class TaskFile {
   private final long number;
 
   /** The summary for each {@link TaskRows#kind}. */
-  private final SortedMap<Long, Kind> kinds = new TreeMap<>();
+  private final SortedMap<Long, KindSummary> summaryByKind = new TreeMap<>();
 
   // Aggregates over all tasks written to the file.
-  private long oldest = Long.MAX_VALUE;
+  private long oldestTime = Long.MAX_VALUE;
   private long firstCreateArrival = Long.MAX_VALUE;
   private long lastCreateArrival;
   private long lastChange;
@@ -43,7 +43,7 @@ final class TaskFile {
   private long liveSum;
 
   /** Keys of the tasks that returned to the heap, sorted. */
-  private long[] returned = new long[0];
+  private long[] movedKeys = new long[0];
 
   private TaskFile(TaskFiles files, long number) {
     this.files = files;
@@ -58,7 +58,7 @@ final class TaskFile {
       bucket.rows().save(rows);
       parts.add(rows.flip());
     }
-    buckets.forEach(bucket -> parts.add(ByteBuffer.wrap(bucket.canonical().all())));
+    buckets.forEach(bucket -> parts.add(ByteBuffer.wrap(bucket.canonical().toBytes())));
     return parts;
   }
 
@@ -66,7 +66,7 @@ final class TaskFile {
   static TaskFile of(TaskFiles files, long number, List<TaskBucket> buckets) {
     TaskFile file = new TaskFile(files, number);
     for (TaskBucket bucket : buckets) {
-      file.canonicalBytes += bucket.canonical().all().length;
+      file.canonicalBytes += bucket.canonical().toBytes().length;
       for (int row = 0; row < bucket.rows().size(); row++) {
         file.add(bucket.rows(), row);
       }
@@ -75,13 +75,13 @@ final class TaskFile {
   }
 
   private void add(TaskRows rows, int row) {
-    Kind kind = kinds.computeIfAbsent(rows.kind(row), any -> new Kind());
+    KindSummary kind = summaryByKind.computeIfAbsent(rows.kind(row), any -> new KindSummary());
     kind.count++;
-    kind.newest = Math.max(kind.newest, rows.created(row));
-    oldest = Math.min(oldest, rows.created(row));
+    kind.newestTime = Math.max(kind.newestTime, rows.createdTime(row));
+    oldestTime = Math.min(oldestTime, rows.createdTime(row));
     firstCreateArrival = Math.min(firstCreateArrival, rows.createArrival(row));
     lastCreateArrival = Math.max(lastCreateArrival, rows.createArrival(row));
-    lastChange = Math.max(lastChange, rows.changed(row));
+    lastChange = Math.max(lastChange, rows.changedArrival(row));
     liveSum += rows.liveSum(row);
   }
 
@@ -103,47 +103,47 @@ final class TaskFile {
   }
 
   /** Returns the hybrid time of the oldest task. */
-  long oldest() {
-    return oldest;
+  long oldestTime() {
+    return oldestTime;
   }
 
   /** Returns the hybrid time of the newest task that may match a filter; negative if none does. */
-  long newest(TaskFilter filter) {
-    return kinds.entrySet().stream()
-        .filter(kind -> TaskRows.kindMayFit(kind.getKey(), filter))
-        .mapToLong(kind -> kind.getValue().newest)
+  long newestTime(TaskFilter filter) {
+    return summaryByKind.entrySet().stream()
+        .filter(kind -> TaskRows.kindMayMatch(kind.getKey(), filter))
+        .mapToLong(kind -> kind.getValue().newestTime)
         .max()
         .orElse(-1);
   }
 
   long count(Predicate<TaskRows.Flags> test) {
-    return kinds.entrySet().stream()
+    return summaryByKind.entrySet().stream()
         .filter(kind -> test.test(TaskRows.flagsOf(kind.getKey())))
         .mapToLong(kind -> kind.getValue().count)
         .sum();
   }
 
   /** Returns false if the task created at this arrival number is definitely not in this file. */
-  boolean mayHave(long createArrival) {
+  boolean mayContain(long createArrival) {
     return createArrival >= firstCreateArrival && createArrival <= lastCreateArrival;
   }
 
-  boolean hasReturned(long key) {
-    return Arrays.binarySearch(returned, key) >= 0;
+  boolean isMovedToHeap(long key) {
+    return Arrays.binarySearch(movedKeys, key) >= 0;
   }
 
   /** Ignores one of this file's rows from now on. */
-  void giveBack(TaskRows rows, int row) {
-    int at = -Arrays.binarySearch(returned, rows.key(row)) - 1;
-    returned = Arrays.copyOf(returned, returned.length + 1);
-    System.arraycopy(returned, at, returned, at + 1, returned.length - 1 - at);
-    returned[at] = rows.key(row);
+  void markMovedToHeap(TaskRows rows, int row) {
+    int at = -Arrays.binarySearch(movedKeys, rows.key(row)) - 1;
+    movedKeys = Arrays.copyOf(movedKeys, movedKeys.length + 1);
+    System.arraycopy(movedKeys, at, movedKeys, at + 1, movedKeys.length - 1 - at);
+    movedKeys[at] = rows.key(row);
     liveSum -= rows.liveSum(row);
-    kinds.computeIfPresent(rows.kind(row), (same, kind) -> --kind.count == 0 ? null : kind);
+    summaryByKind.computeIfPresent(rows.kind(row), (same, kind) -> --kind.count == 0 ? null : kind);
   }
 
   boolean isEmpty() {
-    return kinds.isEmpty();
+    return summaryByKind.isEmpty();
   }
 
   /** Reads the rows of consecutive buckets; empty if the file is damaged. */
@@ -162,42 +162,43 @@ final class TaskFile {
               byte[] all = new byte[parts.get(0).remaining()];
               parts.get(0).get(all);
               CanonicalTasks tasks = new CanonicalTasks(all);
-              return returned.length == 0 ? tasks : tasks.only(key -> !hasReturned(key));
+              return movedKeys.length == 0 ? tasks : tasks.filter(key -> !isMovedToHeap(key));
             });
   }
 
   /** Returns the number of bytes that {@link #save} writes. */
   int savedBytes() {
-    return NUMBERS * Long.BYTES
+    return HEADER_LONGS * Long.BYTES
         + 2 * Integer.BYTES
-        + kinds.size() * KIND_BYTES
-        + returned.length * TaskKey.BYTES;
+        + summaryByKind.size() * KIND_BYTES
+        + movedKeys.length * TaskKey.BYTES;
   }
 
   void save(ByteBuffer to) {
-    to.putLong(number).putLong(oldest).putLong(firstCreateArrival).putLong(lastCreateArrival);
-    to.putLong(lastChange).putLong(canonicalBytes).putLong(liveSum).putInt(kinds.size());
-    kinds.forEach((bits, kind) -> to.putLong(bits).putLong(kind.count).putLong(kind.newest));
-    to.putInt(returned.length);
-    Arrays.stream(returned).forEach(to::putLong);
+    to.putLong(number).putLong(oldestTime).putLong(firstCreateArrival).putLong(lastCreateArrival);
+    to.putLong(lastChange).putLong(canonicalBytes).putLong(liveSum).putInt(summaryByKind.size());
+    summaryByKind.forEach(
+        (bits, kind) -> to.putLong(bits).putLong(kind.count).putLong(kind.newestTime));
+    to.putInt(movedKeys.length);
+    Arrays.stream(movedKeys).forEach(to::putLong);
   }
 
   static TaskFile load(TaskFiles files, ByteBuffer from) {
     TaskFile file = new TaskFile(files, from.getLong());
-    file.oldest = from.getLong();
+    file.oldestTime = from.getLong();
     file.firstCreateArrival = from.getLong();
     file.lastCreateArrival = from.getLong();
     file.lastChange = from.getLong();
     file.canonicalBytes = from.getLong();
     file.liveSum = from.getLong();
     for (int left = from.getInt(); left > 0; left--) {
-      Kind kind = new Kind();
-      file.kinds.put(from.getLong(), kind);
+      KindSummary kind = new KindSummary();
+      file.summaryByKind.put(from.getLong(), kind);
       kind.count = from.getLong();
-      kind.newest = from.getLong();
+      kind.newestTime = from.getLong();
     }
-    file.returned = new long[from.getInt()];
-    Arrays.setAll(file.returned, any -> from.getLong());
+    file.movedKeys = new long[from.getInt()];
+    Arrays.setAll(file.movedKeys, any -> from.getLong());
     return file;
   }
 }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 public interface TaskFiles {
   /** Returns the last saved snapshot of the task index; empty if it is missing or damaged. */
-  Optional<ByteBuffer> memory();
+  Optional<ByteBuffer> loadSnapshot();
 
   /**
    * Writes a file.

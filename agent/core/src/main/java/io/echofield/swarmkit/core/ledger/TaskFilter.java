@@ -12,13 +12,13 @@ import java.util.TreeSet;
  *
  * @param nodes key IDs of a node that is the target or holder of the task, or the only label that
  *     the task requires
- * @param internal whether {@link InternalTasks} are accepted
+ * @param includeInternal whether {@link InternalTasks} are accepted
  */
 public record TaskFilter(
     Optional<TaskStatus> status,
     Optional<ActionName> action,
     Optional<Set<String>> nodes,
-    boolean internal) {
+    boolean includeInternal) {
   public static final TaskFilter ALL =
       new TaskFilter(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -37,14 +37,14 @@ public record TaskFilter(
   }
 
   /** Returns a copy restricted to one status. */
-  public TaskFilter with(TaskStatus only) {
-    return new TaskFilter(Optional.of(only), action, nodes, internal);
+  public TaskFilter withStatus(TaskStatus only) {
+    return new TaskFilter(Optional.of(only), action, nodes, includeInternal);
   }
 
   /** Returns a copy restricted to one target or holder. */
-  public TaskFilter on(Author node) {
+  public TaskFilter withNode(Author node) {
     return new TaskFilter(
-        status, action, Optional.of(Collections.singleton(node.toString())), internal);
+        status, action, Optional.of(Collections.singleton(node.toString())), includeInternal);
   }
 
   /** Returns a copy that excludes internal tasks. */
@@ -52,15 +52,15 @@ public record TaskFilter(
     return new TaskFilter(status, action, nodes, false);
   }
 
-  public boolean fits(TaskView task) {
-    return (internal || !InternalTasks.has(task))
+  public boolean matches(TaskView task) {
+    return (includeInternal || !InternalTasks.isInternal(task))
         && status.filter(s -> s != task.status()).isEmpty()
         && action.filter(a -> !a.equals(task.body().action())).isEmpty()
-        && nodes.filter(n -> !n.contains(place(task)) && !n.contains(holder(task))).isEmpty();
+        && nodes.filter(n -> !n.contains(placement(task)) && !n.contains(holder(task))).isEmpty();
   }
 
   /** Returns the target's key ID, the only label that the task requires, or an empty string. */
-  static String place(TaskView task) {
+  static String placement(TaskView task) {
     return task.target()
         .map(Author::toString)
         .orElseGet(() -> task.body().labels().size() == 1 ? task.body().labels().get(0) : "");

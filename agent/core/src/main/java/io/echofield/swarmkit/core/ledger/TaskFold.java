@@ -26,7 +26,7 @@ public final class TaskFold {
    * Returns the task state, or empty while its create entry is unknown. All entries must share one
    * key.
    */
-  public Optional<TaskView> fold(List<StoredEntry> entries, Trust standing) {
+  public Optional<TaskView> fold(List<StoredEntry> entries, Trust trust) {
     List<StoredEntry> creates = new ArrayList<>();
     for (StoredEntry entry : entries) {
       if (entry.entry().body() instanceof Body.Create) {
@@ -34,7 +34,7 @@ public final class TaskFold {
       }
     }
     creates.sort(Comparator.comparing(e -> e.entry().id()));
-    return creates.isEmpty() ? Optional.empty() : Optional.of(view(creates, entries, standing));
+    return creates.isEmpty() ? Optional.empty() : Optional.of(view(creates, entries, trust));
   }
 
   /**
@@ -44,7 +44,7 @@ public final class TaskFold {
   public Bytes canonical(TaskView view) {
     Bytes canonical = view.id().bytes().concat(view.specEntry().id().bytes());
     byte[] small = {
-      (byte) (view.counts() ? 1 : 0),
+      (byte) (view.accepted() ? 1 : 0),
       (byte) (view.collision() ? 1 : 0),
       (byte) view.gen(),
       (byte) (view.term() >> 8),
@@ -83,24 +83,24 @@ public final class TaskFold {
     };
   }
 
-  private TaskView view(List<StoredEntry> creates, List<StoredEntry> all, Trust standing) {
+  private TaskView view(List<StoredEntry> creates, List<StoredEntry> all, Trust trust) {
     Entry create = creates.get(0).entry();
-    boolean counts = standing.proven(creates.get(0)) && standing.counts(create);
-    TaskParts parts = new TaskParts(hash, create, standing);
+    boolean accepted = trust.hasValidSignature(creates.get(0)) && trust.isAccepted(create);
+    TaskParts parts = new TaskParts(hash, create, trust);
     for (StoredEntry entry : all) {
-      if (mine(entry.entry(), TaskId.of(create.id())) && standing.counts(entry.entry())) {
+      if (belongsTo(entry.entry(), TaskId.of(create.id())) && trust.isAccepted(entry.entry())) {
         parts.add(entry);
       }
     }
     boolean collision = !creates.get(creates.size() - 1).entry().id().equals(create.id());
-    return parts.view(counts, collision);
+    return parts.view(accepted, collision);
   }
 
   /**
    * Returns whether an entry belongs to this task: one with an 8-byte reference belongs to every
    * task of the key, one with 16 bytes to the task that it names.
    */
-  private static boolean mine(Entry entry, TaskId task) {
+  private static boolean belongsTo(Entry entry, TaskId task) {
     return entry.task().size() != TaskId.BYTES || entry.task().equals(task.bytes());
   }
 }

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  */
 public final class TaskIndex {
   /** Number of tasks computed per step, which takes about 10 ms. */
-  static final int STEP_TASKS = 128;
+  static final int TASKS_PER_STEP = 128;
 
   /** Number of entries read per page. Most tasks have all their entries within one page. */
   private static final int PAGE_ENTRIES = 256;
@@ -40,7 +40,7 @@ public final class TaskIndex {
   static final int RECENT_ENTRIES = 16_384;
 
   /** Number of bytes that take as long to hash as one task takes to read and compute. */
-  private static final int HASHED_BYTES_A_TASK = 4_096;
+  private static final int HASHED_BYTES_PER_TASK = 4_096;
 
   /** Size of the cache of first pages, which timers request repeatedly. Any change clears it. */
   private static final int FIRST_PAGES_MAX = 4;
@@ -85,33 +85,35 @@ public final class TaskIndex {
   // Set at construction.
   private final Source source;
   private final List<TaskBucket> buckets = new ArrayList<>();
-  private final FiledTasks filed = new FiledTasks();
+  private final FiledTasks filedTasks = new FiledTasks();
 
   /** Whether indexing has started. It starts lazily, with the first query. */
-  private boolean begun;
+  private boolean started;
 
   /**
    * Tasks created up to this arrival number are not indexed yet, unless they have changed since.
    */
-  private long unreadTo;
+  private long unindexedToArrival;
 
-  /** The value of {@link #unreadTo} at which all recent tasks are indexed. */
-  private long recentAfter;
+  /** The value of {@link #unindexedToArrival} at which all recent tasks are indexed. */
+  private long recentAfterArrival;
 
   // The range of arrival numbers that the restored snapshot does not include yet.
-  private long missedAfter;
-  private long missedTo;
+  private long missedAfterArrival;
+  private long missedToArrival;
 
   /** Whether states of an earlier process are in use and not yet compared with the store. */
-  private boolean recalled;
+  private boolean snapshotUnverified;
 
-  /** Number of tasks computed since the last attempt to move finished ones to {@link #filed}. */
-  private int unfiled;
+  /**
+   * Number of tasks computed since the last attempt to move finished ones to {@link #filedTasks}.
+   */
+  private int computedSinceSpill;
 
   /** The most recently computed ledger hash. */
-  private Optional<Bytes> value = Optional.empty();
+  private Optional<Bytes> lastHash = Optional.empty();
 
-  private boolean stale = true;
+  private boolean hashStale = true;
 
   private final Map<FirstPage, List<TaskSortKey>> firstPages = new LinkedHashMap<>();
   private long firstPagesArrival;
@@ -124,19 +126,19 @@ public final class TaskIndex {
     }
   }
 
-  FiledTasks filed() {
-    return filed;
+  FiledTasks filedTasks() {
+    return filedTasks;
   }
 
   private TaskBucket bucket(TaskKey key) {
-    return buckets.get(TaskBucket.of(key));
+    return buckets.get(TaskBucket.indexOf(key));
   }
 
-  void forget(TaskKey key) {
+  void invalidate(TaskKey key) {
     // A row for the roster would spoil the sum by which a later process checks the rows.
-    if (begun && !key.equals(TaskKey.ROSTER)) {
-      stale = true;
-      bucket(key).forget(key);
+    if (started && !key.equals(TaskKey.ROSTER)) {
+      hashStale = true;
+      bucket(key).invalidate(key);
     }
   }
 
@@ -144,60 +146,61 @@ public final class TaskIndex {
    * Moves a task from its file back to the heap. Call before removing its create entry, which is
    * needed to find the file.
    */
-  void unfile(TaskKey key, List<StoredEntry> live) {
+  void moveToHeap(TaskKey key, List<StoredEntry> live) {
     if (bucket(key).rows().find(key) < 0) {
-      filed.giveBack(key, TaskRows.createArrival(live), bucket(key).rows());
+      filedTasks.moveToHeap(key, TaskRows.createArrival(live), bucket(key).rows());
     }
   }
 
   /** Computes all tasks again: first the unsettled ones and the records, then the newest. */
-  void forgetAll() {
-    if (begun) {
+  void invalidateAll() {
+    if (started) {
       restart();
     }
   }
 
   private void restart() {
-    begun = true;
-    stale = true;
-    recalled = false;
+    started = true;
+    hashStale = true;
+    snapshotUnverified = false;
     firstPages.clear();
-    filed.clear();
-    buckets.forEach(TaskBucket::forgetAll);
-    unreadTo = source.arrivals.getAsLong();
-    recentAfter = Math.max(0, unreadTo - RECENT_ENTRIES);
-    missedAfter = missedTo;
+    filedTasks.clear();
+    buckets.forEach(TaskBucket::invalidateAll);
+    unindexedToArrival = source.arrivals.getAsLong();
+    recentAfterArrival = Math.max(0, unindexedToArrival - RECENT_ENTRIES);
+    missedAfterArrival = missedToArrival;
   }
 
   /** Computes a task now if it has changed. */
-  void foldNow(TaskKey key) {
+  void computeNow(TaskKey key) {
     TaskBucket bucket = bucket(key);
-    if (!bucket.changed().contains(key)) {
+    if (!bucket.dirtyTasks().contains(key)) {
       return;
     }
     List<StoredEntry> live = source.reader.live(key);
-    unfile(key, live);
+    moveToHeap(key, live);
     put(key, live);
-    bucket.changed().remove(key);
+    bucket.dirtyTasks().remove(key);
     restartIfDamaged();
-    fileIfDue();
+    spillIfDue();
   }
 
   private void put(TaskKey key, List<StoredEntry> live) {
     firstPages.clear();
-    unfiled++;
+    computedSinceSpill++;
     bucket(key)
         .put(key, live, source.views.apply(key, live), source.fold, source.arrivals.getAsLong());
   }
 
-  private void fileIfDue() {
-    if (unfiled >= filed.sizes().fileTasks() / 4 && !filed.takeFrom(buckets, unreadTo)) {
-      unfiled = 0;
+  private void spillIfDue() {
+    if (computedSinceSpill >= filedTasks.sizes().fileTasks() / 4
+        && !filedTasks.spillFrom(buckets, unindexedToArrival)) {
+      computedSinceSpill = 0;
     }
   }
 
   private boolean restartIfDamaged() {
-    boolean damaged = filed.isDamaged();
+    boolean damaged = filedTasks.isDamaged();
     if (damaged) {
       restart();
     }
@@ -209,78 +212,81 @@ public final class TaskIndex {
    * never computed are estimated by the number of entries.
    */
   public long hashCost() {
-    if (!stale) {
+    if (!hashStale) {
       return 0;
     }
-    long known = missedTo - missedAfter;
+    long known = missedToArrival - missedAfterArrival;
     for (TaskBucket bucket : buckets) {
-      known += bucket.hash().isPresent() ? 0 : Math.max(1, bucket.changed().size() + cost(bucket));
+      known +=
+          bucket.hash().isPresent() ? 0 : Math.max(1, bucket.dirtyTasks().size() + cost(bucket));
     }
     long unread = unreadEntries();
     long unknown = (unread + TaskBucket.COUNT - 1) / TaskBucket.COUNT * TaskBucket.COUNT;
-    return begun ? Math.max(known, unknown) : unknown;
+    return started ? Math.max(known, unknown) : unknown;
   }
 
   private long cost(TaskBucket bucket) {
-    return (bucket.canonical().roughBytes() + filed.bucketBytes()) / HASHED_BYTES_A_TASK;
+    return (bucket.canonical().approximateBytes() + filedTasks.bucketBytes())
+        / HASHED_BYTES_PER_TASK;
   }
 
   /** Returns the number of oldest entries whose tasks are still to be computed; mostly 0. */
   public long unreadEntries() {
-    return begun ? unreadTo : source.arrivals.getAsLong();
+    return started ? unindexedToArrival : source.arrivals.getAsLong();
   }
 
   /**
-   * Like {@link #listNext}, but computes only recent tasks, so its cost does not depend on the
+   * Like {@link #advanceAll}, but computes only recent tasks, so its cost does not depend on the
    * ledger's size. Lists and counts may still lack finished or unknown tasks of the {@link
    * #unreadEntries}.
    */
-  public boolean recentNext() {
-    return next(false);
+  public boolean advanceRecent() {
+    return advance(false);
   }
 
   /**
    * Computes the next tasks, for about 10 ms. Returns whether the index is complete for {@link
    * #page}.
    */
-  public boolean listNext() {
-    if (filed.lacksRoom()) {
-      boolean unused = filed.takeFrom(buckets, unreadTo);
+  public boolean advanceAll() {
+    if (filedTasks.isOutOfSpace()) {
+      boolean unused = filedTasks.spillFrom(buckets, unindexedToArrival);
     }
-    return filed.lacksRoom() ? next(false) && unreadTo == 0 : next(true);
+    return filedTasks.isOutOfSpace() ? advance(false) && unindexedToArrival == 0 : advance(true);
   }
 
-  private boolean next(boolean all) {
-    if (!begun) {
+  private boolean advance(boolean all) {
+    if (!started) {
       restart();
     }
-    int left = STEP_TASKS;
+    int left = TASKS_PER_STEP;
     while (true) {
       for (TaskBucket bucket : buckets) {
-        for (; !bucket.changed().isEmpty(); left--) {
+        for (; !bucket.dirtyTasks().isEmpty(); left--) {
           if (left <= 0) {
             return false;
           }
-          foldNow(bucket.changed().first());
+          computeNow(bucket.dirtyTasks().first());
         }
       }
-      if (missedAfter == missedTo && unreadTo <= (all ? 0 : recentAfter)) {
+      if (missedAfterArrival == missedToArrival
+          && unindexedToArrival <= (all ? 0 : recentAfterArrival)) {
         // A damaged file marks tasks of all buckets as changed.
-        return buckets.stream().allMatch(bucket -> bucket.changed().isEmpty())
-            && (!recalled || unreadTo > 0 || holds());
+        return buckets.stream().allMatch(bucket -> bucket.dirtyTasks().isEmpty())
+            && (!snapshotUnverified || unindexedToArrival > 0 || verifySnapshot());
       } else if (left <= 0) {
         return false;
       }
-      left -= missedAfter < missedTo ? readMissed() : readOlder();
+      left -= missedAfterArrival < missedToArrival ? readMissed() : readOlder();
     }
   }
 
   /** Marks the tasks of the next missed entries as changed; returns the cost. */
   private int readMissed() {
-    int entries = (int) Math.min(PAGE_ENTRIES, missedTo - missedAfter);
-    List<StoredEntry> page = source.reader.arrivals(missedAfter, entries);
-    missedAfter += entries;
-    page.forEach(stored -> stored.entry().key().ifPresent(this::forget));
+    int entries = (int) Math.min(PAGE_ENTRIES, missedToArrival - missedAfterArrival);
+    List<StoredEntry> page = source.reader.arrivals(missedAfterArrival, entries);
+    missedAfterArrival += entries;
+    page.forEach(stored -> stored.entry().key().ifPresent(this::invalidate));
     // An entry of a revoked author may change which others are accepted.
     if (page.stream().anyMatch(stored -> source.revoked.test(stored.entry().author()))) {
       restart();
@@ -290,11 +296,11 @@ public final class TaskIndex {
 
   /** Computes the tasks that the newest unread entries created; returns the cost. */
   private int readOlder() {
-    long after = Math.max(0, unreadTo - PAGE_ENTRIES);
+    long after = Math.max(0, unindexedToArrival - PAGE_ENTRIES);
     Map<Long, StoredEntry> page = new LinkedHashMap<>();
     Set<TaskKey> keys = new LinkedHashSet<>();
-    for (StoredEntry stored : source.reader.arrivals(after, (int) (unreadTo - after))) {
-      if (stored.arrival() > unreadTo) {
+    for (StoredEntry stored : source.reader.arrivals(after, (int) (unindexedToArrival - after))) {
+      if (stored.arrival() > unindexedToArrival) {
         break;
       }
       page.put(stored.arrival(), stored);
@@ -304,13 +310,13 @@ public final class TaskIndex {
       if (bucket(key).rows().find(key) < 0) {
         List<StoredEntry> live = source.reader.live(key, page);
         long created = TaskRows.createArrival(live);
-        if (created == 0 || (created > after && created <= unreadTo)) {
+        if (created == 0 || (created > after && created <= unindexedToArrival)) {
           put(key, live);
         }
       }
     }
-    unreadTo = page.isEmpty() ? lastArrival(after) : after;
-    fileIfDue();
+    unindexedToArrival = page.isEmpty() ? lastArrival(after) : after;
+    spillIfDue();
     return Math.max(keys.size(), 1 + page.size() / 16);
   }
 
@@ -336,10 +342,10 @@ public final class TaskIndex {
    * Checks the restored and computed states against the store's live entries. If they differ,
    * rebuilds the index and returns false.
    */
-  private boolean holds() {
+  private boolean verifySnapshot() {
     long sum = buckets.stream().mapToLong(bucket -> bucket.rows().liveSum()).sum();
-    recalled = false;
-    if (sum + filed.liveSum() != source.liveSum.getAsLong()) {
+    snapshotUnverified = false;
+    if (sum + filedTasks.liveSum() != source.liveSum.getAsLong()) {
       restart();
       return false;
     }
@@ -351,24 +357,24 @@ public final class TaskIndex {
    *
    * @return whether all tasks are computed and hashed
    */
-  public boolean hashNext() {
-    return listNext() && hashBuckets();
+  public boolean advanceHash() {
+    return advanceAll() && hashBuckets();
   }
 
   private boolean hashBuckets() {
-    long left = STEP_TASKS;
+    long left = TASKS_PER_STEP;
     for (int i = 0; i < TaskBucket.COUNT; i++) {
       TaskBucket bucket = buckets.get(i);
       if (bucket.hash().isEmpty()) {
         if (left <= 0) {
           return false;
         }
-        List<CanonicalTasks> parts = filed.canonical(i);
+        List<CanonicalTasks> parts = filedTasks.canonical(i);
         if (restartIfDamaged()) {
           return false;
         }
         parts.add(bucket.canonical());
-        bucket.hashed(CanonicalTasks.hash(parts));
+        bucket.setHash(CanonicalTasks.hash(parts));
         left -= Math.max(1, cost(bucket));
       }
     }
@@ -377,36 +383,38 @@ public final class TaskIndex {
 
   /** Returns the ledger hash: equal on all nodes with equal tasks. 32 bytes. */
   public Bytes hash() {
-    if (stale) {
-      while (!next(true) || !hashBuckets()) {
+    if (hashStale) {
+      while (!advance(true) || !hashBuckets()) {
         // continue until all tasks are computed
       }
       MessageDigest all = SwarmHash.sha256();
       buckets.forEach(bucket -> bucket.hash().orElseThrow().into(all));
-      value = Optional.of(Bytes.copyOf(all.digest()));
-      stale = false;
+      lastHash = Optional.of(Bytes.copyOf(all.digest()));
+      hashStale = false;
     }
-    return value.orElseThrow();
+    return lastHash.orElseThrow();
   }
 
   /** Returns the number of tasks whose flags pass a test, without those that are still unread. */
   long count(Predicate<TaskRows.Flags> test) {
-    while (!recentNext()) {
+    while (!advanceRecent()) {
       // continue until the recent tasks are computed
     }
     return buckets.stream().mapToLong(bucket -> bucket.rows().count(test)).sum()
-        + filed.count(test);
+        + filedTasks.count(test);
   }
 
   /** Returns a task's sort key; empty if the task is unknown. */
-  public Optional<TaskSortKey> place(TaskKey key) {
+  public Optional<TaskSortKey> sortKey(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
     long arrivals = source.arrivals.getAsLong();
-    Optional<TaskSortKey> place =
-        row < 0 ? filed.place(key, arrivals) : Optional.of(TaskSortKey.of(rows, row, arrivals));
+    Optional<TaskSortKey> sortKey =
+        row < 0
+            ? filedTasks.sortKey(key, arrivals)
+            : Optional.of(TaskSortKey.of(rows, row, arrivals));
     restartIfDamaged();
-    return place;
+    return sortKey;
   }
 
   /**
@@ -416,7 +424,7 @@ public final class TaskIndex {
   public long changedAt(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
-    return row < 0 ? filed.lastChange() : rows.changed(row);
+    return row < 0 ? filedTasks.lastChange() : rows.changedArrival(row);
   }
 
   /**
@@ -432,11 +440,11 @@ public final class TaskIndex {
       firstPages.clear();
       firstPagesArrival = source.arrivals.getAsLong();
     }
-    FirstPage which = new FirstPage(filter, max);
-    List<TaskSortKey> page = firstPages.get(which);
+    FirstPage cacheKey = new FirstPage(filter, max);
+    List<TaskSortKey> page = firstPages.get(cacheKey);
     if (page == null) {
       page = search(filter, SearchTerms.NONE, after, max);
-      firstPages.put(which, page);
+      firstPages.put(cacheKey, page);
     }
     return page;
   }
@@ -448,9 +456,9 @@ public final class TaskIndex {
       TaskFilter filter, SearchTerms words, Optional<TaskSortKey> after, int max) {
     TaskPage page = new TaskPage(filter, words, after.orElseGet(this::start), max);
     buckets.forEach(bucket -> page.offer(bucket.rows(), row -> true));
-    filed.fill(page);
+    filedTasks.fill(page);
     restartIfDamaged();
-    return page.places();
+    return page.sortKeys();
   }
 
   /**
@@ -459,8 +467,9 @@ public final class TaskIndex {
    */
   public List<TaskSortKey> records(TaskFilter filter, Optional<TaskSortKey> after, int max) {
     TaskPage page = new TaskPage(filter, SearchTerms.NONE, after.orElseGet(this::start), max);
-    buckets.forEach(bucket -> page.offer(bucket.rows(), row -> bucket.rows().flags(row).record()));
-    return page.places();
+    buckets.forEach(
+        bucket -> page.offer(bucket.rows(), row -> bucket.rows().flags(row).isRecord()));
+    return page.sortKeys();
   }
 
   private TaskSortKey start() {
@@ -468,18 +477,18 @@ public final class TaskIndex {
   }
 
   /** Marks a record as outdated, which excludes it from {@link #records} until it is recomputed. */
-  public void outdate(TaskKey key) {
-    unfiled += bucket(key).rows().outdate(key) ? 1 : 0;
-    fileIfDue();
+  public void markOutdated(TaskKey key) {
+    computedSinceSpill += bucket(key).rows().markOutdated(key) ? 1 : 0;
+    spillIfDue();
   }
 
   /** Returns the next keys of unsettled tasks, in ascending order. */
-  List<TaskKey> unsettled(Optional<TaskKey> after, int max) {
+  List<TaskKey> unsettledKeys(Optional<TaskKey> after, int max) {
     List<TaskKey> keys = new ArrayList<>();
-    for (int i = after.map(TaskBucket::of).orElse(0); i < TaskBucket.COUNT; i++) {
+    for (int i = after.map(TaskBucket::indexOf).orElse(0); i < TaskBucket.COUNT; i++) {
       TaskRows rows = buckets.get(i).rows();
       for (int row = 0; row < rows.size() && keys.size() < max; row++) {
-        if (rows.unsettled(row)) {
+        if (rows.isUnsettled(row)) {
           TaskKey key = TaskKey.of(rows.key(row));
           if (after.isEmpty() || key.compareTo(after.get()) > 0) {
             keys.add(key);
@@ -496,18 +505,19 @@ public final class TaskIndex {
         + 1
         + HASH_BYTES
         + buckets.stream().mapToInt(TaskBucket::savedBytes).sum()
-        + filed.savedBytes();
+        + filedTasks.savedBytes();
   }
 
-  /** Writes what is computed so far, for {@link #recall} in a later process. */
+  /** Writes what is computed so far, for {@link #restore} in a later process. */
   void save(ByteBuffer to) {
-    to.putLong(missedAfter < missedTo ? missedAfter : source.arrivals.getAsLong());
+    to.putLong(
+        missedAfterArrival < missedToArrival ? missedAfterArrival : source.arrivals.getAsLong());
     to.putLong(unreadEntries())
-        .putLong(begun ? recentAfter : Math.max(0, unreadEntries() - RECENT_ENTRIES));
-    to.put((byte) (value.isPresent() ? 1 : 0));
-    to.put(value.map(Bytes::toArray).orElse(new byte[HASH_BYTES]));
+        .putLong(started ? recentAfterArrival : Math.max(0, unreadEntries() - RECENT_ENTRIES));
+    to.put((byte) (lastHash.isPresent() ? 1 : 0));
+    to.put(lastHash.map(Bytes::toArray).orElse(new byte[HASH_BYTES]));
     buckets.forEach(bucket -> bucket.save(to));
-    filed.save(to);
+    filedTasks.save(to);
   }
 
   /**
@@ -518,31 +528,31 @@ public final class TaskIndex {
    * @param missedMax maximum number of entries added since the snapshot
    * @return the last arrival number in the snapshot; 0 if it is rejected
    */
-  long recall(ByteBuffer from, boolean valid, long missedMax) {
+  long restore(ByteBuffer from, boolean valid, long missedMax) {
     long included = from.getLong();
-    unreadTo = from.getLong();
-    recentAfter = from.getLong();
+    unindexedToArrival = from.getLong();
+    recentAfterArrival = from.getLong();
     boolean hashed = from.get() == 1;
     byte[] hash = new byte[HASH_BYTES];
     from.get(hash);
     buckets.replaceAll(any -> TaskBucket.load(from));
-    missedTo = source.arrivals.getAsLong();
-    if (!filed.load(from) || !valid || missedTo - included > missedMax) {
+    missedToArrival = source.arrivals.getAsLong();
+    if (!filedTasks.load(from) || !valid || missedToArrival - included > missedMax) {
       restart();
       return 0;
     }
-    missedAfter = included;
-    begun = true;
-    stale = true;
-    recalled = true;
+    missedAfterArrival = included;
+    started = true;
+    hashStale = true;
+    snapshotUnverified = true;
     firstPages.clear();
-    value = hashed ? Optional.of(Bytes.copyOf(hash)) : Optional.empty();
+    lastHash = hashed ? Optional.of(Bytes.copyOf(hash)) : Optional.empty();
     return included;
   }
 
   /** Returns whether {@link #hash} is cheap enough to compute within one event. */
-  public boolean isHashAtHand() {
-    return isSmall() || hashCost() <= STEP_TASKS;
+  public boolean isHashCheap() {
+    return isSmall() || hashCost() <= TASKS_PER_STEP;
   }
 
   /**
@@ -550,22 +560,22 @@ public final class TaskIndex {
    * there is none.
    */
   public Optional<Bytes> recentHash() {
-    return isHashAtHand() ? Optional.of(hash()) : value;
+    return isHashCheap() ? Optional.of(hash()) : lastHash;
   }
 
-  /** Whether {@link #listNext} is blocked because no more task files can be written. */
-  public boolean lacksRoom() {
-    return filed.lacksRoom() && unreadEntries() > 0;
+  /** Whether {@link #advanceAll} is blocked because no more task files can be written. */
+  public boolean isOutOfSpace() {
+    return filedTasks.isOutOfSpace() && unreadEntries() > 0;
   }
 
   /** Returns how many tasks failed and have no attempt left. Computes the recent tasks first. */
-  public long givenUpTasks() {
-    return count(TaskRows.Flags::givenUp);
+  public long permanentlyFailedCount() {
+    return count(TaskRows.Flags::isPermanentlyFailed);
   }
 
   /** Returns the number of unfinished tasks. Computes the recent tasks first. */
   public long openTasks() {
-    return count(TaskRows.Flags::open);
+    return count(TaskRows.Flags::isOpen);
   }
 
   /** Returns the number of tasks whose create entry is known. Computes the recent tasks first. */
@@ -583,7 +593,7 @@ public final class TaskIndex {
     SortedMap<TaskStatus, Long> statuses = new TreeMap<>();
     for (TaskStatus status : TaskStatus.values()) {
       statuses.put(
-          status, count(flags -> flags.status() == status && (internal || !flags.internal())));
+          status, count(flags -> flags.status() == status && (internal || !flags.isInternal())));
     }
     return statuses;
   }
@@ -600,8 +610,8 @@ public final class TaskIndex {
    * Returns the next task keys in ascending order. In a large ledger whose lists are up to date,
    * only those of unsettled tasks.
    */
-  public List<TaskKey> mayBeUnsettled(Optional<TaskKey> after, int max) {
-    return !isSmall() && listNext() ? unsettled(after, max) : source.reader.tasks(after, max);
+  public List<TaskKey> unsettledCandidates(Optional<TaskKey> after, int max) {
+    return !isSmall() && advanceAll() ? unsettledKeys(after, max) : source.reader.tasks(after, max);
   }
 
   private boolean isSmall() {

@@ -14,7 +14,8 @@ final class TaskPage {
   private final SearchTerms words;
   private final TaskSortKey start;
   private final int max;
-  private final PriorityQueue<TaskSortKey> first = new PriorityQueue<>(Collections.reverseOrder());
+  private final PriorityQueue<TaskSortKey> candidates =
+      new PriorityQueue<>(Collections.reverseOrder());
 
   TaskPage(TaskFilter filter, SearchTerms words, TaskSortKey start, int max) {
     this.filter = filter;
@@ -30,25 +31,29 @@ final class TaskPage {
   /** Adds the rows that match a predicate and belong on this page. */
   void offer(TaskRows rows, IntPredicate test) {
     for (int row = 0; row < rows.size(); row++) {
-      boolean late = first.size() == max && first.element().isBefore(rows, row);
-      if (!late && rows.mayFit(row, filter) && rows.mayHave(row, words) && test.test(row)) {
-        start.next(rows, row).ifPresent(first::add);
-        if (first.size() > max) {
-          first.remove();
+      boolean late = candidates.size() == max && candidates.element().isBefore(rows, row);
+      if (!late
+          && rows.mayMatch(row, filter)
+          && rows.mayMatchSearch(row, words)
+          && test.test(row)) {
+        start.next(rows, row).ifPresent(candidates::add);
+        if (candidates.size() > max) {
+          candidates.remove();
         }
       }
     }
   }
 
   /** Returns false if no settled task that was created between two hybrid times belongs here. */
-  boolean mayTakeSettled(long oldest, long newest) {
+  boolean mayIncludeSettled(long oldest, long newest) {
     boolean early = !start.unsettled() && oldest > start.created();
     boolean late =
-        first.size() == max && (first.element().unsettled() || first.element().created() > newest);
+        candidates.size() == max
+            && (candidates.element().unsettled() || candidates.element().created() > newest);
     return !early && !late;
   }
 
-  List<TaskSortKey> places() {
-    return first.stream().sorted().toList();
+  List<TaskSortKey> sortKeys() {
+    return candidates.stream().sorted().toList();
   }
 }

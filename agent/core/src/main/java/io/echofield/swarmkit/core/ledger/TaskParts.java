@@ -19,9 +19,9 @@ import java.util.TreeSet;
  */
 final class TaskParts {
   /** Identifies one author's attempt in a generation and term. */
-  private record Cell(int gen, int term, Author author) implements Comparable<Cell> {
+  private record AttemptKey(int gen, int term, Author author) implements Comparable<AttemptKey> {
     @Override
-    public int compareTo(Cell other) {
+    public int compareTo(AttemptKey other) {
       int byGen = Integer.compare(gen, other.gen);
       int byTerm = byGen != 0 ? byGen : Integer.compare(term, other.term);
       return byTerm != 0 ? byTerm : author.compareTo(other.author);
@@ -31,20 +31,20 @@ final class TaskParts {
   // Set at construction.
   private final SwarmHash hash;
   private final Entry create;
-  private final Trust standing;
+  private final Trust trust;
   // The merged parts of the task state.
   private Entry spec;
   private int specVersion;
-  private final SortedMap<Cell, Entry> cells = new TreeMap<>();
+  private final SortedMap<AttemptKey, Entry> entryByAttempt = new TreeMap<>();
   private Optional<Entry> reopen = Optional.empty();
   private Optional<Entry> cancel = Optional.empty();
   private Optional<Entry> approval = Optional.empty();
   private final SortedMap<EntryId, Entry> remarks = new TreeMap<>();
 
-  TaskParts(SwarmHash hash, Entry create, Trust standing) {
+  TaskParts(SwarmHash hash, Entry create, Trust trust) {
     this.hash = hash;
     this.create = create;
-    this.standing = standing;
+    this.trust = trust;
     this.spec = create;
     this.specVersion = ((Body.Create) create.body()).spec().version();
   }
@@ -53,39 +53,39 @@ final class TaskParts {
     stored.entry().body().accept(new Adder(stored));
   }
 
-  TaskView view(boolean counts, boolean collision) {
+  TaskView view(boolean accepted, boolean collision) {
     int gen = reopen.map(TaskParts::gen).orElse(0);
     List<Entry> current = new ArrayList<>();
-    for (Map.Entry<Cell, Entry> cell : cells.entrySet()) {
-      if (cell.getKey().gen() == gen) {
-        current.add(cell.getValue());
+    for (Map.Entry<AttemptKey, Entry> attempt : entryByAttempt.entrySet()) {
+      if (attempt.getKey().gen() == gen) {
+        current.add(attempt.getValue());
       }
     }
-    int term = current.isEmpty() ? 0 : life(current.get(current.size() - 1)).term();
+    int term = current.isEmpty() ? 0 : phaseChangeOf(current.get(current.size() - 1)).term();
     TreeSet<Author> starters = new TreeSet<>();
-    TreeSet<Author> unfailed = new TreeSet<>();
+    TreeSet<Author> nonFailedAuthors = new TreeSet<>();
     boolean doubleRun = false;
     int lastStarted = -1;
     int attempts = 0;
-    for (Entry cell : current) {
-      if (life(cell).phase().started()) {
+    for (Entry attempt : current) {
+      if (phaseChangeOf(attempt).phase().isStarted()) {
         attempts++;
-        starters.add(cell.author());
+        starters.add(attempt.author());
         // Steps come in the order of terms.
-        doubleRun |= lastStarted == life(cell).term();
-        lastStarted = life(cell).term();
-        if (life(cell).phase() != Phase.FAILED) {
-          unfailed.add(cell.author());
+        doubleRun |= lastStarted == phaseChangeOf(attempt).term();
+        lastStarted = phaseChangeOf(attempt).term();
+        if (phaseChangeOf(attempt).phase() != Phase.FAILED) {
+          nonFailedAuthors.add(attempt.author());
         }
       }
     }
-    Optional<Entry> decisive = decisive(current, term);
+    Optional<Entry> decisive = decidingEntry(current, term);
     boolean cancelled = cancel.filter(e -> gen(e) >= gen).isPresent();
-    Phase phase = decisive.map(e -> life(e).phase()).orElse(Phase.OPEN);
+    Phase phase = decisive.map(e -> phaseChangeOf(e).phase()).orElse(Phase.OPEN);
     TaskStatus status = status(phase, cancelled);
     return new TaskView(
         create,
-        counts,
+        accepted,
         collision,
         specOf(spec),
         spec,
@@ -95,11 +95,11 @@ final class TaskParts {
         phase == Phase.OPEN ? Optional.empty() : decisive.map(Entry::author),
         attempts,
         List.copyOf(starters),
-        doubleRun || unfailed.size() > 1,
+        doubleRun || nonFailedAuthors.size() > 1,
         approval.filter(e -> gen(e) >= gen).isPresent(),
         reason(status, decisive),
         oldestFirst(remarks),
-        updated(current, decisive),
+        lastUpdateTime(current, decisive),
         phase);
   }
 
@@ -107,15 +107,15 @@ final class TaskParts {
    * Returns the latest timestamp of the entries that determine the state, without remarks and
    * superseded claims.
    */
-  private HybridTime updated(List<Entry> current, Optional<Entry> decisive) {
+  private HybridTime lastUpdateTime(List<Entry> current, Optional<Entry> decisive) {
     List<Entry> deciding = new ArrayList<>(List.of(create, spec));
     reopen.ifPresent(deciding::add);
     cancel.ifPresent(deciding::add);
     approval.ifPresent(deciding::add);
     decisive.ifPresent(deciding::add);
-    for (Entry cell : current) {
-      if (life(cell).phase().started()) {
-        deciding.add(cell);
+    for (Entry attempt : current) {
+      if (phaseChangeOf(attempt).phase().isStarted()) {
+        deciding.add(attempt);
       }
     }
     HybridTime updated = create.hlc();
@@ -127,7 +127,7 @@ final class TaskParts {
 
   private String reason(TaskStatus status, Optional<Entry> decisive) {
     return switch (status) {
-      case FAILED -> decisive.map(e -> life(e).reason()).orElse("");
+      case FAILED -> decisive.map(e -> phaseChangeOf(e).reason()).orElse("");
       case CANCELLED -> cancel.map(e -> ((Body.Cancel) e.body()).reason()).orElse("");
       case OPEN, CLAIMED, RUNNING, DONE -> "";
     };
@@ -137,19 +137,21 @@ final class TaskParts {
    * Returns the entry that determines the phase: any DONE of the generation; else in the highest
    * term RUNNING, FAILED, CLAIMED, OPEN; among equals the highest rank.
    */
-  private Optional<Entry> decisive(List<Entry> current, int term) {
+  private Optional<Entry> decidingEntry(List<Entry> current, int term) {
     Entry best = null;
-    for (Entry cell : current) {
-      boolean candidate = life(cell).phase() == Phase.DONE || life(cell).term() == term;
-      if (candidate && (best == null || stronger(cell, best))) {
-        best = cell;
+    for (Entry attempt : current) {
+      boolean candidate =
+          phaseChangeOf(attempt).phase() == Phase.DONE || phaseChangeOf(attempt).term() == term;
+      if (candidate && (best == null || outranks(attempt, best))) {
+        best = attempt;
       }
     }
     return Optional.ofNullable(best);
   }
 
-  private boolean stronger(Entry a, Entry b) {
-    int byWeight = Integer.compare(weight(life(a).phase()), weight(life(b).phase()));
+  private boolean outranks(Entry a, Entry b) {
+    int byWeight =
+        Integer.compare(weight(phaseChangeOf(a).phase()), weight(phaseChangeOf(b).phase()));
     if (byWeight != 0) {
       return byWeight > 0;
     }
@@ -168,9 +170,9 @@ final class TaskParts {
     }
 
     /** Returns whether the author is the creator or an operator, with a valid signature. */
-    private boolean governs() {
-      return (entry.author().equals(create.author()) || standing.operator(entry.author()))
-          && standing.proven(stored);
+    private boolean isAuthorised() {
+      return (entry.author().equals(create.author()) || trust.isOperator(entry.author()))
+          && trust.hasValidSignature(stored);
     }
 
     @Override
@@ -183,7 +185,7 @@ final class TaskParts {
       int version = edit.spec().version();
       boolean newer =
           version > specVersion || (version == specVersion && entry.id().compareTo(spec.id()) > 0);
-      if (newer && governs()) {
+      if (newer && isAuthorised()) {
         spec = entry;
         specVersion = version;
       }
@@ -191,35 +193,35 @@ final class TaskParts {
     }
 
     @Override
-    public Void life(Body.Life life) {
+    public Void phaseChangeOf(Body.Life life) {
       Optional<Author> target = ((Body.Create) create.body()).target();
       if (target.isEmpty() || target.get().equals(entry.author())) {
-        Cell cell = new Cell(life.gen(), life.term(), entry.author());
-        cells.merge(cell, entry, TaskParts::higher);
+        AttemptKey attempt = new AttemptKey(life.gen(), life.term(), entry.author());
+        entryByAttempt.merge(attempt, entry, TaskParts::higherPhaseOf);
       }
       return null;
     }
 
     @Override
     public Void cancel(Body.Cancel body) {
-      cancel = governs() ? later(cancel) : cancel;
+      cancel = isAuthorised() ? laterOf(cancel) : cancel;
       return null;
     }
 
     @Override
     public Void reopen(Body.Reopen body) {
-      reopen = governs() ? later(reopen) : reopen;
+      reopen = isAuthorised() ? laterOf(reopen) : reopen;
       return null;
     }
 
     @Override
     public Void approve(Body.Approve body) {
-      approval = governs() ? later(approval) : approval;
+      approval = isAuthorised() ? laterOf(approval) : approval;
       return null;
     }
 
     /** Returns the entry with the higher generation, then the higher ID. */
-    private Optional<Entry> later(Optional<Entry> known) {
+    private Optional<Entry> laterOf(Optional<Entry> known) {
       int byGen = known.isEmpty() ? 1 : Integer.compare(gen(entry), gen(known.get()));
       int order = byGen != 0 ? byGen : entry.id().compareTo(known.get().id());
       return order > 0 ? Optional.of(entry) : known;
@@ -258,13 +260,13 @@ final class TaskParts {
     return ((Body.Approve) entry.body()).gen();
   }
 
-  private static Entry higher(Entry a, Entry b) {
-    int byPhase = life(a).phase().compareTo(life(b).phase());
+  private static Entry higherPhaseOf(Entry a, Entry b) {
+    int byPhase = phaseChangeOf(a).phase().compareTo(phaseChangeOf(b).phase());
     int order = byPhase != 0 ? byPhase : a.id().compareTo(b.id());
     return order >= 0 ? a : b;
   }
 
-  private static Body.Life life(Entry entry) {
+  private static Body.Life phaseChangeOf(Entry entry) {
     return (Body.Life) entry.body();
   }
 

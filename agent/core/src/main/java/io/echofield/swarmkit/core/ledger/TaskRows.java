@@ -22,7 +22,7 @@ final class TaskRows {
    * Number of longs per row: key; creation time and flags; last change and action; nodes; sum of
    * live entry IDs; arrival of the create entry; search signature.
    */
-  private static final int WORDS = 6 + SearchTerms.MARK_WORDS;
+  private static final int WORDS_PER_ROW = 6 + SearchTerms.SIGNATURE_WORDS;
 
   private static final int TIME_SHIFT = 16;
   private static final int STATUS_MASK = 7;
@@ -47,7 +47,7 @@ final class TaskRows {
     }
 
     /** Whether the task is accepted and not settled. */
-    boolean open() {
+    boolean isOpen() {
       return (bits & OPEN) != 0;
     }
 
@@ -55,12 +55,12 @@ final class TaskRows {
       return (bits & DOUBLE_RUN) != 0;
     }
 
-    boolean internal() {
+    boolean isInternal() {
       return (bits & INTERNAL) != 0;
     }
 
     /** Whether the task is one of the {@code TaskIndex.records}. */
-    boolean record() {
+    boolean isRecord() {
       return (bits & RECORD) != 0;
     }
 
@@ -70,7 +70,7 @@ final class TaskRows {
     }
 
     /** Whether the task failed and has no attempt left. */
-    boolean givenUp() {
+    boolean isPermanentlyFailed() {
       return status() == TaskStatus.FAILED && (bits & UNSETTLED) == 0;
     }
   }
@@ -87,16 +87,17 @@ final class TaskRows {
 
   /** Returns the first 8 bytes of the key. */
   long key(int row) {
-    return words[row * WORDS];
+    return words[row * WORDS_PER_ROW];
   }
 
   Flags flags(int row) {
-    return new Flags((int) words[row * WORDS + 1] & FLAGS_MASK);
+    return new Flags((int) words[row * WORDS_PER_ROW + 1] & FLAGS_MASK);
   }
 
   /** Returns the flags and the action of a row as one number. */
   long kind(int row) {
-    return pair((int) words[row * WORDS + 1] & FLAGS_MASK, (int) words[row * WORDS + 2]);
+    return pair(
+        (int) words[row * WORDS_PER_ROW + 1] & FLAGS_MASK, (int) words[row * WORDS_PER_ROW + 2]);
   }
 
   static Flags flagsOf(long kind) {
@@ -104,7 +105,7 @@ final class TaskRows {
   }
 
   long createArrival(int row) {
-    return words[row * WORDS + 5];
+    return words[row * WORDS_PER_ROW + 5];
   }
 
   /**
@@ -123,26 +124,26 @@ final class TaskRows {
   }
 
   /** Returns the task's creation time, as hybrid time bits. */
-  long created(int row) {
-    return words[row * WORDS + 1] >>> TIME_SHIFT;
+  long createdTime(int row) {
+    return words[row * WORDS_PER_ROW + 1] >>> TIME_SHIFT;
   }
 
-  boolean unsettled(int row) {
-    return has(row, UNSETTLED);
+  boolean isUnsettled(int row) {
+    return hasFlag(row, UNSETTLED);
   }
 
   /** Returns whether the task's create entry is known. */
-  boolean known(int row) {
-    return has(row, KNOWN);
+  boolean isCreateKnown(int row) {
+    return hasFlag(row, KNOWN);
   }
 
-  private boolean has(int row, int flag) {
-    return (words[row * WORDS + 1] & flag) != 0;
+  private boolean hasFlag(int row, int flag) {
+    return (words[row * WORDS_PER_ROW + 1] & flag) != 0;
   }
 
   /** Returns the arrival number at which the row last changed. */
-  long changed(int row) {
-    return words[row * WORDS + 2] >>> Integer.SIZE;
+  long changedArrival(int row) {
+    return words[row * WORDS_PER_ROW + 2] >>> Integer.SIZE;
   }
 
   long count(Predicate<Flags> test) {
@@ -153,8 +154,8 @@ final class TaskRows {
     return count;
   }
 
-  private void tally(int row, int more) {
-    int flags = (int) words[row * WORDS + 1] & FLAGS_MASK;
+  private void adjustCount(int row, int delta) {
+    int flags = (int) words[row * WORDS_PER_ROW + 1] & FLAGS_MASK;
     int at = 0;
     while (at < counts.length && counts[at] != flags) {
       at += 2;
@@ -163,7 +164,7 @@ final class TaskRows {
       counts = Arrays.copyOf(counts, at + 2);
       counts[at] = flags;
     }
-    counts[at + 1] += more;
+    counts[at + 1] += delta;
   }
 
   /** Returns the low 64 bits of the sum of all live entry IDs. */
@@ -176,7 +177,7 @@ final class TaskRows {
   }
 
   long liveSum(int row) {
-    return words[row * WORDS + 4];
+    return words[row * WORDS_PER_ROW + 4];
   }
 
   static long liveSum(List<StoredEntry> live) {
@@ -189,30 +190,30 @@ final class TaskRows {
   }
 
   /** Returns whether a task may match the filter; false if it certainly does not. */
-  boolean mayFit(int row, TaskFilter filter) {
-    return known(row)
-        && kindMayFit(kind(row), filter)
-        && (filter.nodes().isEmpty() || mayBeAt(row, filter.nodes().get()));
+  boolean mayMatch(int row, TaskFilter filter) {
+    return isCreateKnown(row)
+        && kindMayMatch(kind(row), filter)
+        && (filter.nodes().isEmpty() || mayMatchNodes(row, filter.nodes().get()));
   }
 
   /** Returns whether tasks of a {@link #kind} may match the filter. */
-  static boolean kindMayFit(long kind, TaskFilter filter) {
+  static boolean kindMayMatch(long kind, TaskFilter filter) {
     int flags = (int) (kind >>> Integer.SIZE);
-    return (filter.internal() || (flags & INTERNAL) == 0)
+    return (filter.includeInternal() || (flags & INTERNAL) == 0)
         && (filter.status().isEmpty() || filter.status().get() == STATUSES.get(flags & STATUS_MASK))
         && (filter.action().isEmpty() || filter.action().get().text().hashCode() == (int) kind);
   }
 
   /** Returns whether a task may match all search words; false if it certainly does not. */
-  boolean mayHave(int row, SearchTerms wanted) {
-    return wanted.mayBeIn(key(row), words, row * WORDS + 6);
+  boolean mayMatchSearch(int row, SearchTerms wanted) {
+    return wanted.mayMatch(key(row), words, row * WORDS_PER_ROW + 6);
   }
 
-  private boolean mayBeAt(int row, Set<String> nodes) {
-    int place = (int) (words[row * WORDS + 3] >>> Integer.SIZE);
-    int holder = (int) words[row * WORDS + 3];
+  private boolean mayMatchNodes(int row, Set<String> nodes) {
+    int placement = (int) (words[row * WORDS_PER_ROW + 3] >>> Integer.SIZE);
+    int holder = (int) words[row * WORDS_PER_ROW + 3];
     for (String node : nodes) {
-      if (node.hashCode() == place || node.hashCode() == holder) {
+      if (node.hashCode() == placement || node.hashCode() == holder) {
         return true;
       }
     }
@@ -225,7 +226,7 @@ final class TaskRows {
    * @param arrivals the number of the last arrival
    */
   void put(TaskKey key, List<StoredEntry> live, Optional<TaskView> view, long arrivals) {
-    long[] row = new long[WORDS];
+    long[] row = new long[WORDS_PER_ROW];
     row[0] = key.bytes().longAt(0);
     row[4] = liveSum(live);
     row[5] = createArrival(live);
@@ -233,22 +234,22 @@ final class TaskRows {
     if (view.isPresent()) {
       TaskView task = view.get();
       row[1] = task.create().hlc().bits() << TIME_SHIFT | flagBits(task);
-      row[3] = pair(TaskFilter.place(task).hashCode(), TaskFilter.holder(task).hashCode());
+      row[3] = pair(TaskFilter.placement(task).hashCode(), TaskFilter.holder(task).hashCode());
       action = task.body().action().text().hashCode();
-      System.arraycopy(SearchTerms.mark(task), 0, row, 6, SearchTerms.MARK_WORDS);
+      System.arraycopy(SearchTerms.signature(task), 0, row, 6, SearchTerms.SIGNATURE_WORDS);
     }
     int old = find(row[0]);
     boolean same =
         old >= 0
-            && (words[old * WORDS + 1] | RECORD) == (row[1] | RECORD)
-            && words[old * WORDS + 3] == row[3];
-    row[2] = pair((int) (same ? changed(old) : arrivals), action);
+            && (words[old * WORDS_PER_ROW + 1] | RECORD) == (row[1] | RECORD)
+            && words[old * WORDS_PER_ROW + 3] == row[3];
+    row[2] = pair((int) (same ? changedArrival(old) : arrivals), action);
     put(row, 0);
   }
 
   /** Copies a row from another table, replacing any row with the same key. */
   void copy(TaskRows from, int row) {
-    put(from.words, row * WORDS);
+    put(from.words, row * WORDS_PER_ROW);
   }
 
   private void put(long[] row, int offset) {
@@ -257,45 +258,46 @@ final class TaskRows {
       at = -at - 1;
       insert(at);
     } else {
-      tally(at, -1);
+      adjustCount(at, -1);
     }
-    System.arraycopy(row, offset, words, at * WORDS, WORDS);
-    tally(at, 1);
+    System.arraycopy(row, offset, words, at * WORDS_PER_ROW, WORDS_PER_ROW);
+    adjustCount(at, 1);
   }
 
   /** Returns a copy with the rows that pass a test. */
-  TaskRows only(IntPredicate test) {
+  TaskRows filter(IntPredicate test) {
     TaskRows some = new TaskRows();
-    some.words = new long[size * WORDS];
+    some.words = new long[size * WORDS_PER_ROW];
     for (int row = 0; row < size; row++) {
       if (test.test(row)) {
-        System.arraycopy(words, row * WORDS, some.words, some.size * WORDS, WORDS);
-        some.tally(some.size++, 1);
+        System.arraycopy(
+            words, row * WORDS_PER_ROW, some.words, some.size * WORDS_PER_ROW, WORDS_PER_ROW);
+        some.adjustCount(some.size++, 1);
       }
     }
-    some.words = Arrays.copyOf(some.words, some.size * WORDS);
+    some.words = Arrays.copyOf(some.words, some.size * WORDS_PER_ROW);
     return some;
   }
 
   /** Makes a record an ordinary task until it is put again; returns whether it was a record. */
-  boolean outdate(TaskKey key) {
+  boolean markOutdated(TaskKey key) {
     int row = find(key);
-    if (row < 0 || !has(row, RECORD)) {
+    if (row < 0 || !hasFlag(row, RECORD)) {
       return false;
     }
-    tally(row, -1);
-    words[row * WORDS + 1] &= ~(long) RECORD;
-    tally(row, 1);
+    adjustCount(row, -1);
+    words[row * WORDS_PER_ROW + 1] &= ~(long) RECORD;
+    adjustCount(row, 1);
     return true;
   }
 
   private static int flagBits(TaskView task) {
     return STATUSES.indexOf(task.status())
         | KNOWN
-        | (task.settled() ? 0 : UNSETTLED)
-        | (task.settled() || !task.counts() ? 0 : OPEN)
+        | (task.isSettled() ? 0 : UNSETTLED)
+        | (task.isSettled() || !task.accepted() ? 0 : OPEN)
         | (task.doubleRun() ? DOUBLE_RUN : 0)
-        | (InternalTasks.has(task) ? INTERNAL : 0)
+        | (InternalTasks.isInternal(task) ? INTERNAL : 0)
         | (InternalTasks.isRecord(task.body().action()) ? RECORD : 0);
   }
 
@@ -323,21 +325,22 @@ final class TaskRows {
   }
 
   private void insert(int row) {
-    if (words.length < (size + 1) * WORDS) {
-      words = Arrays.copyOf(words, (size + 4 + size / 4) * WORDS);
+    if (words.length < (size + 1) * WORDS_PER_ROW) {
+      words = Arrays.copyOf(words, (size + 4 + size / 4) * WORDS_PER_ROW);
     }
-    System.arraycopy(words, row * WORDS, words, (row + 1) * WORDS, (size - row) * WORDS);
+    System.arraycopy(
+        words, row * WORDS_PER_ROW, words, (row + 1) * WORDS_PER_ROW, (size - row) * WORDS_PER_ROW);
     size++;
   }
 
   /** Returns the number of bytes that {@link #save} writes. */
   int savedBytes() {
-    return Integer.BYTES + size * WORDS * Long.BYTES;
+    return Integer.BYTES + size * WORDS_PER_ROW * Long.BYTES;
   }
 
   void save(ByteBuffer to) {
     to.putInt(size);
-    for (int i = 0; i < size * WORDS; i++) {
+    for (int i = 0; i < size * WORDS_PER_ROW; i++) {
       to.putLong(words[i]);
     }
   }
@@ -345,13 +348,13 @@ final class TaskRows {
   static TaskRows load(ByteBuffer from) {
     int size = from.getInt();
     TaskRows rows = new TaskRows();
-    rows.words = new long[size * WORDS];
+    rows.words = new long[size * WORDS_PER_ROW];
     rows.size = size;
     for (int i = 0; i < rows.words.length; i++) {
       rows.words[i] = from.getLong();
     }
     for (int row = 0; row < size; row++) {
-      rows.tally(row, 1);
+      rows.adjustCount(row, 1);
     }
     return rows;
   }

@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
  *
  * @param created the task's creation time, as hybrid time bits
  * @param key the task key as a number
- * @param since arrival number when the first page was read
+ * @param firstPageArrival arrival number when the first page was read
  */
-public record TaskSortKey(boolean unsettled, long created, long key, long since)
+public record TaskSortKey(boolean unsettled, long created, long key, long firstPageArrival)
     implements Comparable<TaskSortKey> {
-  private static final Pattern TEXT = Pattern.compile("([os])([\\w-]{26})");
+  private static final Pattern TEXT_PATTERN = Pattern.compile("([os])([\\w-]{26})");
 
   /** Length of the encoded key: 48 bits of time, the task key, and 40 bits of arrival number. */
   private static final int TEXT_BYTES = 6 + TaskKey.BYTES + 5;
@@ -44,20 +44,23 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
 
   /** Returns whether a row certainly comes after this position. Cheaper than {@link #next}. */
   boolean isBefore(TaskRows rows, int row) {
-    return unsettled == rows.unsettled(row) ? created > rows.created(row) : unsettled;
+    return unsettled == rows.isUnsettled(row) ? created > rows.createdTime(row) : unsettled;
   }
 
   /** Returns a row's sort key if it comes after this one; otherwise empty. */
   Optional<TaskSortKey> next(TaskRows rows, int row) {
-    TaskSortKey place = of(rows, row, since);
-    if (place.unsettled && place.compareTo(this) <= 0 && rows.changed(row) > since) {
-      place = new TaskSortKey(false, place.created, place.key, since);
+    TaskSortKey position = of(rows, row, firstPageArrival);
+    if (position.unsettled
+        && position.compareTo(this) <= 0
+        && rows.changedArrival(row) > firstPageArrival) {
+      position = new TaskSortKey(false, position.created, position.key, firstPageArrival);
     }
-    return place.compareTo(this) > 0 ? Optional.of(place) : Optional.empty();
+    return position.compareTo(this) > 0 ? Optional.of(position) : Optional.empty();
   }
 
-  static TaskSortKey of(TaskRows rows, int row, long since) {
-    return new TaskSortKey(rows.unsettled(row), rows.created(row), rows.key(row), since);
+  static TaskSortKey of(TaskRows rows, int row, long firstPageArrival) {
+    return new TaskSortKey(
+        rows.isUnsettled(row), rows.createdTime(row), rows.key(row), firstPageArrival);
   }
 
   /** Returns a text for {@link #parse}, short enough for a line of a terminal. */
@@ -68,8 +71,8 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
             .putShort((short) (created >>> Integer.SIZE))
             .putInt((int) created)
             .putLong(key)
-            .put((byte) (since >>> Integer.SIZE))
-            .putInt((int) since)
+            .put((byte) (firstPageArrival >>> Integer.SIZE))
+            .putInt((int) firstPageArrival)
             .array();
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     return (unsettled ? "o" : "s") + text;
@@ -77,7 +80,7 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
 
   /** Parses the output of {@link #toString}; empty if the string is invalid. */
   public static Optional<TaskSortKey> parse(String text) {
-    Matcher matcher = TEXT.matcher(text);
+    Matcher matcher = TEXT_PATTERN.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();
     }
@@ -85,8 +88,9 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
     long created = (long) Short.toUnsignedInt(bytes.getShort()) << Integer.SIZE;
     created |= Integer.toUnsignedLong(bytes.getInt());
     long key = bytes.getLong();
-    long since = (long) Byte.toUnsignedInt(bytes.get()) << Integer.SIZE;
-    since |= Integer.toUnsignedLong(bytes.getInt());
-    return Optional.of(new TaskSortKey(matcher.group(1).equals("o"), created, key, since));
+    long firstPageArrival = (long) Byte.toUnsignedInt(bytes.get()) << Integer.SIZE;
+    firstPageArrival |= Integer.toUnsignedLong(bytes.getInt());
+    return Optional.of(
+        new TaskSortKey(matcher.group(1).equals("o"), created, key, firstPageArrival));
   }
 }

@@ -18,7 +18,7 @@ public final class TaskSteps {
 
   /** Claims a free task, also after a failure while attempts are left. */
   public static Optional<Body.Life> claim(TaskView task) {
-    return free(task) ? next(task, Phase.CLAIMED) : Optional.empty();
+    return isClaimable(task) ? inNextTerm(task, Phase.CLAIMED) : Optional.empty();
   }
 
   /**
@@ -27,7 +27,9 @@ public final class TaskSteps {
    */
   public static Optional<Body.Life> takeOver(TaskView task) {
 
-    return task.isTaken() && task.target().isEmpty() ? next(task, Phase.CLAIMED) : Optional.empty();
+    return task.isTaken() && task.target().isEmpty()
+        ? inNextTerm(task, Phase.CLAIMED)
+        : Optional.empty();
   }
 
   /**
@@ -36,8 +38,8 @@ public final class TaskSteps {
    */
   public static Optional<Body.Life> start(TaskView task, Author self) {
     if (task.target().isPresent()) {
-      return task.target().get().equals(self) && free(task)
-          ? next(task, Phase.RUNNING)
+      return task.target().get().equals(self) && isClaimable(task)
+          ? inNextTerm(task, Phase.RUNNING)
           : Optional.empty();
     }
     boolean won =
@@ -64,8 +66,8 @@ public final class TaskSteps {
 
   /** Refuses a task without running it: a new term that fails immediately. */
   public static Optional<Body.Life> refuse(TaskView task, String reason) {
-    return free(task)
-        ? next(task, Phase.FAILED).map(l -> failed(l.gen(), l.term(), reason))
+    return isClaimable(task)
+        ? inNextTerm(task, Phase.FAILED).map(l -> failed(l.gen(), l.term(), reason))
         : Optional.empty();
   }
 
@@ -73,7 +75,7 @@ public final class TaskSteps {
   public static Optional<Body.Life> release(TaskView task, Author self) {
     boolean mine =
         task.status() == TaskStatus.CLAIMED && task.holder().filter(self::equals).isPresent();
-    return mine ? next(task, Phase.OPEN) : Optional.empty();
+    return mine ? inNextTerm(task, Phase.OPEN) : Optional.empty();
   }
 
   public static Optional<Body.Cancel> cancel(TaskView task, String reason) {
@@ -89,7 +91,7 @@ public final class TaskSteps {
     Spec spec = task.spec();
     boolean legal =
         task.status() == TaskStatus.FAILED
-            && task.settled()
+            && task.isSettled()
             && task.attempts() < Spec.ATTEMPTS_MAX
             && spec.version() < Spec.VERSION_MAX;
     return legal
@@ -106,24 +108,24 @@ public final class TaskSteps {
 
   /** Approves this generation, where tasks need approval. */
   public static Optional<Body.Approve> approve(TaskView task) {
-    return task.settled() || task.approved()
+    return task.isSettled() || task.approved()
         ? Optional.empty()
         : Optional.of(new Body.Approve(task.gen()));
   }
 
   /** Begins a new generation after DONE, a final FAILED or CANCELLED. */
   public static Optional<Body.Reopen> reopen(TaskView task) {
-    return task.settled() && task.gen() < Body.Life.GEN_MAX
+    return task.isSettled() && task.gen() < Body.Life.GEN_MAX
         ? Optional.of(new Body.Reopen(task.gen() + 1))
         : Optional.empty();
   }
 
-  private static boolean free(TaskView task) {
+  private static boolean isClaimable(TaskView task) {
     return task.status() == TaskStatus.OPEN
-        || (task.status() == TaskStatus.FAILED && !task.settled());
+        || (task.status() == TaskStatus.FAILED && !task.isSettled());
   }
 
-  private static Optional<Body.Life> next(TaskView task, Phase phase) {
+  private static Optional<Body.Life> inNextTerm(TaskView task, Phase phase) {
     return task.term() < Body.Life.TERM_MAX
         ? Optional.of(new Body.Life(task.gen(), task.term() + 1, phase, ""))
         : Optional.empty();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The state of a task, computed from its entries.
  *
  * @param create the entry that created it
- * @param counts whether the create entry is verified and its author may write; if not, no part of
+ * @param accepted whether the create entry is verified and its author may write; if not, no part of
  *     the task is ever run
  * @param collision whether another task has the same key; neither is run
  * @param spec the newest accepted spec
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record TaskView(
     Entry create,
-    boolean counts,
+    boolean accepted,
     boolean collision,
     Spec spec,
     Entry specEntry,
@@ -69,12 +69,12 @@ public record TaskView(
   }
 
   /** Returns the task that must be done before this one. */
-  public Optional<TaskId> after() {
+  public Optional<TaskId> prerequisite() {
     return Optional.of(body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
   }
 
   /** Returns whether the generation has ended: done, cancelled, or failed with no attempt left. */
-  public boolean settled() {
+  public boolean isSettled() {
     return switch (status) {
       case DONE, CANCELLED -> true;
       case FAILED -> attempts >= spec.attemptsMax();

@@ -11,11 +11,11 @@ import io.echofield.swarmkit.core.id.Author;
  */
 public interface Trust {
   /** Returns whether an entry is accepted: its author is a member, or was one when it wrote it. */
-  boolean counts(Entry entry);
+  boolean isAccepted(Entry entry);
 
   /** Returns whether an author may cancel, reopen, approve and edit the tasks of others. */
-  boolean operator(Author author);
+  boolean isOperator(Author author);
 
   /** Returns whether an entry's own signature is valid. */
-  boolean proven(StoredEntry entry);
+  boolean hasValidSignature(StoredEntry entry);
 }

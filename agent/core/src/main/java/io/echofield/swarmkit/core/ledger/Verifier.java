@@ -17,8 +17,8 @@ public interface Verifier {
   /**
    * Hints at the verifications that will be requested next, in order. Does not affect any result.
    */
-  default void expect(List<Expected> checks) {}
+  default void preverify(List<SignatureCheck> checks) {}
 
   /** The arguments of one upcoming signature verification. */
-  record Expected(Bytes publicKey, Bytes message, Bytes signature) {}
+  record SignatureCheck(Bytes publicKey, Bytes message, Bytes signature) {}
 }

@@ -18,16 +18,16 @@ final class Approvals {
     }
   }
 
-  private final List<Approval> given = new ArrayList<>();
+  private final List<Approval> approvals = new ArrayList<>();
 
   /** Approves a task for this node. Returns false if it was already approved. */
-  boolean give(TaskView task) {
+  boolean approve(TaskView task) {
     Approval approval = Approval.of(task);
-    return !given.contains(approval) && given.add(approval);
+    return !approvals.contains(approval) && approvals.add(approval);
   }
 
   /** Returns the request, marked as approved if its task was approved locally. */
-  ExecutionGate.Asked with(ExecutionGate.Asked asked) {
-    return given.contains(Approval.of(asked.task())) ? asked.asApproved() : asked;
+  ExecutionGate.Request applyTo(ExecutionGate.Request request) {
+    return approvals.contains(Approval.of(request.task())) ? request.asApproved() : request;
   }
 }

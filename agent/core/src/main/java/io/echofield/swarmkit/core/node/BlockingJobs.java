@@ -51,21 +51,21 @@ public final class BlockingJobs {
           Stream.concat(
                   jobs(TaskStatus.RUNNING),
                   jobs(TaskStatus.CANCELLED)
-                      .filter(task -> Cancelling.is(task, node.roster(), nowMillis)))
+                      .filter(task -> Cancelling.isInProgress(task, node.roster(), nowMillis)))
               .toList();
     }
     return running;
   }
 
   private Stream<TaskView> jobs(TaskStatus status) {
-    if (!node.ledger().index().recentNext()
+    if (!node.ledger().index().advanceRecent()
         || node.ledger().index().statuses().getOrDefault(status, 0L) == 0) {
       return Stream.empty();
     }
     TaskFilter filter = new TaskFilter(Optional.of(status), Optional.empty(), Optional.empty());
     return node.ledger().index().page(filter, Optional.empty(), TASKS_MAX).stream()
-        .flatMap(place -> node.ledger().task(place.task()).stream())
-        .filter(task -> task.counts() && task.status() == status && isJob(task));
+        .flatMap(sortKey -> node.ledger().task(sortKey.task()).stream())
+        .filter(task -> task.accepted() && task.status() == status && isJob(task));
   }
 
   /** Whether a task is neither a file transfer nor a repair. */
@@ -74,27 +74,27 @@ public final class BlockingJobs {
   }
 
   /** Returns the running task of a machine's schedule. */
-  public Optional<TaskView> runOf(Author machine, String schedule) {
-    return on(machine)
+  public Optional<TaskView> findScheduledRun(Author machine, String schedule) {
+    return jobsOn(machine)
         .filter(job -> ScheduleNote.schedule(job).equals(Optional.of(schedule)))
         .findFirst();
   }
 
   /** Returns the running job that blocks a machine's orders and schedules. */
-  public Optional<TaskView> ahead(Author machine) {
-    return on(machine)
-        .filter(job -> !ScheduleNote.isParallel(job) && !RemoteCommands.is(job))
+  public Optional<TaskView> blockingJobOn(Author machine) {
+    return jobsOn(machine)
+        .filter(job -> !ScheduleNote.isParallel(job) && !RemoteCommands.isRemoteCommand(job))
         .min(Comparator.comparing(TaskView::updated));
   }
 
-  private Stream<TaskView> on(Author machine) {
+  private Stream<TaskView> jobsOn(Author machine) {
     return running().stream().filter(job -> job.holder().equals(Optional.of(machine)));
   }
 
   /** Returns the cancelled jobs that should have ended by now. */
-  public List<TaskView> notStopped() {
+  public List<TaskView> overdueCancellations() {
     return running().stream()
-        .filter(job -> job.settled() && nowMillis - job.updated().wallMillis() >= CANCEL_MILLIS)
+        .filter(job -> job.isSettled() && nowMillis - job.updated().wallMillis() >= CANCEL_MILLIS)
         .filter(job -> report(job.holder().orElseThrow()).isPresent())
         .toList();
   }
@@ -110,7 +110,9 @@ public final class BlockingJobs {
         running().isEmpty()
             ? List.of()
             : Stream.concat(jobs(TaskStatus.OPEN), jobs(TaskStatus.FAILED))
-                .filter(task -> isOverdue(task, silentAfterMillis) && !RemoteCommands.is(task))
+                .filter(
+                    task ->
+                        isOverdue(task, silentAfterMillis) && !RemoteCommands.isRemoteCommand(task))
                 .toList();
     List<StalledTask> stalled = new ArrayList<>();
     for (TaskView job : running()) {
@@ -118,34 +120,37 @@ public final class BlockingJobs {
       Optional<HealthReport> report = report(machine);
       boolean blocksOrders =
           report.isPresent()
-              && ahead(machine).equals(Optional.of(job))
+              && blockingJobOn(machine).equals(Optional.of(job))
               && isOld(job, silentAfterMillis);
       Stream<String> orders =
           open.stream()
-              .filter(task -> blocksOrders && isFor(task, machine))
+              .filter(task -> blocksOrders && canRunOn(task, machine))
               .map(task -> task.body().action().text());
       Stream<String> schedules =
           report.stream()
               .flatMap(BlockingJobs::lateSchedules)
               .filter(
-                  name -> runOf(machine, name).or(() -> ahead(machine)).equals(Optional.of(job)))
+                  name ->
+                      findScheduledRun(machine, name)
+                          .or(() -> blockingJobOn(machine))
+                          .equals(Optional.of(job)))
               .map(
                   name ->
-                      runOf(machine, name).isPresent()
+                      findScheduledRun(machine, name).isPresent()
                           ? "its own next run"
                           : "the schedule " + name + " (not parallel)");
       List<String> waiting = Stream.concat(orders, schedules).distinct().limit(NAMES_MAX).toList();
       if (!waiting.isEmpty()) {
         stalled.add(
             new StalledTask(
-                StalledTask.For.BLOCKING,
+                StalledTask.Kind.BLOCKING,
                 machine,
                 job.id().key(),
                 job.body().action().text(),
                 Optional.empty(),
                 String.join(", ", waiting),
                 job.updated().wallMillis(),
-                node.ledger().governs(node.self(), job),
+                node.ledger().mayManage(node.self(), job),
                 GroupTasks.headOf(job)));
       }
     }
@@ -154,7 +159,7 @@ public final class BlockingJobs {
 
   private static Stream<String> lateSchedules(HealthReport report) {
     return report.readings().stream()
-        .flatMap(reading -> ScheduleReading.LEFT_OUT.schedule(reading).stream());
+        .flatMap(reading -> ScheduleReading.SKIPPED.schedule(reading).stream());
   }
 
   /**
@@ -173,17 +178,17 @@ public final class BlockingJobs {
 
   /** Whether a task waits for nothing but a free machine. */
   private boolean isReady(TaskView task) {
-    return !task.settled()
-        && !RepairNote.isWaiting(task)
+    return !task.isSettled()
+        && !RepairNote.awaitsApproval(task)
         && !node.isExpired(task, nowMillis)
-        && task.after().stream().allMatch(node.ledger()::isDone);
+        && task.prerequisite().stream().allMatch(node.ledger()::isDone);
   }
 
   /**
    * Whether a task targets the machine, or is an any-node task whose labels and action the machine
    * has.
    */
-  public boolean isFor(TaskView task, Author machine) {
+  public boolean canRunOn(TaskView task, Author machine) {
     return task.target()
         .map(machine::equals)
         .orElseGet(
@@ -191,7 +196,7 @@ public final class BlockingJobs {
                 node.board()
                         .peer(machine)
                         .map(peer -> node.hasLabelsOf(peer, task))
-                        .orElse(node.waitingFor(task.id().key()).isEmpty())
+                        .orElse(node.waitReason(task.id().key()).isEmpty())
                     && node.profile(machine).stream()
                         .flatMap(profile -> profile.actions().stream())
                         .anyMatch(action -> action.name().equals(task.body().action())));
@@ -201,6 +206,6 @@ public final class BlockingJobs {
   private Optional<HealthReport> report(Author machine) {
     return machine.equals(node.self())
         ? node.report()
-        : node.board().viewIfThere(machine, nowMillis).flatMap(PeerView::report);
+        : node.board().viewIfReachable(machine, nowMillis).flatMap(PeerView::report);
   }
 }

@@ -15,7 +15,7 @@ public final class Cancelling {
    * Maximum time that a cancellation stays in progress. Every script has timed out by then, even if
    * its node never reports it.
    */
-  private static final long MILLIS_MAX = 13 * 3_600_000L;
+  private static final long DURATION_MILLIS_MAX = 13 * 3_600_000L;
 
   private Cancelling() {}
 
@@ -23,7 +23,7 @@ public final class Cancelling {
    * Whether a task was cancelled while running and its node has yet to report the end. Transfers
    * and repairs need no such report.
    */
-  static boolean lacksEnd(TaskView task) {
+  static boolean awaitsEndReport(TaskView task) {
     return task.status() == TaskStatus.CANCELLED
         && task.phase() == Phase.RUNNING
         && TransferKind.of(task).isEmpty()
@@ -31,14 +31,14 @@ public final class Cancelling {
   }
 
   /** Whether a cancelled task's action may still be running on a member. */
-  public static boolean is(TaskView task, RosterState roster, long nowMillis) {
-    return lacksEnd(task)
+  public static boolean isInProgress(TaskView task, RosterState roster, long nowMillis) {
+    return awaitsEndReport(task)
         && task.holder().filter(key -> roster.revoked().containsKey(key)).isEmpty()
-        && nowMillis - task.updated().wallMillis() < MILLIS_MAX;
+        && nowMillis - task.updated().wallMillis() < DURATION_MILLIS_MAX;
   }
 
   /** Whether a task's node is known to run a release that does not stop cancelled scripts. */
-  public static boolean runsOn(SwarmNode node, TaskView task) {
+  public static boolean keepsRunning(SwarmNode node, TaskView task) {
     return task.holder()
         .filter(holder -> new PeerAbilities(node, holder).isFirstRelease())
         .isPresent();

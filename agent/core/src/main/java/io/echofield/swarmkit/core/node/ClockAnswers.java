@@ -16,37 +16,37 @@ final class ClockAnswers {
    * Maximum number of time requests queued while this node's clock is unset. The oldest are
    * dropped.
    */
-  private static final int WAITING_MAX = 4_096;
+  private static final int PENDING_REQUESTS_MAX = 4_096;
 
   private final NodeContext node;
 
   /** The task of each unanswered time request, by nonce. */
-  private final Map<String, TaskKey> waiting = BoundedMap.fifo(WAITING_MAX);
+  private final Map<String, TaskKey> taskByNonce = BoundedMap.fifo(PENDING_REQUESTS_MAX);
 
   ClockAnswers(NodeContext node) {
     this.node = node;
   }
 
   /** Queues a peer's new entry if it is a time request. */
-  void merged(TaskKey key, Entry entry) {
+  void onMerged(TaskKey key, Entry entry) {
     Optional<String> nonce = ClockNotes.nonce(entry);
-    if (nonce.isPresent() && !node.roster.open() && node.ledger.mayWrite(entry.author())) {
-      waiting.put(nonce.get(), key);
+    if (nonce.isPresent() && !node.roster.isOpen() && node.ledger.mayWrite(entry.author())) {
+      taskByNonce.put(nonce.get(), key);
     }
   }
 
   /** Answers the queued time requests, normally in the commit that stores them. */
-  void write(TaskRunner.Steps steps) {
+  void write(TaskRunner.StepWriter steps) {
     long wallMillis = node.now.wallMillis();
-    if (waiting.isEmpty() || !WallTime.isPossible(wallMillis)) {
+    if (taskByNonce.isEmpty() || !WallTime.isPlausible(wallMillis)) {
       return;
     }
-    waiting.forEach(
+    taskByNonce.forEach(
         (nonce, key) ->
             node.ledger
                 .task(key)
-                .filter(task -> task.creator().equals(node.self) && !task.settled())
+                .filter(task -> task.creator().equals(node.self) && !task.isSettled())
                 .ifPresent(task -> steps.write(task, ClockNotes.answer(nonce, wallMillis))));
-    waiting.clear();
+    taskByNonce.clear();
   }
 }

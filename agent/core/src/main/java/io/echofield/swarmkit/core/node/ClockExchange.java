@@ -22,8 +22,8 @@ final class ClockExchange {
 
   // State of the latest request.
   private String nonce = "";
-  private Now asked;
-  private Optional<Now> answered = Optional.empty();
+  private Now requestedAt;
+  private Optional<Now> answeredAt = Optional.empty();
   private long answerMillis;
 
   // State accumulated over all requests.
@@ -34,37 +34,37 @@ final class ClockExchange {
 
   ClockExchange(TaskView task, Now now) {
     creator = task.creator();
-    asked = now;
+    requestedAt = now;
     offsetMillisMin = ExpiryEvidence.earliestMillis(task.create()) - now.monoMillis();
   }
 
   /**
    * Starts a new time request and returns its note. Answers to earlier requests are then ignored.
    */
-  Body.Note ask(long random, Now now) {
+  Body.Note newRequest(long random, Now now) {
     nonce = HexFormat.of().toHexDigits(random);
-    asked = now;
-    answered = Optional.empty();
-    return ClockNotes.question(nonce, now.wallMillis());
+    requestedAt = now;
+    answeredAt = Optional.empty();
+    return ClockNotes.request(nonce, now.wallMillis());
   }
 
   /** Records a verified answer if it is the first one to the latest request. */
-  void take(ClockNotes.Answer answer, Now now) {
-    if (answered.isEmpty() && answer.nonce().equals(nonce)) {
-      answered = Optional.of(now);
+  void onAnswer(ClockNotes.Answer answer, Now now) {
+    if (answeredAt.isEmpty() && answer.nonce().equals(nonce)) {
+      answeredAt = Optional.of(now);
       everAnswered = true;
       answerMillis = answer.wallMillis();
       offsetMillisMin = Math.max(offsetMillisMin, answerMillis - now.monoMillis());
     }
   }
 
-  boolean awaits(Author author) {
-    return answered.isEmpty() && creator.equals(author);
+  boolean awaitsAnswerFrom(Author author) {
+    return answeredAt.isEmpty() && creator.equals(author);
   }
 
   /** Returns when the answer to the latest time request arrived. */
-  Optional<Now> answered() {
-    return answered;
+  Optional<Now> answeredAt() {
+    return answeredAt;
   }
 
   boolean wasEverAnswered() {
@@ -72,7 +72,7 @@ final class ClockExchange {
   }
 
   long timeoutMono() {
-    return asked.monoMillis() + TIMEOUT_MILLIS;
+    return requestedAt.monoMillis() + TIMEOUT_MILLIS;
   }
 
   /** Returns the earliest time that the creator's clock can show now. */
@@ -84,6 +84,8 @@ final class ClockExchange {
   long latestMillis(Now now) {
     // The monotonic clock stops while a machine is suspended.
     return answerMillis
-        + Math.max(now.monoMillis() - asked.monoMillis(), now.wallMillis() - asked.wallMillis());
+        + Math.max(
+            now.monoMillis() - requestedAt.monoMillis(),
+            now.wallMillis() - requestedAt.wallMillis());
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public final class ClockNotes {
 
-  private static final Pattern QUESTION =
+  private static final Pattern REQUEST =
       Pattern.compile("asks for the time \\(([0-9a-f]{16})\\)(?:: .*)?");
   private static final Pattern ANSWER =
       Pattern.compile("answers \\(([0-9a-f]{16})\\): Unix time ([0-9]{1,15}) ms");
@@ -29,9 +29,9 @@ public final class ClockNotes {
 
   private ClockNotes() {}
 
-  static Body.Note question(String nonce, long wallMillis) {
+  static Body.Note request(String nonce, long wallMillis) {
     String clock =
-        WallTime.isPossible(wallMillis) ? "its clock may be wrong" : "its clock is not set";
+        WallTime.isPlausible(wallMillis) ? "its clock may be wrong" : "its clock is not set";
     return new Body.Note("asks for the time (" + nonce + "): " + clock);
   }
 
@@ -41,7 +41,7 @@ public final class ClockNotes {
 
   /** Returns the nonce of a time request; empty for any other entry. */
   static Optional<String> nonce(Entry entry) {
-    return match(QUESTION, entry).map(found -> found.group(1));
+    return match(REQUEST, entry).map(found -> found.group(1));
   }
 
   /** Returns the answers whose author is the task's creator, verified or not. */
@@ -72,9 +72,9 @@ public final class ClockNotes {
         .flatMap(remark -> nonce(remark).stream());
   }
 
-  private static Optional<Matcher> match(Pattern form, Entry entry) {
+  private static Optional<Matcher> match(Pattern pattern, Entry entry) {
     return entry.body() instanceof Body.Note note
-        ? Optional.of(form.matcher(note.text())).filter(Matcher::matches)
+        ? Optional.of(pattern.matcher(note.text())).filter(Matcher::matches)
         : Optional.empty();
   }
 }

@@ -38,7 +38,7 @@ final class CommandHandler implements Command.Visitor {
   private final PeerTracker peers;
   private final HealthReporter reporter;
   private final Function<Author, String> names;
-  private final Consumer<Command.Goodbye> leave;
+  private final Consumer<Command.Shutdown> shutdownHandler;
 
   CommandHandler(
       NodeContext node,
@@ -46,25 +46,25 @@ final class CommandHandler implements Command.Visitor {
       PeerTracker peers,
       HealthReporter reporter,
       Function<Author, String> names,
-      Consumer<Command.Goodbye> leave) {
+      Consumer<Command.Shutdown> shutdownHandler) {
     this.node = node;
     this.writer = writer;
     this.peers = peers;
     this.reporter = reporter;
     this.names = names;
-    this.leave = leave;
+    this.shutdownHandler = shutdownHandler;
   }
 
   @Override
   public Reply.Result addTask(Command.AddTask add) {
-    return fit(add, () -> Optional.of(writer.addTask(add)));
+    return validateAndWrite(add, () -> Optional.of(writer.addTask(add)));
   }
 
   @Override
   public Reply.Result addTasks(Command.AddTasks add) {
-    Optional<TaskView> list = node.ledger.task(add.listedOn());
+    Optional<TaskView> list = node.ledger.task(add.listingTask());
     if (list.isEmpty()) {
-      return unknown(add.listedOn());
+      return taskNotFound(add.listingTask());
     }
     for (Command.AddTask task : add.tasks()) {
       if (checkTask(new Command.CheckTask(task)) instanceof Reply.Refused refused) {
@@ -75,14 +75,14 @@ final class CommandHandler implements Command.Visitor {
         () -> {
           List<TaskKey> keys = new ArrayList<>();
           add.tasks().forEach(task -> keys.add(writer.addTask(task).key()));
-          writer.writeOwn(add.listedOn().bytes(), new Body.Note(add.note().apply(keys)));
+          writer.writeOwn(add.listingTask().bytes(), new Body.Note(add.note().apply(keys)));
           return Optional.of(list.get().id());
         });
   }
 
   @Override
   public Reply.Result checkTask(Command.CheckTask check) {
-    return fit(
+    return validateAndWrite(
         check.task(),
         () -> {
           writer.checkTask(check.task());
@@ -90,24 +90,24 @@ final class CommandHandler implements Command.Visitor {
         });
   }
 
-  private Reply.Result fit(Command.AddTask add, Supplier<Optional<TaskId>> entries) {
-    Optional<Reply.Refused> refusal = unfit(add).or(this::atLimit);
-    return node.mode.writable() && refusal.isPresent() ? refusal.get() : write(entries);
+  private Reply.Result validateAndWrite(Command.AddTask add, Supplier<Optional<TaskId>> entries) {
+    Optional<Reply.Refused> refusal = validate(add).or(this::checkResourceLimits);
+    return node.storeMode.writable() && refusal.isPresent() ? refusal.get() : write(entries);
   }
 
   /** Returns a refusal for new tasks if the heap or the disk is at its limit. */
-  private Optional<Reply.Refused> atLimit() {
+  private Optional<Reply.Refused> checkResourceLimits() {
     return node.limits.full().map(this::refusal);
   }
 
   private Reply.Refused refusal(Usage usage) {
-    String refuses = "this node refuses new tasks: ";
+    String prefix = "this node refuses new tasks: ";
     String detail = " (" + usage.detail() + ")";
     return switch (usage.resource()) {
       case HEAP ->
           new Reply.Refused(
               Reply.Refused.Kind.HEAP_FULL,
-              refuses
+              prefix
                   + "its heap is full"
                   + detail
                   + ResourceLimits.tasksWorthCancelling(node.ledger)
@@ -117,12 +117,12 @@ final class CommandHandler implements Command.Visitor {
                       .orElse(""));
       case DISK ->
           new Reply.Refused(
-              Reply.Refused.Kind.STORE_FULL, refuses + "its ledger fills the disk" + detail);
+              Reply.Refused.Kind.STORE_FULL, prefix + "its ledger fills the disk" + detail);
     };
   }
 
   /** Returns why a task should not be written, although the ledger would accept it. */
-  private static Optional<Reply.Refused> unfit(Command.AddTask add) {
+  private static Optional<Reply.Refused> validate(Command.AddTask add) {
     if (add.target().isPresent() && !add.labels().isEmpty()) {
       return Optional.of(
           new Reply.Refused(
@@ -144,29 +144,29 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result cancelTask(Command.CancelTask cancel) {
-    return govern(
+    return writePrivilegedStep(
         cancel.task(),
         "cancel",
         task -> TaskSteps.cancel(task, cancel.reason()),
         task ->
             "the task is already "
                 + task.status().word()
-                + (Cancelling.is(task, node.roster, node.now.wallMillis())
+                + (Cancelling.isInProgress(task, node.roster, node.now.wallMillis())
                     ? ", but may still run; see echofield why task"
                     : ""));
   }
 
   @Override
   public Reply.Result retryTask(Command.RetryTask retry) {
-    return govern(retry.task(), "retry", TaskSteps::retry, this::noRetry);
+    return writePrivilegedStep(retry.task(), "retry", TaskSteps::retry, this::explainNoRetry);
   }
 
-  private String noRetry(TaskView task) {
+  private String explainNoRetry(TaskView task) {
     return switch (task.status()) {
       case OPEN, CLAIMED, RUNNING ->
           "the task is " + task.status().word() + "; only a failed task can be retried";
       case FAILED ->
-          task.settled()
+          task.isSettled()
               ? "the task was started " + task.attempts() + " times, which is the limit"
               : Texts.format(
                   "the task is retried automatically: %d of %d attempts are used",
@@ -178,17 +178,20 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result reopenTask(Command.ReopenTask reopen) {
-    if (node.ledger.task(reopen.task()).filter(t -> SettingsTasks.has(t.body())).isPresent()) {
+    if (node.ledger
+        .task(reopen.task())
+        .filter(t -> SettingsTasks.isSettingsTask(t.body()))
+        .isPresent()) {
       return new Reply.Refused(
           Reply.Refused.Kind.NOT_LEGAL,
           "this task only carries shared settings; to change them: echofield config share");
     }
-    return govern(
+    return writePrivilegedStep(
         reopen.task(),
         "reopen",
         TaskSteps::reopen,
         task ->
-            task.settled()
+            task.isSettled()
                 ? "the task was reopened " + task.gen() + " times, which is the limit"
                 : "the task is "
                     + task.status().word()
@@ -197,41 +200,43 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result approveTask(Command.ApproveTask approve) {
-    Optional<TaskView> others =
+    Optional<TaskView> peerTask =
         node.ledger
             .task(approve.task())
             .filter(
                 task ->
-                    !node.ledger.governs(node.self, task) && !task.settled() && !task.approved())
+                    !node.ledger.mayManage(node.self, task)
+                        && !task.isSettled()
+                        && !task.approved())
             .filter(task -> task.target().filter(target -> !target.equals(node.self)).isEmpty());
-    if (others.isPresent() && writer.runner().approveHere(others.get())) {
-      return new Reply.Accepted(Optional.of(others.get().id()));
+    if (peerTask.isPresent() && writer.runner().approveLocally(peerTask.get())) {
+      return new Reply.Accepted(Optional.of(peerTask.get().id()));
     }
-    return govern(
+    return writePrivilegedStep(
         approve.task(),
         "approve",
         TaskSteps::approve,
         task ->
-            task.settled()
+            task.isSettled()
                 ? "the task is already " + task.status().word()
                 : "the task is already approved; to see what it waits for: echofield why task");
   }
 
   @Override
-  public Reply.Result recordTask(Command.RecordTask fact) {
-    return write(() -> Optional.of(writer.recordTask(fact)));
+  public Reply.Result recordTask(Command.RecordTask command) {
+    return write(() -> Optional.of(writer.recordTask(command)));
   }
 
   @Override
   public Reply.Result startRun(Command.StartRun start) {
-    return writer.runner().startOwn(start)
+    return writer.runner().startWithoutTask(start)
         ? new Reply.Accepted(Optional.empty())
         : new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, start.action() + " cannot start now");
   }
 
   @Override
-  public Reply.Result showRun(Command.ShowRun show) {
-    return write(() -> writer.runner().running().show(show, writer));
+  public Reply.Result publishRun(Command.PublishRun show) {
+    return write(() -> writer.runner().runningActions().ensureTask(show, writer));
   }
 
   @Override
@@ -243,7 +248,7 @@ final class CommandHandler implements Command.Visitor {
   public Reply.Result addNote(Command.AddNote note) {
     Optional<TaskView> task = node.ledger.task(note.task());
     String text = Utf8.clip(note.text(), Body.TEXT_BYTES_MAX);
-    return task.isEmpty() ? unknown(note.task()) : writeTo(task.get(), new Body.Note(text));
+    return task.isEmpty() ? taskNotFound(note.task()) : writeTo(task.get(), new Body.Note(text));
   }
 
   @Override
@@ -292,8 +297,8 @@ final class CommandHandler implements Command.Visitor {
   }
 
   private Reply.Result write(Supplier<Optional<TaskId>> entries) {
-    if (!node.mode.writable()) {
-      return refused();
+    if (!node.storeMode.writable()) {
+      return readOnlyRefusal();
     }
     try {
       return new Reply.Accepted(entries.get());
@@ -302,7 +307,7 @@ final class CommandHandler implements Command.Visitor {
     }
   }
 
-  private static Reply.Refused unknown(TaskKey key) {
+  private static Reply.Refused taskNotFound(TaskKey key) {
     return new Reply.Refused(Reply.Refused.Kind.NOT_FOUND, "no task " + key + " in this ledger");
   }
 
@@ -310,52 +315,52 @@ final class CommandHandler implements Command.Visitor {
    * Writes a step that only the task's creator or an operator may write.
    *
    * @param step returns the step; empty if it is not possible now
-   * @param why explains why the step is not possible
+   * @param explanation explains why the step is not possible
    */
-  private Reply.Result govern(
+  private Reply.Result writePrivilegedStep(
       TaskKey key,
       String verb,
       Function<TaskView, Optional<? extends Body>> step,
-      Function<TaskView, String> why) {
+      Function<TaskView, String> explanation) {
     Optional<TaskView> found = node.ledger.task(key);
     if (found.isEmpty()) {
-      return unknown(key);
+      return taskNotFound(key);
     }
     TaskView task = found.get();
-    if (!node.ledger.governs(node.self, task)) {
-      String who = names.apply(task.creator());
+    if (!node.ledger.mayManage(node.self, task)) {
+      String creatorName = names.apply(task.creator());
       return new Reply.Refused(
           Reply.Refused.Kind.DENIED,
           "only its creator "
-              + who
+              + creatorName
               + " or an operator may "
               + verb
               + " this task; run the command there");
     }
     Optional<? extends Body> body = step.apply(task);
     if (body.isEmpty()) {
-      return new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, why.apply(task));
+      return new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, explanation.apply(task));
     }
     return writeTo(task, body.get());
   }
 
   @Override
   public Reply.Result importEntries(Command.ImportEntries entries) {
-    return take(entries.entries(), entries.proofs(), () -> writer.takeImported(entries));
+    return mergeFile(entries.entries(), entries.proofs(), () -> writer.mergeImported(entries));
   }
 
   @Override
-  public Reply.Result takeCarried(Command.TakeCarried carried) {
-    return take(carried.entries(), carried.proofs(), () -> writer.takeCarried(carried));
+  public Reply.Result importBundle(Command.ImportBundle carried) {
+    return mergeFile(carried.entries(), carried.proofs(), () -> writer.mergeBundle(carried));
   }
 
   /** Merges the entries and proofs of a file, if the store can take all of them. */
-  private Reply.Result take(List<Entry> entries, List<HeadSig> proofs, Runnable merge) {
-    if (!node.mode.writable() && brings(entries, proofs)) {
-      return refused();
+  private Reply.Result mergeFile(List<Entry> entries, List<HeadSig> proofs, Runnable merge) {
+    if (!node.storeMode.writable() && containsNew(entries, proofs)) {
+      return readOnlyRefusal();
     }
     if (!admits(entries)) {
-      return atLimit().orElseThrow();
+      return checkResourceLimits().orElseThrow();
     }
     merge.run();
     return new Reply.Accepted(Optional.empty());
@@ -366,14 +371,14 @@ final class CommandHandler implements Command.Visitor {
   }
 
   /** Whether any of these entries or signatures is new to the ledger. */
-  private boolean brings(List<Entry> entries, List<HeadSig> proofs) {
+  private boolean containsNew(List<Entry> entries, List<HeadSig> proofs) {
     return !entries.stream().allMatch(node.ledger::knows)
-        || proofs.stream().anyMatch(sig -> node.ledger.log(sig.log()).surpassedBy(sig));
+        || proofs.stream().anyMatch(sig -> node.ledger.log(sig.log()).isOlderThan(sig));
   }
 
   /** Returns the refusal for a command that arrives while the store is read-only. */
-  private Reply.Refused refused() {
-    ReadOnly why = node.mode.readOnly().orElseThrow();
+  private Reply.Refused readOnlyRefusal() {
+    ReadOnly why = node.storeMode.readOnly().orElseThrow();
     return switch (why.cause()) {
       case FULL -> new Reply.Refused(Reply.Refused.Kind.STORE_FULL, why.reason());
       case FAILED -> new Reply.Refused(Reply.Refused.Kind.STORE_FAILED, why.reason());
@@ -382,8 +387,8 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result forgetPeer(Command.ForgetPeer forgetPeer) {
-    if (!node.mode.writable()) {
-      return refused();
+    if (!node.storeMode.writable()) {
+      return readOnlyRefusal();
     }
     return peers.forget(forgetPeer.peer())
         ? new Reply.Accepted(Optional.empty())
@@ -399,8 +404,8 @@ final class CommandHandler implements Command.Visitor {
   }
 
   @Override
-  public Reply.Result goodbye(Command.Goodbye goodbye) {
-    leave.accept(goodbye);
+  public Reply.Result shutdown(Command.Shutdown goodbye) {
+    shutdownHandler.accept(goodbye);
     return new Reply.Accepted(Optional.empty());
   }
 }

@@ -34,67 +34,70 @@ public final class ContinuityMonitor {
   // Set at construction.
   private final NodeContext node;
   private final Restored restored;
-  private final ContinuityFound found;
+  private final ContinuityFound storedContinuity;
 
   // Persisted in the continuity record.
   private Optional<ContinuityBreak> lastBreak;
   // Persisted as the counter NONCE_BEFORE; 0 if there may be no continuity record.
-  private long nonceKept;
+  private long savedNonce;
 
   // In-memory state.
   private Now now = new Now(0, 0);
-  private Optional<Continuity> newest = Optional.empty();
+  private Optional<Continuity> latestRecord = Optional.empty();
   private long dueMono = Long.MAX_VALUE;
-  private String fault = "";
+  private String writeError = "";
 
-  ContinuityMonitor(NodeContext node, Restored restored, ContinuityFound found) {
+  ContinuityMonitor(NodeContext node, Restored restored, ContinuityFound storedContinuity) {
     this.node = node;
     this.restored = restored;
-    this.found = found;
+    this.storedContinuity = storedContinuity;
     // A new key is a new identity with a new log, so breaks of the old log no longer matter.
     this.lastBreak =
-        found.kept().filter(kept -> kept.author().equals(node.self)).flatMap(Continuity::lastBreak);
-    this.nonceKept = found.kept().map(Continuity::nonce).orElse(0L);
+        storedContinuity
+            .savedRecord()
+            .filter(kept -> kept.author().equals(node.self))
+            .flatMap(Continuity::lastBreak);
+    this.savedNonce = storedContinuity.savedRecord().map(Continuity::nonce).orElse(0L);
   }
 
   /** Opens a new epoch unless the log may be continued. Call before anything is written. */
   void begin(LedgerWriter writer, Now at) {
     now = at;
-    node.incarnations.started(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)), at);
+    node.incarnations.onStart(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)), at);
     Optional<ContinuityBreak> broken =
-        new ContinuityCheck(node.self, restored, found, at.wallMillis()).judge();
+        new ContinuityCheck(node.self, restored, storedContinuity, at.wallMillis()).findBreak();
     if (broken.isPresent()) {
       lastBreak = broken;
-      writer.openEpoch(Body.EpochStart.Cause.NONCE, floor());
+      writer.openEpoch(Body.EpochStart.Cause.NONCE, recordedLogEnd());
     } else {
       writer.checkContinuity();
     }
     renew();
   }
 
-  void clockSet(ClockStep step) {
-    node.incarnations.clockSet(step);
+  void onClockStep(ClockStep step) {
+    node.incarnations.onClockStep(step);
     lastBreak =
         lastBreak.map(
-            b -> new ContinuityBreak(b.kind(), step.moved(b.sinceWallMillis()), b.detail()));
+            b -> new ContinuityBreak(b.kind(), step.adjust(b.sinceWallMillis()), b.detail()));
   }
 
   /**
    * Returns the end of this node's log according to the continuity record. The store may hold fewer
    * entries.
    */
-  private Optional<Body.EpochStart.Earlier> floor() {
-    return found
-        .kept()
+  private Optional<Body.EpochStart.EarlierEpoch> recordedLogEnd() {
+    return storedContinuity
+        .savedRecord()
         .filter(kept -> kept.ownSeq() > 0)
-        .map(kept -> new Body.EpochStart.Earlier((int) kept.epoch(), kept.ownSeq()));
+        .map(kept -> new Body.EpochStart.EarlierEpoch((int) kept.epoch(), kept.ownSeq()));
   }
 
   /** Records newly detected continuity breaks, and renews the proof when it is due. */
   void pump(Now at) {
     now = at;
-    node.incarnations.takeSightings().forEach(this::note);
-    boolean stale = newest.filter(this::isCurrent).isEmpty();
+    node.incarnations.drainBreaks().forEach(this::recordBreak);
+    boolean stale = latestRecord.filter(this::isCurrent).isEmpty();
     if (stale || at.monoMillis() >= dueMono) {
       renew();
     }
@@ -102,7 +105,7 @@ public final class ContinuityMonitor {
 
   private boolean isCurrent(Continuity record) {
     return record.session() == node.engine.session()
-        && record.epoch() == node.own.epoch()
+        && record.epoch() == node.ownLog.epoch()
         && record.lastBreak().equals(lastBreak);
   }
 
@@ -110,14 +113,14 @@ public final class ContinuityMonitor {
    * Records a continuity break. Only a duplicate node replaces a displayed break, because later
    * breaks are usually consequences of the first.
    */
-  private void note(ContinuityBreak seen) {
-    if (seen.kind() == ContinuityBreak.Kind.ELSEWHERE || standing(now.wallMillis()).isEmpty()) {
+  private void recordBreak(ContinuityBreak seen) {
+    if (seen.kind() == ContinuityBreak.Kind.ELSEWHERE || recentBreak(now.wallMillis()).isEmpty()) {
       lastBreak = Optional.of(seen);
     }
   }
 
   /** Renews the proof at a shutdown, so that it covers everything written. */
-  void leave() {
+  void onShutdown() {
     renew();
   }
 
@@ -128,52 +131,54 @@ public final class ContinuityMonitor {
 
   private void renew() {
     long nonce = node.parts.random().nextLong();
-    while (nonce == 0 || nonce == nonceKept) {
+    while (nonce == 0 || nonce == savedNonce) {
       nonce = node.parts.random().nextLong();
     }
     node.out.counter(Write.Counter.Name.NONCE, nonce);
-    node.out.counter(Write.Counter.Name.NONCE_BEFORE, nonceKept);
+    node.out.counter(Write.Counter.Name.NONCE_BEFORE, savedNonce);
     Continuity record =
         new Continuity(
             node.self,
             nonce,
             node.engine.session(),
-            node.own.epoch(),
-            node.own.lastSeq(),
+            node.ownLog.epoch(),
+            node.ownLog.lastSeq(),
             lastBreak);
-    node.out.keep(record);
-    newest = Optional.of(record);
+    node.out.saveContinuity(record);
+    latestRecord = Optional.of(record);
     dueMono = now.monoMillis() + RENEW_MILLIS;
   }
 
   /** Called when the continuity record has been written to disk. */
-  void kept(Continuity record) {
-    nonceKept = record.nonce();
-    fault = "";
+  void onSaved(Continuity record) {
+    savedNonce = record.nonce();
+    writeError = "";
   }
 
   /**
    * Called when writing the continuity record failed. The previous record still matches the store.
    */
-  void notKept(String reason) {
-    fault = reason;
+  void onSaveFailed(String reason) {
+    writeError = reason;
   }
 
   ContinuityView view(long nowWallMillis) {
-    boolean elsewhere = node.incarnations.elsewhere(now);
+    boolean hasDuplicate = node.incarnations.hasDuplicate(now);
     Optional<ContinuityBreak> shown =
-        elsewhere ? lastBreak : standing(nowWallMillis).map(ContinuityMonitor::past);
-    return new ContinuityView(shown, node.own.epoch(), fault);
+        hasDuplicate
+            ? lastBreak
+            : recentBreak(nowWallMillis).map(ContinuityMonitor::withDuplicateGone);
+    return new ContinuityView(shown, node.ownLog.epoch(), writeError);
   }
 
-  private Optional<ContinuityBreak> standing(long nowWallMillis) {
+  private Optional<ContinuityBreak> recentBreak(long nowWallMillis) {
     return lastBreak.filter(b -> nowWallMillis - b.sinceWallMillis() < NOTICE_MILLIS);
   }
 
   /**
    * Converts a "duplicate node" break into "folder was copied", for use once the duplicate is gone.
    */
-  private static ContinuityBreak past(ContinuityBreak b) {
+  private static ContinuityBreak withDuplicateGone(ContinuityBreak b) {
     return b.kind() == ContinuityBreak.Kind.ELSEWHERE
         ? new ContinuityBreak(ContinuityBreak.Kind.COPIED, b.sinceWallMillis(), b.detail())
         : b;

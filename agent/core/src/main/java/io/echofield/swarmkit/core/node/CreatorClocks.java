@@ -20,39 +20,39 @@ final class CreatorClocks {
   /**
    * An invalid time. It makes the execution gate hold back every task that depends on the clock.
    */
-  private static final long UNKNOWN = 0;
+  private static final long UNKNOWN_TIME = 0;
 
   // Set at construction.
   private final NodeContext node;
-  private final DueTasks due;
+  private final DueTasks dueTasks;
   private final ExpiryEvidence evidence;
 
   // In-memory state, with at most one element per due task.
   private final SortedMap<TaskKey, ClockExchange> exchanges = new TreeMap<>();
-  private final SortedMap<TaskKey, TaskView> toAsk = new TreeMap<>();
+  private final SortedMap<TaskKey, TaskView> queuedRequests = new TreeMap<>();
 
-  CreatorClocks(NodeContext node, DueTasks due) {
+  CreatorClocks(NodeContext node, DueTasks dueTasks) {
     this.node = node;
-    this.due = due;
+    this.dueTasks = dueTasks;
     this.evidence = new ExpiryEvidence(node);
   }
 
   /**
    * Returns the execution gate's verdict. If the task is waiting for a reliable time, queues a time
-   * request for {@link #ask}.
+   * request for {@link #writeRequests}.
    */
-  ExecutionGate.Verdict judge(ExecutionGate.Asked asked) {
-    TaskView task = asked.task();
+  ExecutionGate.Verdict judge(ExecutionGate.Request request) {
+    TaskView task = request.task();
     TaskKey key = task.id().key();
     ExecutionGate.Verdict verdict =
-        node.parts.gate().judge(asked, node.self, node.roster, timeFor(task));
+        node.parts.gate().judge(request, node.self, node.roster, timeFor(task));
     if (verdict instanceof ExecutionGate.Wait wait
         && wait.reason().is(WaitCode.WAIT_CLOCK)
-        && isOfPeer(task)
-        && due.contains(key)) {
+        && isUnsettledPeerTask(task)
+        && dueTasks.contains(key)) {
       ClockExchange exchange = exchanges.get(key);
-      if (exchange == null || (exchange.answered().isPresent() && hasTimedOut(exchange))) {
-        toAsk.put(key, task);
+      if (exchange == null || (exchange.answeredAt().isPresent() && hasTimedOut(exchange))) {
+        queuedRequests.put(key, task);
       }
     }
     return verdict;
@@ -60,7 +60,7 @@ final class CreatorClocks {
 
   /** Whether a task has expired, as far as this node can tell. Sends no time request. */
   boolean isExpired(TaskView task, long wallMillis) {
-    if (!isOfPeer(task) || !expires(task)) {
+    if (!isUnsettledPeerTask(task) || !hasExpiry(task)) {
       return task.spec().isExpired(wallMillis);
     } else if (exchanges.containsKey(task.id().key())) {
       return task.spec().isExpired(timeFor(task));
@@ -71,9 +71,9 @@ final class CreatorClocks {
 
   private long timeFor(TaskView task) {
     long wallMillis = node.now.wallMillis();
-    if (!isOfPeer(task) || (!expires(task) && WallTime.isPossible(wallMillis))) {
+    if (!isUnsettledPeerTask(task) || (!hasExpiry(task) && WallTime.isPlausible(wallMillis))) {
       return wallMillis;
-    } else if (expires(task) && evidence.provesExpired(task)) {
+    } else if (hasExpiry(task) && evidence.provesExpired(task)) {
       return Math.max(wallMillis, task.spec().expiresMillis() + 1);
     }
     ClockExchange exchange = exchanges.get(task.id().key());
@@ -85,44 +85,44 @@ final class CreatorClocks {
         // A creator whose clock was set back must not revive its expired tasks.
         .filter(
             answer ->
-                !expires(task)
+                !hasExpiry(task)
                     || answer.wallMillis() >= ExpiryEvidence.earliestMillis(task.create()))
-        .forEach(answer -> exchange.take(answer, node.now));
+        .forEach(answer -> exchange.onAnswer(answer, node.now));
     if (task.spec().isExpired(exchange.earliestMillis(node.now))) {
       return exchange.earliestMillis(node.now);
     } else if (!exchange.wasEverAnswered()) {
       return ownTime(task, !hasTimedOut(exchange) || isCatchingUp());
     }
     return exchange
-        .answered()
+        .answeredAt()
         .filter(at -> !evidence.reportsExpiredSince(task, at.wallMillis()))
         .map(at -> exchange.latestMillis(node.now))
         .filter(latest -> !task.spec().isExpired(latest))
-        .orElse(UNKNOWN);
+        .orElse(UNKNOWN_TIME);
   }
 
   /**
-   * Returns this node's wall-clock time, or {@link #UNKNOWN} if the task must wait for its
+   * Returns this node's wall-clock time, or {@link #UNKNOWN_TIME} if the task must wait for its
    * creator's time.
    */
   private long ownTime(TaskView task, boolean expectsAnswer) {
     long wallMillis = node.now.wallMillis();
-    if (!WallTime.isPossible(wallMillis) || evidence.contradicts(task, wallMillis)) {
-      return UNKNOWN;
+    if (!WallTime.isPlausible(wallMillis) || evidence.contradicts(task, wallMillis)) {
+      return UNKNOWN_TIME;
     }
     // An apparent expiry is worth a time request only for a targeted task, whose refusal is final.
-    boolean doubts =
+    boolean inDoubt =
         task.spec().isExpired(wallMillis)
             ? task.target().isPresent()
             : evidence.mayHaveExpired(task, wallMillis);
-    return doubts && expectsAnswer ? UNKNOWN : wallMillis;
+    return inDoubt && expectsAnswer ? UNKNOWN_TIME : wallMillis;
   }
 
-  private boolean isOfPeer(TaskView task) {
-    return !task.creator().equals(node.self) && !task.settled() && !node.roster.open();
+  private boolean isUnsettledPeerTask(TaskView task) {
+    return !task.creator().equals(node.self) && !task.isSettled() && !node.roster.isOpen();
   }
 
-  private static boolean expires(TaskView task) {
+  private static boolean hasExpiry(TaskView task) {
     return task.spec().notAfterSeconds() != 0;
   }
 
@@ -131,20 +131,20 @@ final class CreatorClocks {
   }
 
   private boolean isCatchingUp() {
-    return node.engine.claimLinks().stream().anyMatch(link -> link.catchUp().behind());
+    return node.engine.claimLinks().stream().anyMatch(link -> link.catchUp().isBehind());
   }
 
-  boolean hasQuestions() {
-    return !toAsk.isEmpty();
+  boolean hasQueuedRequests() {
+    return !queuedRequests.isEmpty();
   }
 
   /** Writes the queued time requests. */
-  void ask(TaskRunner.Steps steps) {
-    while (hasQuestions()) {
-      TaskView task = toAsk.remove(toAsk.firstKey());
+  void writeRequests(TaskRunner.StepWriter steps) {
+    while (hasQueuedRequests()) {
+      TaskView task = queuedRequests.remove(queuedRequests.firstKey());
       ClockExchange exchange =
           exchanges.computeIfAbsent(task.id().key(), key -> new ClockExchange(task, node.now));
-      steps.write(task, exchange.ask(node.parts.random().nextLong(), node.now));
+      steps.write(task, exchange.newRequest(node.parts.random().nextLong(), node.now));
     }
   }
 
@@ -160,11 +160,11 @@ final class CreatorClocks {
   /**
    * Re-examines the tasks that await a time answer from an author whose entries were just verified.
    */
-  void verified(Author author) {
+  void onVerified(Author author) {
     exchanges.forEach(
         (key, exchange) -> {
-          if (exchange.awaits(author)) {
-            due.look(key);
+          if (exchange.awaitsAnswerFrom(author)) {
+            dueTasks.enqueue(key);
           }
         });
   }
@@ -173,28 +173,31 @@ final class CreatorClocks {
    * Writes a note on each task that had expired before its creator exported the bundle, because the
    * bundle itself is not kept.
    */
-  void carried(Command.TakeCarried bundle, TaskRunner.Steps steps) {
+  void onBundle(Command.ImportBundle bundle, TaskRunner.StepWriter steps) {
     bundle.entries().stream()
         .filter(
             entry ->
-                entry.author().equals(bundle.maker())
+                entry.author().equals(bundle.exporter())
                     && entry.body() instanceof Body.Create create
-                    && create.spec().isExpired(bundle.madeWallMillis()))
-        .flatMap(entry -> entry.key().filter(due::contains).flatMap(node.ledger::task).stream())
-        .filter(task -> isOfPeer(task) && task.target().orElse(node.self).equals(node.self))
+                    && create.spec().isExpired(bundle.exportedWallMillis()))
+        .flatMap(
+            entry -> entry.key().filter(dueTasks::contains).flatMap(node.ledger::task).stream())
         .filter(
-            task -> task.spec().isExpired(bundle.madeWallMillis()) && !evidence.provesExpired(task))
+            task -> isUnsettledPeerTask(task) && task.target().orElse(node.self).equals(node.self))
+        .filter(
+            task ->
+                task.spec().isExpired(bundle.exportedWallMillis()) && !evidence.provesExpired(task))
         .forEach(task -> steps.write(task, ClockNotes.EXPORTED_LATE));
   }
 
   /** Discards all clock estimates after this node's clock was set or the machine was suspended. */
-  void clockSet() {
-    exchanges.keySet().forEach(due::look);
+  void onClockStep() {
+    exchanges.keySet().forEach(dueTasks::enqueue);
     exchanges.clear();
   }
 
   void drop(TaskKey key) {
     exchanges.remove(key);
-    toAsk.remove(key);
+    queuedRequests.remove(key);
   }
 }

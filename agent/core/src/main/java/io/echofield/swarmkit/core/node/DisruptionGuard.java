@@ -32,47 +32,47 @@ import java.util.stream.Stream;
  */
 final class DisruptionGuard {
   /** Time after which this node withdraws a turn request that it has not renewed. */
-  private static final long WISH_MILLIS = 5_000;
+  private static final long TURN_REQUEST_TIMEOUT_MILLIS = 5_000;
 
   /** Time with all links down after which this node ignores its peers' last reports. */
-  private static final long CUT_MILLIS = 600_000;
+  private static final long ISOLATION_TIMEOUT_MILLIS = 600_000;
 
   /**
    * How long reboots are held back after all peers have gone silent. A jitter derived from the
    * node's key is added, so that machines do not reboot together.
    */
-  private static final long DARK_MILLIS = 3_600_000;
+  private static final long REBOOT_HOLD_MILLIS = 3_600_000;
 
   /** Time after startup during which a peer on a metered link may not have reported yet. */
-  private static final long UNHEARD_MILLIS = 300_000;
+  private static final long STARTUP_GRACE_MILLIS = 300_000;
 
   private final NodeContext node;
   private final Turns turns = new Turns();
-  private final FreshCycleGate look = new FreshCycleGate();
+  private final FreshCycleGate freshCycleGate = new FreshCycleGate();
 
   /** When the last link went down; {@link Long#MAX_VALUE} while a link is up. */
-  private long cutMono = Long.MAX_VALUE;
+  private long linksDownSinceMono = Long.MAX_VALUE;
 
   private long startedMono = Long.MAX_VALUE;
   private Turn turn = Turn.NONE;
-  private long wantedMono;
+  private long turnRequestedMono;
   private long renewedMono;
-  private boolean changed;
-  private boolean unanswered;
+  private boolean turnChanged;
+  private boolean turnRequestUnanswered;
 
   DisruptionGuard(NodeContext node) {
     this.node = node;
   }
 
   /** Records a peer's health report and the time at which it was sent. */
-  void heard(Author author, HealthReport report, long sentMono) {
-    turns.heard(author, report, sentMono);
+  void onPeerReport(Author author, HealthReport report, long sentMono) {
+    turns.onReport(author, report, sentMono);
   }
 
   /** Records whether any link is up. Call on every event. */
-  void linked(boolean up, Now now) {
+  void updateLinkState(boolean up, Now now) {
     startedMono = Math.min(startedMono, now.monoMillis());
-    cutMono = up ? Long.MAX_VALUE : Math.min(cutMono, now.monoMillis());
+    linksDownSinceMono = up ? Long.MAX_VALUE : Math.min(linksDownSinceMono, now.monoMillis());
   }
 
   /** Returns the turn state that this node announces to its peers. */
@@ -81,14 +81,14 @@ final class DisruptionGuard {
   }
 
   /** Whether {@link #turn} changed since the last call. */
-  boolean takeChange() {
-    boolean was = changed;
-    changed = false;
+  boolean pollTurnChanged() {
+    boolean was = turnChanged;
+    turnChanged = false;
     return was;
   }
 
   /** Whether no other node is reachable. */
-  boolean alone(Now now) {
+  boolean isAlone(Now now) {
     return reports(now).isEmpty();
   }
 
@@ -97,24 +97,24 @@ final class DisruptionGuard {
    * reports for a limited time.
    */
   private List<AgedReport> reports(Now now) {
-    if (now.monoMillis() - cutMono >= CUT_MILLIS) {
+    if (now.monoMillis() - linksDownSinceMono >= ISOLATION_TIMEOUT_MILLIS) {
       return List.of();
     }
-    if (cutMono < Long.MAX_VALUE) {
+    if (linksDownSinceMono < Long.MAX_VALUE) {
       // All peers are unreachable, but their last reports still apply.
-      return remembered(now, CUT_MILLIS);
+      return lastKnownReports(now, ISOLATION_TIMEOUT_MILLIS);
     }
     List<Peer> present =
-        node.board.present(now.wallMillis()).stream()
+        node.board.presentPeers(now.wallMillis()).stream()
             .flatMap(who -> node.board.peer(who).stream())
             .toList();
     return AgedReport.of(present, now.wallMillis());
   }
 
   /** Whether an episode's next action would be disruptive now. */
-  boolean disturbs(Episode episode, Findings found) {
+  boolean isDisruptive(Episode episode, Findings findings) {
     Precautions needed = precautions(episode);
-    Optional<Reading> running = needed.calmReading().flatMap(name -> reading(found, name));
+    Optional<Reading> running = needed.activityReading().flatMap(name -> reading(findings, name));
     return needed.disruptive() && running.filter(reading -> reading.milli() == 0).isEmpty();
   }
 
@@ -122,75 +122,80 @@ final class DisruptionGuard {
     return node.parts.gate().precautions(episode.action());
   }
 
-  static Optional<Reading> reading(Findings found, String name) {
-    return Stream.concat(found.details().stream(), found.readings().stream())
+  static Optional<Reading> reading(Findings findings, String name) {
+    return Stream.concat(findings.details().stream(), findings.readings().stream())
         .filter(reading -> reading.name().equals(name))
         .findFirst();
   }
 
   /** Records the end of a health cycle that started at the given time. */
-  void looked(long begunMono, Now now) {
-    if (look.looked(begunMono)) {
+  void onHealthCycle(long cycleStartMono, Now now) {
+    if (freshCycleGate.onCycleFinished(cycleStartMono)) {
       renewedMono = now.monoMillis();
     }
   }
 
   /** Whether an action waits for a new health cycle. */
-  boolean wantsLook() {
-    return look.wanted();
+  boolean needsHealthCycle() {
+    return freshCycleGate.needsCycle();
   }
 
   /** Returns what holds a disruptive action back; empty if it may start now. */
-  Optional<NextStep> held(Episode episode, Now now) {
-    Optional<NextStep> held = heldByOthers(episode, now);
+  Optional<NextStep> waitStep(Episode episode, Now now) {
+    Optional<NextStep> held = waitStepForPeers(episode, now);
     if (held.isPresent()) {
-      look.held();
+      freshCycleGate.markBlocked();
       return held;
     }
-    return look.taken(now.monoMillis())
+    return freshCycleGate.tryPass(now.monoMillis())
         ? Optional.empty()
         : Optional.of(new NextStep.Waits(WaitCode.WAIT_LAST_CHECK.reason()));
   }
 
-  private Optional<NextStep> heldByOthers(Episode episode, Now now) {
+  private Optional<NextStep> waitStepForPeers(Episode episode, Now now) {
     long mono = now.monoMillis();
     List<AgedReport> reports = reports(now);
     String trouble = episode.rule().trouble().reading();
-    long lasted = episode.troubleMillis(mono);
-    Optional<Reason> brake = FleetCircuitBreaker.held(reports, trouble, lasted);
-    if (brake.isEmpty() && mono - startedMono < UNHEARD_MILLIS) {
-      brake = FleetCircuitBreaker.held(remembered(now, Long.MAX_VALUE), trouble, lasted);
+    long faultMillis = episode.problemMillis(mono);
+    Optional<Reason> breakerReason =
+        FleetCircuitBreaker.checkUnhealthyPeers(reports, trouble, faultMillis);
+    if (breakerReason.isEmpty() && mono - startedMono < STARTUP_GRACE_MILLIS) {
+      breakerReason =
+          FleetCircuitBreaker.checkUnhealthyPeers(
+              lastKnownReports(now, Long.MAX_VALUE), trouble, faultMillis);
     }
-    if (brake.isPresent()) {
-      become(Turn.NONE);
-      return Optional.of(new NextStep.Waits(brake.get()));
+    if (breakerReason.isPresent()) {
+      setTurn(Turn.NONE);
+      return Optional.of(new NextStep.Waits(breakerReason.get()));
     }
-    Optional<NextStep> silence = silence(episode, now).map(NextStep.Waits::new);
-    if (unanswered && silence.isPresent()) {
+    Optional<NextStep> silence = peerSilenceReason(episode, now).map(NextStep.Waits::new);
+    if (turnRequestUnanswered && silence.isPresent()) {
       // No peer is left to answer a turn request or to wait for this node.
       return silence;
     }
-    unanswered = false;
+    turnRequestUnanswered = false;
     renewedMono = mono;
     if (turn != Turn.WANTS) {
-      become(Turn.WANTS);
-      wantedMono = mono;
+      setTurn(Turn.WANTS);
+      turnRequestedMono = mono;
     }
     boolean slow =
-        node.engine.claimLinks().stream().anyMatch(link -> link.up() && link.onSlowLine());
+        node.engine.claimLinks().stream().anyMatch(link -> link.isUp() && link.onSlowLine());
     long settled =
-        wantedMono + node.settings.sync().beaconMillis() + (slow ? SlowLine.DELAY_MILLIS : 0);
-    boolean linked = cutMono == Long.MAX_VALUE;
+        turnRequestedMono
+            + node.settings.sync().beaconMillis()
+            + (slow ? SlowLine.DELAY_MILLIS : 0);
+    boolean linked = linksDownSinceMono == Long.MAX_VALUE;
     if (mono < settled && (linked || !reports.isEmpty())) {
       return Optional.of(new NextStep.WaitsUntil(WaitCode.WAIT_REPAIR_TURN.reason(), settled));
     }
     if (silence.isPresent()) {
-      unanswered = true;
-      become(Turn.NONE);
+      turnRequestUnanswered = true;
+      setTurn(Turn.NONE);
       return silence;
     }
     return turns
-        .before(node.self, mono)
+        .findNodeAhead(node.self, mono)
         .map(
             other ->
                 new NextStep.Waits(
@@ -201,22 +206,23 @@ final class DisruptionGuard {
    * Returns a reason to wait if all peers have gone silent. A dead switch or a power cut does not
    * justify restarting a service that depends on the peers.
    */
-  private Optional<Reason> silence(Episode episode, Now now) {
+  private Optional<Reason> peerSilenceReason(Episode episode, Now now) {
     String trouble = episode.rule().trouble().reading();
-    if (node.settings.healing().outward().contains(trouble)
+    if (node.settings.healing().connectivityReadings().contains(trouble)
         || trouble.equals(HealthReporter.LINKS_UP)) {
       return Optional.empty();
     }
-    long memory =
-        precautions(episode).restarts()
-            ? DARK_MILLIS + Math.floorMod(node.self.hashCode(), DARK_MILLIS)
-            : CUT_MILLIS;
-    return FleetCircuitBreaker.silenced(
-        remembered(now, memory), trouble, episode.troubleMillis(now.monoMillis()));
+    long maxAgeMillis =
+        precautions(episode).restartsMachine()
+            ? REBOOT_HOLD_MILLIS + Math.floorMod(node.self.hashCode(), REBOOT_HOLD_MILLIS)
+            : ISOLATION_TIMEOUT_MILLIS;
+    return FleetCircuitBreaker.checkSilentPeers(
+        lastKnownReports(now, maxAgeMillis), trouble, episode.problemMillis(now.monoMillis()));
   }
 
-  private List<AgedReport> remembered(Now now, long ageMillis) {
-    List<Peer> remaining = node.board.peers().stream().filter(peer -> !peer.goodbye()).toList();
+  private List<AgedReport> lastKnownReports(Now now, long ageMillis) {
+    List<Peer> remaining =
+        node.board.peers().stream().filter(peer -> !peer.sentShutdownNotice()).toList();
     return AgedReport.of(remaining, now.wallMillis()).stream()
         .filter(last -> last.ageMillis() <= ageMillis)
         .toList();
@@ -227,36 +233,36 @@ final class DisruptionGuard {
   }
 
   /** Takes the repair turn when a disruptive action starts. */
-  void acts() {
-    become(Turn.ACTS);
+  void onActionStarted() {
+    setTurn(Turn.ACTS);
   }
 
   /** Keeps the turn if an earlier process of this node began an action that is not verified yet. */
   void resume(List<Episode> episodes) {
-    if (acting(episodes)) {
-      become(Turn.ACTS);
+    if (hasDisruptiveAction(episodes)) {
+      setTurn(Turn.ACTS);
     }
   }
 
-  private boolean acting(List<Episode> episodes) {
+  private boolean hasDisruptiveAction(List<Episode> episodes) {
     return episodes.stream()
         .filter(e -> e.phase() == Phase.ACTS || e.phase() == Phase.VERIFIES)
         .anyMatch(episode -> precautions(episode).disruptive());
   }
 
   /** Gives the turn up if no disruptive action is running or wanted any more. */
-  void follow(List<Episode> episodes, Now now) {
+  void releaseTurnIfIdle(List<Episode> episodes, Now now) {
     boolean wanted =
         turn == Turn.WANTS
-            && now.monoMillis() - renewedMono <= WISH_MILLIS
-            && episodes.stream().anyMatch(e -> e.phase() == Phase.OPEN && e.holdsNow());
-    if (turn == Turn.ACTS ? !acting(episodes) : !wanted) {
-      become(Turn.NONE);
+            && now.monoMillis() - renewedMono <= TURN_REQUEST_TIMEOUT_MILLIS
+            && episodes.stream().anyMatch(e -> e.phase() == Phase.OPEN && e.isConditionTrue());
+    if (turn == Turn.ACTS ? !hasDisruptiveAction(episodes) : !wanted) {
+      setTurn(Turn.NONE);
     }
   }
 
-  private void become(Turn next) {
-    changed |= next != turn;
+  private void setTurn(Turn next) {
+    turnChanged |= next != turn;
     turn = next;
   }
 }

@@ -34,7 +34,7 @@ public final class DueRepairs {
    * @param ageMillis the age of the report
    */
   public static boolean covers(HealthReport report, Reading reading, long ageMillis) {
-    return ageMillis < RepairInProgress.PATIENCE_MILLIS
+    return ageMillis < RepairInProgress.GRACE_PERIOD_MILLIS
         && reading.state() == report.state()
         && report.reading(READING).isPresent();
   }
@@ -47,7 +47,7 @@ public final class DueRepairs {
     HealthState worst = Scoring.of(measured).state();
     boolean isDue =
         worst != HealthState.OK
-            && !node.roster.paused()
+            && !node.roster.isPaused()
             && measured.stream().noneMatch(each -> each.name().equals(HealthReport.PAUSE))
             && measured.stream()
                 .filter(each -> each.state() == worst)
@@ -58,33 +58,37 @@ public final class DueRepairs {
   private boolean isDue(Reading reading, Now now) {
     return repairs.healer().episodes().stream()
         .filter(episode -> episode.rule().trouble().reading().equals(reading.name()))
-        .anyMatch(episode -> episode.holdsNow() && needsNoPerson(episode) && isSoon(episode, now));
+        .anyMatch(
+            episode -> episode.isConditionTrue() && isAutomatic(episode) && actsSoon(episode, now));
   }
 
-  private boolean needsNoPerson(Episode episode) {
+  private boolean isAutomatic(Episode episode) {
     ExecutionGate gate = node.parts.gate();
     String rule = episode.rule().name();
     return episode.phase() != Phase.FINISHED
-        && !gate.asksForEach(rule)
+        && !gate.needsApprovalPerAction(rule)
         && episode.rule().steps().stream()
             .anyMatch(
-                step -> gate.precautions(step).changes() && gate.whyPassive(rule, step).isEmpty());
+                step ->
+                    gate.precautions(step).makesChanges() && gate.whyPassive(rule, step).isEmpty());
   }
 
   /** Whether the rule will act within the grace period for self-healing. */
-  private boolean isSoon(Episode episode, Now now) {
-    long run = repairs.state(now).run();
+  private boolean actsSoon(Episode episode, Now now) {
+    long run = repairs.state(now).runMillis();
     long unitMillis =
         episode.rule().trouble().hold().millis() > 0 ? 1 : node.settings.healthMillis();
-    long barredRun =
+    long blockedUntilRun =
         repairs
             .healer()
-            .held(episode, false, repairs.guard().alone(now), run)
-            .map(Healer.Held::untilRun)
+            .rateLimitDelay(episode, false, repairs.guard().isAlone(now), run)
+            .map(Healer.Delay::untilRunMillis)
             .orElse(run);
     long waitMillis =
         Math.max(
-            episode.missing() * unitMillis, Math.max(barredRun, episode.state().notBefore()) - run);
-    return waitMillis <= RepairInProgress.PATIENCE_MILLIS - episode.troubleMillis(now.monoMillis());
+            episode.remainingUntilFiring() * unitMillis,
+            Math.max(blockedUntilRun, episode.state().notBefore()) - run);
+    return waitMillis
+        <= RepairInProgress.GRACE_PERIOD_MILLIS - episode.problemMillis(now.monoMillis());
   }
 }

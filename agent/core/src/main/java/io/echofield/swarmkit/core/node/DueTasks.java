@@ -29,23 +29,23 @@ final class DueTasks {
   /** Number of tasks sampled round-robin, in addition to the first task of each wait group. */
   private static final int SAMPLE_TASKS = 4;
 
-  private static final int LARGE_KIND_TASKS = 64;
+  private static final int LARGE_GROUP_TASKS = 64;
 
   /** What a due task waits for before it is examined again. */
-  enum For {
+  enum WaitReason {
     /** Waits until no action other than an order is running. */
-    HANDS,
+    ACTION_SLOT,
     /** Waits until an action can start and this node is below its claim limit. */
-    ROOM,
+    CLAIM_SLOT,
     /** Waits until no order is running. */
-    ORDER
+    ORDER_SLOT
   }
 
   /** A task's sort key, and the hash of its action's name. */
-  private record Place(int priority, long createdBits, TaskKey key, int action)
-      implements Comparable<Place> {
-    static Place of(TaskView task) {
-      return new Place(
+  private record SortKey(int priority, long createdBits, TaskKey key, int action)
+      implements Comparable<SortKey> {
+    static SortKey of(TaskView task) {
+      return new SortKey(
           task.spec().priority(),
           task.create().hlc().bits(),
           task.id().key(),
@@ -53,7 +53,7 @@ final class DueTasks {
     }
 
     @Override
-    public int compareTo(Place other) {
+    public int compareTo(SortKey other) {
       int byPriority = Integer.compare(other.priority, priority);
       int byAge = byPriority != 0 ? byPriority : Long.compare(createdBits, other.createdBits);
       return byAge != 0 ? byAge : key.compareTo(other.key);
@@ -69,67 +69,67 @@ final class DueTasks {
   }
 
   /** A group of tasks that wait for the same change. */
-  private static final class Alike {
+  private static final class WaitGroup {
     private final String kind;
-    private final NavigableSet<Place> tasks = new TreeSet<>();
+    private final NavigableSet<SortKey> tasks = new TreeSet<>();
 
-    Alike(String kind) {
+    WaitGroup(String kind) {
       this.kind = kind;
     }
   }
 
   // Only the task keys are persisted.
-  private final NavigableMap<TaskKey, Place> places = new TreeMap<>();
-  private final Deque<TaskKey> unplaced;
-  private final SortedSet<TaskKey> restored;
+  private final NavigableMap<TaskKey, SortKey> sortKeyByTask = new TreeMap<>();
+  private final Deque<TaskKey> loadQueue;
+  private final SortedSet<TaskKey> unloadedKeys;
   // In-memory state.
-  private final NavigableSet<Place> toLook = new TreeSet<>();
-  private final NavigableSet<Place> forHands = new TreeSet<>();
-  private final NavigableSet<Place> forRoom = new TreeSet<>();
-  private final NavigableSet<Place> forOrder = new TreeSet<>();
+  private final NavigableSet<SortKey> examineQueue = new TreeSet<>();
+  private final NavigableSet<SortKey> actionSlotQueue = new TreeSet<>();
+  private final NavigableSet<SortKey> claimSlotQueue = new TreeSet<>();
+  private final NavigableSet<SortKey> orderSlotQueue = new TreeSet<>();
   private final NavigableSet<Timer> timers = new TreeSet<>();
-  private final SortedMap<TaskKey, Timer> incidentTaskOf = new TreeMap<>();
-  private final SortedMap<TaskKey, SortedSet<TaskKey>> after = new TreeMap<>();
-  private final SortedMap<TaskKey, TaskKey> awaits = new TreeMap<>();
-  private final SortedMap<String, Alike> alike = new TreeMap<>();
-  private final SortedMap<TaskKey, Alike> alikeOf = new TreeMap<>();
+  private final SortedMap<TaskKey, Timer> timerByTask = new TreeMap<>();
+  private final SortedMap<TaskKey, SortedSet<TaskKey>> dependentsByTask = new TreeMap<>();
+  private final SortedMap<TaskKey, TaskKey> prerequisiteByTask = new TreeMap<>();
+  private final SortedMap<String, WaitGroup> waitGroupByKind = new TreeMap<>();
+  private final SortedMap<TaskKey, WaitGroup> waitGroupByTask = new TreeMap<>();
 
   /**
    * Large wait groups that are queued for examination as a unit, because queueing each task would
    * be slow.
    */
-  private final List<Alike> marked = new ArrayList<>();
+  private final List<WaitGroup> queuedGroups = new ArrayList<>();
 
-  private TaskKey sampledTo = TaskKey.ROSTER;
+  private TaskKey lastSampledKey = TaskKey.ROSTER;
 
   /**
-   * Creates the queue from stored keys. Their tasks are loaded later, through {@link #unplaced} and
-   * {@link #put}.
+   * Creates the queue from stored keys. Their tasks are loaded later, through {@link #loadQueue}
+   * and {@link #put}.
    */
-  DueTasks(List<TaskKey> restored) {
-    this.unplaced = new ArrayDeque<>(restored);
-    this.restored = new TreeSet<>(restored);
+  DueTasks(List<TaskKey> unloadedKeys) {
+    this.loadQueue = new ArrayDeque<>(unloadedKeys);
+    this.unloadedKeys = new TreeSet<>(unloadedKeys);
   }
 
   int size() {
-    return places.size() + restored.size();
+    return sortKeyByTask.size() + unloadedKeys.size();
   }
 
   boolean contains(TaskKey key) {
-    return places.containsKey(key) || restored.contains(key);
+    return sortKeyByTask.containsKey(key) || unloadedKeys.contains(key);
   }
 
   /**
    * Returns the tasks that may have this action, in the order of keys.
    *
-   * @param unplacedToo whether to include all restored keys, whose actions are not known yet
+   * @param includeUnloaded whether to include all restored keys, whose actions are not known yet
    */
-  List<TaskKey> keys(ActionName action, boolean unplacedToo) {
+  List<TaskKey> keys(ActionName action, boolean includeUnloaded) {
     int hash = action.text().hashCode();
-    Collection<TaskKey> keys = unplacedToo ? new TreeSet<>(restored) : new TreeSet<>();
-    places.values().stream()
-        .filter(place -> place.action() == hash)
-        .forEach(place -> keys.add(place.key()));
+    Collection<TaskKey> keys = includeUnloaded ? new TreeSet<>(unloadedKeys) : new TreeSet<>();
+    sortKeyByTask.values().stream()
+        .filter(sortKey -> sortKey.action() == hash)
+        .forEach(sortKey -> keys.add(sortKey.key()));
     return new ArrayList<>(keys);
   }
 
@@ -137,49 +137,49 @@ final class DueTasks {
    * Returns the next restored key whose task is not loaded yet. The caller must {@link #put} or
    * drop it.
    */
-  Optional<TaskKey> unplaced() {
-    TaskKey key = unplaced.poll();
-    while (key != null && !restored.contains(key)) {
-      key = unplaced.poll();
+  Optional<TaskKey> pollUnloaded() {
+    TaskKey key = loadQueue.poll();
+    while (key != null && !unloadedKeys.contains(key)) {
+      key = loadQueue.poll();
     }
     return Optional.ofNullable(key);
   }
 
   /** Whether the task was due in an earlier process and is not loaded yet. */
-  boolean restored(TaskKey key) {
-    return restored.contains(key);
+  boolean isUnloaded(TaskKey key) {
+    return unloadedKeys.contains(key);
   }
 
-  boolean allPlaced() {
-    return restored.isEmpty();
+  boolean isFullyLoaded() {
+    return unloadedKeys.isEmpty();
   }
 
   /** Adds a task or updates its position, and queues it for examination. */
   void put(TaskView task) {
-    Place place = Place.of(task);
-    TaskKey key = place.key();
-    restored.remove(key);
-    rest(key);
-    places.put(key, place);
-    toLook.add(place);
+    SortKey sortKey = SortKey.of(task);
+    TaskKey key = sortKey.key();
+    unloadedKeys.remove(key);
+    clearWaits(key);
+    sortKeyByTask.put(key, sortKey);
+    examineQueue.add(sortKey);
   }
 
   /** Removes a task; returns whether it was due. */
   boolean drop(TaskKey key) {
-    rest(key);
-    boolean wasRestored = restored.remove(key);
-    return places.remove(key) != null || wasRestored;
+    clearWaits(key);
+    boolean wasRestored = unloadedKeys.remove(key);
+    return sortKeyByTask.remove(key) != null || wasRestored;
   }
 
-  void look(TaskKey key) {
-    Place place = places.get(key);
-    if (place != null) {
-      toLook.add(place);
+  void enqueue(TaskKey key) {
+    SortKey sortKey = sortKeyByTask.get(key);
+    if (sortKey != null) {
+      examineQueue.add(sortKey);
     }
   }
 
-  void lookAtAll() {
-    toLook.addAll(places.values());
+  void enqueueAll() {
+    examineQueue.addAll(sortKeyByTask.values());
   }
 
   /**
@@ -187,16 +187,16 @@ final class DueTasks {
    * they wait for.
    */
   void awaitChange(TaskKey key, String kind) {
-    Place place = places.get(key);
-    if (place != null) {
-      Alike all = alike.computeIfAbsent(kind, Alike::new);
-      all.tasks.add(place);
-      alikeOf.put(place.key(), all);
+    SortKey sortKey = sortKeyByTask.get(key);
+    if (sortKey != null) {
+      WaitGroup group = waitGroupByKind.computeIfAbsent(kind, WaitGroup::new);
+      group.tasks.add(sortKey);
+      waitGroupByTask.put(sortKey.key(), group);
     }
   }
 
-  int kinds() {
-    return alike.size();
+  int waitGroupCount() {
+    return waitGroupByKind.size();
   }
 
   /**
@@ -205,99 +205,102 @@ final class DueTasks {
    *
    * @return the first task of each wait group, mapped to the group's kind
    */
-  SortedMap<TaskKey, String> lookAtSample() {
+  SortedMap<TaskKey, String> enqueueSample() {
     SortedMap<TaskKey, String> sample = new TreeMap<>();
-    alike.forEach((kind, all) -> sample.put(all.tasks.first().key(), kind));
+    waitGroupByKind.forEach((kind, group) -> sample.put(group.tasks.first().key(), kind));
     for (int i = 0; i < SAMPLE_TASKS; i++) {
-      sampledTo = Optional.ofNullable(places.higherKey(sampledTo)).orElse(TaskKey.ROSTER);
-      look(sampledTo);
+      lastSampledKey =
+          Optional.ofNullable(sortKeyByTask.higherKey(lastSampledKey)).orElse(TaskKey.ROSTER);
+      enqueue(lastSampledKey);
     }
-    sample.keySet().forEach(this::look);
+    sample.keySet().forEach(this::enqueue);
     return sample;
   }
 
   /** Queues all tasks of a wait group for examination. */
-  void lookAtAll(String kind) {
-    Alike all = alike.remove(kind);
-    if (all != null && all.tasks.size() >= LARGE_KIND_TASKS) {
-      marked.add(all);
-    } else if (all != null) {
-      toLook.addAll(all.tasks);
+  void enqueueAll(String kind) {
+    WaitGroup group = waitGroupByKind.remove(kind);
+    if (group != null && group.tasks.size() >= LARGE_GROUP_TASKS) {
+      queuedGroups.add(group);
+    } else if (group != null) {
+      examineQueue.addAll(group.tasks);
     }
   }
 
   /** Queues for examination all wait groups whose kind starts with the prefix. */
-  void lookAtKinds(String beginning) {
-    List.copyOf(alike.subMap(beginning, beginning + Character.MAX_VALUE).keySet())
-        .forEach(this::lookAtAll);
+  void enqueueGroups(String prefix) {
+    List.copyOf(waitGroupByKind.subMap(prefix, prefix + Character.MAX_VALUE).keySet())
+        .forEach(this::enqueueAll);
   }
 
   /**
    * Returns the tasks of the wait groups whose kind starts with the prefix, each group in priority
    * order.
    */
-  Stream<TaskKey> ofKinds(String beginning) {
-    return Stream.concat(alike.values().stream(), marked.stream())
-        .filter(all -> all.kind.startsWith(beginning))
-        .flatMap(all -> all.tasks.stream())
-        .map(Place::key);
+  Stream<TaskKey> tasksInGroups(String prefix) {
+    return Stream.concat(waitGroupByKind.values().stream(), queuedGroups.stream())
+        .filter(group -> group.kind.startsWith(prefix))
+        .flatMap(group -> group.tasks.stream())
+        .map(SortKey::key);
   }
 
   /** Whether a task is waiting only for a running action to end. */
-  boolean awaitsHands(TaskKey key) {
-    Place place = places.get(key);
-    return place != null && (forHands.contains(place) || forOrder.contains(place));
+  boolean awaitsRunningAction(TaskKey key) {
+    SortKey sortKey = sortKeyByTask.get(key);
+    return sortKey != null
+        && (actionSlotQueue.contains(sortKey) || orderSlotQueue.contains(sortKey));
   }
 
   /** Queues for examination the tasks that depend on the given task. */
-  void lookBehind(TaskKey key) {
-    for (TaskKey behind : after.getOrDefault(key, new TreeSet<>())) {
-      look(behind);
+  void enqueueDependents(TaskKey key) {
+    for (TaskKey dependent : dependentsByTask.getOrDefault(key, new TreeSet<>())) {
+      enqueue(dependent);
     }
   }
 
   /** Queues for examination the tasks whose timers have expired. */
-  void ring(long nowMono) {
+  void fireTimers(long nowMono) {
     while (!timers.isEmpty() && timers.first().mono() <= nowMono) {
       Timer timer = timers.first();
-      clear(timer.key());
-      look(timer.key());
+      cancelTimer(timer.key());
+      enqueue(timer.key());
     }
   }
 
   /** Returns when the next timer expires. */
-  long ringsMono() {
+  long nextTimerMono() {
     return timers.isEmpty() ? Long.MAX_VALUE : timers.first().mono();
   }
 
-  boolean anyToLook() {
-    return !toLook.isEmpty() || !marked.isEmpty();
+  boolean hasQueuedTasks() {
+    return !examineQueue.isEmpty() || !queuedGroups.isEmpty();
   }
 
   /** Dequeues the next task to examine, which becomes idle. */
   Optional<TaskKey> next() {
-    Place first = toLook.isEmpty() ? null : toLook.first();
-    for (Alike all : marked) {
-      first = first == null || all.tasks.first().compareTo(first) < 0 ? all.tasks.first() : first;
+    SortKey first = examineQueue.isEmpty() ? null : examineQueue.first();
+    for (WaitGroup group : queuedGroups) {
+      first =
+          first == null || group.tasks.first().compareTo(first) < 0 ? group.tasks.first() : first;
     }
-    return Optional.ofNullable(first).map(this::taken);
+    return Optional.ofNullable(first).map(this::dequeue);
   }
 
   /**
    * Dequeues the first task that was waiting only for an action or claim slot. Call while no action
    * is running.
    */
-  Optional<TaskKey> nextReady(boolean room) {
-    Place hands = forHands.isEmpty() ? null : forHands.first();
-    Place claim = room && !forRoom.isEmpty() ? forRoom.first() : null;
-    if (hands == null || (claim != null && claim.compareTo(hands) < 0)) {
-      return Optional.ofNullable(claim).map(this::taken);
+  Optional<TaskKey> nextReady(boolean mayClaim) {
+    SortKey action = actionSlotQueue.isEmpty() ? null : actionSlotQueue.first();
+    SortKey claim = mayClaim && !claimSlotQueue.isEmpty() ? claimSlotQueue.first() : null;
+    if (action == null || (claim != null && claim.compareTo(action) < 0)) {
+      return Optional.ofNullable(claim).map(this::dequeue);
     }
-    return Optional.of(taken(hands));
+    return Optional.of(dequeue(action));
   }
 
-  boolean anyReady(boolean room) {
-    return !forHands.isEmpty() || (room && !forRoom.isEmpty());
+  boolean hasReadyTask(boolean mayClaim) {
+    return !actionSlotQueue.isEmpty() || (mayClaim && !claimSlotQueue.isEmpty());
   }
 
   /**
@@ -305,78 +308,80 @@ final class DueTasks {
    * running.
    */
   Optional<TaskKey> nextOrder() {
-    return forOrder.isEmpty() ? Optional.empty() : Optional.of(taken(forOrder.first()));
+    return orderSlotQueue.isEmpty()
+        ? Optional.empty()
+        : Optional.of(dequeue(orderSlotQueue.first()));
   }
 
-  boolean anyOrder() {
-    return !forOrder.isEmpty();
+  boolean hasWaitingOrder() {
+    return !orderSlotQueue.isEmpty();
   }
 
-  private TaskKey taken(Place place) {
-    rest(place.key());
-    return place.key();
+  private TaskKey dequeue(SortKey sortKey) {
+    clearWaits(sortKey.key());
+    return sortKey.key();
   }
 
   /** Removes a task from all queues, wait groups, timers and dependency lists. */
-  private void rest(TaskKey key) {
-    Place place = places.get(key);
-    if (place != null) {
-      toLook.remove(place);
-      forHands.remove(place);
-      forRoom.remove(place);
-      forOrder.remove(place);
-      Alike all = alikeOf.remove(key);
-      if (all != null && all.tasks.remove(place) && all.tasks.isEmpty()) {
-        alike.remove(all.kind, all);
-        marked.remove(all);
+  private void clearWaits(TaskKey key) {
+    SortKey sortKey = sortKeyByTask.get(key);
+    if (sortKey != null) {
+      examineQueue.remove(sortKey);
+      actionSlotQueue.remove(sortKey);
+      claimSlotQueue.remove(sortKey);
+      orderSlotQueue.remove(sortKey);
+      WaitGroup group = waitGroupByTask.remove(key);
+      if (group != null && group.tasks.remove(sortKey) && group.tasks.isEmpty()) {
+        waitGroupByKind.remove(group.kind, group);
+        queuedGroups.remove(group);
       }
     }
-    clear(key);
-    TaskKey earlier = awaits.remove(key);
-    if (earlier != null) {
-      SortedSet<TaskKey> behind = after.get(earlier);
-      behind.remove(key);
-      if (behind.isEmpty()) {
-        after.remove(earlier);
+    cancelTimer(key);
+    TaskKey prerequisite = prerequisiteByTask.remove(key);
+    if (prerequisite != null) {
+      SortedSet<TaskKey> dependents = dependentsByTask.get(prerequisite);
+      dependents.remove(key);
+      if (dependents.isEmpty()) {
+        dependentsByTask.remove(prerequisite);
       }
     }
   }
 
-  private void clear(TaskKey key) {
-    Timer timer = incidentTaskOf.remove(key);
+  private void cancelTimer(TaskKey key) {
+    Timer timer = timerByTask.remove(key);
     if (timer != null) {
       timers.remove(timer);
     }
   }
 
-  void await(TaskKey key, For what) {
-    NavigableSet<Place> set =
-        switch (what) {
-          case HANDS -> forHands;
-          case ROOM -> forRoom;
-          case ORDER -> forOrder;
+  void await(TaskKey key, WaitReason reason) {
+    NavigableSet<SortKey> set =
+        switch (reason) {
+          case ACTION_SLOT -> actionSlotQueue;
+          case CLAIM_SLOT -> claimSlotQueue;
+          case ORDER_SLOT -> orderSlotQueue;
         };
-    Optional.ofNullable(places.get(key)).ifPresent(set::add);
+    Optional.ofNullable(sortKeyByTask.get(key)).ifPresent(set::add);
   }
 
   /** Schedules a task to be re-examined at the given time at the latest. */
-  void wake(TaskKey key, long mono) {
-    if (mono != Long.MAX_VALUE && places.containsKey(key)) {
-      clear(key);
+  void wakeAt(TaskKey key, long mono) {
+    if (mono != Long.MAX_VALUE && sortKeyByTask.containsKey(key)) {
+      cancelTimer(key);
       Timer timer = new Timer(mono, key);
-      incidentTaskOf.put(key, timer);
+      timerByTask.put(key, timer);
       timers.add(timer);
     }
   }
 
   /** Schedules a task to be re-examined when its prerequisite changes. */
-  void behind(TaskKey key, TaskId earlier) {
-    awaits.put(key, earlier.key());
-    after.computeIfAbsent(earlier.key(), k -> new TreeSet<>()).add(key);
+  void addDependency(TaskKey key, TaskId prerequisite) {
+    prerequisiteByTask.put(key, prerequisite.key());
+    dependentsByTask.computeIfAbsent(prerequisite.key(), k -> new TreeSet<>()).add(key);
   }
 
   /** Whether a task's sort key is missing or outdated, for example because its priority changed. */
-  boolean misplaced(TaskView task) {
-    return !Place.of(task).equals(places.get(task.id().key()));
+  boolean hasStaleSortKey(TaskView task) {
+    return !SortKey.of(task).equals(sortKeyByTask.get(task.id().key()));
   }
 }

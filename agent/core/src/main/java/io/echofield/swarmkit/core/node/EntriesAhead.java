@@ -19,29 +19,30 @@ public final class EntriesAhead {
    * @param last the most recently received such entry
    * @param arrivedWallMillis when that entry was received
    */
-  public record Found(long count, Entry last, long arrivedWallMillis) {
+  public record FutureEntries(long count, Entry last, long arrivedWallMillis) {
     public long aheadMillis() {
       return last.hlc().wallMillis() - arrivedWallMillis;
     }
   }
 
   private final NodeContext node;
-  private final Map<Author, Found> found = BoundedMap.fifo(AUTHORS_MAX);
+  private final Map<Author, FutureEntries> entriesByAuthor = BoundedMap.fifo(AUTHORS_MAX);
 
   EntriesAhead(NodeContext node) {
     this.node = node;
   }
 
   /** Records whether a new entry from another process has a timestamp in the future. */
-  void witnessed(Entry entry, HybridClock.Admission admission) {
-    Found before = found.get(entry.author());
+  void onEntry(Entry entry, HybridClock.Admission admission) {
+    FutureEntries previous = entriesByAuthor.get(entry.author());
     if (admission == HybridClock.Admission.SUSPECT) {
-      found.put(
+      entriesByAuthor.put(
           entry.author(),
-          new Found(before == null ? 1 : before.count() + 1, entry, node.now.wallMillis()));
-    } else if (before != null
-        && (!entry.log().equals(before.last().log()) || entry.seq() > before.last().seq())) {
-      found.remove(entry.author());
+          new FutureEntries(
+              previous == null ? 1 : previous.count() + 1, entry, node.now.wallMillis()));
+    } else if (previous != null
+        && (!entry.log().equals(previous.last().log()) || entry.seq() > previous.last().seq())) {
+      entriesByAuthor.remove(entry.author());
     }
   }
 
@@ -49,32 +50,32 @@ public final class EntriesAhead {
    * Clears all records after this node's clock was set, since they were measured against a wrong
    * clock.
    */
-  void clockSet() {
-    found.clear();
+  void onClockStep() {
+    entriesByAuthor.clear();
   }
 
   /**
    * Returns the future entries of each peer, except peers that were removed or have since reported
    * the correct time.
    */
-  List<Found> current() {
-    return found.values().stream()
-        .filter(one -> !one.last().author().equals(node.self))
-        .filter(one -> node.ledger.mayWrite(one.last().author()) && !isCorrected(one))
+  List<FutureEntries> current() {
+    return entriesByAuthor.values().stream()
+        .filter(entries -> !entries.last().author().equals(node.self))
+        .filter(entries -> node.ledger.mayWrite(entries.last().author()) && !isCorrected(entries))
         .toList();
   }
 
-  private boolean isCorrected(Found one) {
+  private boolean isCorrected(FutureEntries entries) {
     return node.board
-        .peer(one.last().author())
-        .filter(peer -> peer.heardWallMillis() > one.arrivedWallMillis())
+        .peer(entries.last().author())
+        .filter(peer -> peer.lastSeenWallMillis() > entries.arrivedWallMillis())
         .flatMap(
             peer ->
                 peer.report()
                     .filter(
                         report ->
                             report.time().wallMillis()
-                                <= peer.heardWallMillis() + HybridClock.AHEAD_MAX_MILLIS))
+                                <= peer.lastSeenWallMillis() + HybridClock.AHEAD_MAX_MILLIS))
         .isPresent();
   }
 }

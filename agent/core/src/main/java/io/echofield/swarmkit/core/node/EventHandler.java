@@ -25,18 +25,18 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void tick(Event.Tick tick) {
-    core.writer.runner().timePassed(node.now);
-    if (node.mode.writable() && node.ledger.mayWrite(node.self)) {
-      core.writer.runner().running().showSecondRuns(core.writer);
+    core.writer.runner().onTick(node.now);
+    if (node.storeMode.writable() && node.ledger.mayWrite(node.self)) {
+      core.writer.runner().runningActions().recordDuplicateRuns(core.writer);
     }
-    core.profile.timePassed(node.now);
+    core.profile.pollIfDue(node.now);
   }
 
   @Override
   public void linkUp(Event.LinkUp linkUp) {
     node.engine.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
     core.gateway.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
-    core.far.linkUp(linkUp.link(), linkUp.limits());
+    core.relayedNodes.linkUp(linkUp.link(), linkUp.limits());
     core.feeds.linkUp(linkUp.link(), linkUp.limits(), node.now.monoMillis());
     core.reporter.linkUp(linkUp.link(), node.now.monoMillis());
   }
@@ -44,70 +44,70 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void linkDown(Event.LinkDown linkDown) {
     long mono = node.now.monoMillis();
-    List<Author> peers = node.engine.reach().heard(linkDown.link(), mono);
+    List<Author> peers = node.engine.reachability().reachablePeers(linkDown.link(), mono);
     node.engine.linkDown(linkDown.link());
-    if (peers.stream().anyMatch(peer -> !node.engine.reach().hears(peer, mono))
+    if (peers.stream().anyMatch(peer -> !node.engine.reachability().isReachable(peer, mono))
         && !core.gateway.isRadio(linkDown.link())) {
-      core.writer.runner().claims().backlog().cutOff(linkDown.link());
+      core.writer.runner().claims().backlog().onLinkBroken(linkDown.link());
     }
     core.gateway.linkDown(linkDown.link(), linkDown.broken());
     core.reporter.linkDown(linkDown.link());
-    core.far.linkDown(linkDown.link());
+    core.relayedNodes.linkDown(linkDown.link());
     core.feeds.linkDown(linkDown.link());
-    node.engine.announce().beaconSoon(node.now.monoMillis());
+    node.engine.announcements().scheduleBeacon(node.now.monoMillis());
     if (linkDown.broken()) {
-      cutOff();
+      suspectUnreachablePeers();
     }
   }
 
   @Override
   public void linkAdded(Event.LinkAdded linkAdded) {
-    node.engine.added(linkAdded.link());
-    if (linkAdded.spare()) {
-      node.engine.standIn(linkAdded.link());
+    node.engine.markInUse(linkAdded.link());
+    if (linkAdded.fallback()) {
+      node.engine.addFallbackLink(linkAdded.link());
     }
   }
 
   @Override
   public void linkRemoved(Event.LinkRemoved linkRemoved) {
     node.engine.remove(linkRemoved.link());
-    core.far.linkRemoved(linkRemoved.link());
+    core.relayedNodes.linkRemoved(linkRemoved.link());
     core.gateway.linkRemoved(linkRemoved.link());
     core.reporter.linkDown(linkRemoved.link());
-    cutOff();
+    suspectUnreachablePeers();
   }
 
   @Override
-  public void carries(Event.Carries carries) {
-    core.far.carry(carries.members(), node.now);
+  public void relayedMembersChanged(Event.RelayedMembersChanged carries) {
+    core.relayedNodes.setAlwaysRelayed(carries.members(), node.now);
   }
 
   @Override
   public void linkRefused(Event.LinkRefused linkRefused) {
-    node.engine.refused(linkRefused.link(), node.now.monoMillis());
+    node.engine.onRefused(linkRefused.link(), node.now.monoMillis());
   }
 
   @Override
   public void linkSlowed(Event.LinkSlowed slowed) {
-    node.engine.slow(slowed.link(), slowed.times());
+    node.engine.setIntervalFactor(slowed.link(), slowed.intervalFactor());
   }
 
   @Override
   public void linkPaced(Event.LinkPaced paced) {
-    node.engine.paced(paced.link(), paced.limits(), node.now.monoMillis());
+    node.engine.updateLimits(paced.link(), paced.limits(), node.now.monoMillis());
   }
 
   @Override
   public void frame(Event.FrameReceived received) {
-    node.rejections.at(node.now.wallMillis());
+    node.rejections.setTime(node.now.wallMillis());
     node.engine.configure(received.link());
     Decoded<Frame> decoded = node.parts.frameCodec().decode(received.bytes());
     if (decoded instanceof Decoded.Accepted<Frame> frame) {
-      frame.value().sender().ifPresent(node.rejections::recovered);
-      node.engine.on(received.link()).frame(received.bytes().size(), node.now.monoMillis());
-      core.messages.take(received, frame.value());
+      frame.value().sender().ifPresent(node.rejections::clearSender);
+      node.engine.receiver(received.link()).onFrame(received.bytes().size(), node.now.monoMillis());
+      core.messages.process(received, frame.value());
     } else {
-      refuse(received.bytes(), ((Decoded.Rejected<Frame>) decoded).reason());
+      recordRejection(received.bytes(), ((Decoded.Rejected<Frame>) decoded).reason());
     }
   }
 
@@ -115,7 +115,7 @@ final class EventHandler implements Event.Visitor {
    * Counts a rejected frame. For key mismatches also records the sender, so that operators can see
    * which node is affected and when it recovers.
    */
-  private void refuse(Bytes frame, String reason) {
+  private void recordRejection(Bytes frame, String reason) {
     node.rejections.count(reason);
     if (reason.equals(FrameCodec.OPEN_SWARM)
         || reason.equals(FrameCodec.EARLIER_KEY)
@@ -124,43 +124,44 @@ final class EventHandler implements Event.Visitor {
       node.parts
           .frameCodec()
           .claimedSender(frame)
-          .ifPresent(author -> node.rejections.sentBy(author, reason));
+          .ifPresent(author -> node.rejections.recordSender(author, reason));
     }
   }
 
   @Override
-  public void vanished(Event.PeerVanished vanished) {
-    if (node.board.hint(vanished.node().text(), vanished.session(), node.now.wallMillis())) {
-      node.engine.announce().statusSoon(node.now.monoMillis());
-      core.far.changed(node.now);
+  public void peerVanished(Event.PeerVanished vanished) {
+    if (node.board.onDisconnectNotice(
+        vanished.node().text(), vanished.session(), node.now.wallMillis())) {
+      node.engine.announcements().scheduleStatus(node.now.monoMillis());
+      core.relayedNodes.onChanged(node.now);
     }
   }
 
   @Override
-  public void shown(Event.NodeShown shown) {
+  public void healthDocumentReceived(Event.HealthDocumentReceived shown) {
     if (shown.node().equals(node.settings.node())) {
-      core.reporter.seen(shown);
+      core.reporter.onOwnDocument(shown);
     } else {
-      core.gateway.seen(shown);
+      core.gateway.onDocument(shown);
     }
   }
 
   @Override
-  public void checked(Event.CheckFinished checked) {
-    core.reporter.checked(checked, core.uptimeSeconds());
+  public void checkFinished(Event.CheckFinished checked) {
+    core.reporter.onCheckFinished(checked, core.uptimeSeconds());
   }
 
   @Override
-  public void remedied(Event.RemedyFinished remedied) {
+  public void actionFinished(Event.ActionFinished remedied) {
     Optional<RunningActions.Run> run =
-        node.mode.writable()
-            ? core.writer.runner().ended(remedied.task(), remedied.gen(), remedied.term())
+        node.storeMode.writable()
+            ? core.writer.runner().onJobFinished(remedied.task(), remedied.gen(), remedied.term())
             : Optional.empty();
     Optional<TaskKey> task = run.flatMap(RunningActions.Run::task);
     if (task.isEmpty()) {
       return;
     }
-    if (core.repairs.ended(remedied, core.writer)) {
+    if (core.repairs.onActionFinished(remedied, core.writer)) {
       core.reporter.checkSoon(node.now);
       return;
     }
@@ -168,38 +169,38 @@ final class EventHandler implements Event.Visitor {
         task.get(), remedied.gen(), run.orElseThrow().term(), remedied.done(), remedied.text());
     core.writer
         .runner()
-        .running()
-        .endSecond(run.get(), remedied.done(), remedied.text(), core.writer);
+        .runningActions()
+        .endDuplicateRun(run.get(), remedied.done(), remedied.text(), core.writer);
   }
 
   @Override
   public void storeReadOnly(Event.StoreReadOnly readOnly) {
-    node.engine.storing(false, node.now.monoMillis());
-    reportStore();
+    node.engine.setCanStore(false, node.now.monoMillis());
+    reportStoreHealth();
   }
 
   @Override
   public void storeWritable(Event.StoreWritable writable) {
-    node.mode.set(Optional.empty());
+    node.storeMode.set(Optional.empty());
     core.checkContinuity();
     // Only a write can show whether the store works, so there must be one even if none is due.
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
-    node.engine.storing(true, node.now.monoMillis());
-    core.writer.runner().waiting().lookAgain();
-    reportStore();
+    node.engine.setCanStore(true, node.now.monoMillis());
+    core.writer.runner().waitingTasks().recheckAll();
+    reportStoreHealth();
   }
 
   @Override
-  public void measured(Event.UsageMeasured measured) {
+  public void usageMeasured(Event.UsageMeasured measured) {
     if (node.limits.set(measured.usage())) {
-      node.engine.requesting(node.limits.full().isEmpty(), node.now.monoMillis());
-      core.writer.runner().waiting().lookAgain();
-      reportStore();
+      node.engine.setRequestsEnabled(node.limits.full().isEmpty(), node.now.monoMillis());
+      core.writer.runner().waitingTasks().recheckAll();
+      reportStoreHealth();
     }
   }
 
-  private void reportStore() {
-    if (!core.leaving) {
+  private void reportStoreHealth() {
+    if (!core.shuttingDown) {
       core.reporter.report(core.uptimeSeconds(), node.now);
     }
   }
@@ -210,9 +211,10 @@ final class EventHandler implements Event.Visitor {
   }
 
   /** Marks as suspect the peers that were reachable only over a lost link. */
-  private void cutOff() {
+  private void suspectUnreachablePeers() {
     long mono = node.now.monoMillis();
-    node.board.cutOff(author -> node.engine.reach().hears(author, mono), node.now.wallMillis());
-    core.far.changed(node.now);
+    node.board.onLinkDown(
+        author -> node.engine.reachability().isReachable(author, mono), node.now.wallMillis());
+    core.relayedNodes.onChanged(node.now);
   }
 }

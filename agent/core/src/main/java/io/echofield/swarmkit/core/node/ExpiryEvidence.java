@@ -33,7 +33,7 @@ final class ExpiryEvidence {
    * Cache of each log's last entry. Waiting tasks are checked every second, which must not cause
    * disk reads.
    */
-  private final Map<LogId, StoredEntry> lastEntries = BoundedMap.lru(CACHED_LOGS_MAX);
+  private final Map<LogId, StoredEntry> lastEntryByLog = BoundedMap.lru(CACHED_LOGS_MAX);
 
   ExpiryEvidence(NodeContext node) {
     this.node = node;
@@ -49,7 +49,7 @@ final class ExpiryEvidence {
     Spec spec = task.spec();
     return lastEntry(task)
             .filter(last -> spec.isExpired(earliestMillis(last.entry())))
-            .filter(last -> last.proven() || node.ledger.isVerified(last.entry()))
+            .filter(last -> last.signatureValid() || node.ledger.isVerified(last.entry()))
             .isPresent()
         || ClockNotes.answers(task)
             .anyMatch(
@@ -70,7 +70,7 @@ final class ExpiryEvidence {
     Spec spec = task.spec();
     long createdMillis = earliestMillis(task.create());
     if (spec.isExpired(wallMillis)) {
-      return witnesses(task, task.target().equals(Optional.of(node.self)))
+      return peersWithTime(task, task.target().equals(Optional.of(node.self)))
           .map(peer -> clockOf(peer, wallMillis))
           .anyMatch(
               time ->
@@ -87,36 +87,36 @@ final class ExpiryEvidence {
   /** Whether this node's clock may be so far behind the creator's that it hides the expiry. */
   boolean mayHaveExpired(TaskView task, long wallMillis) {
     long createdMillis = task.create().hlc().wallMillis();
-    long lifeMillis = task.spec().expiresMillis() - createdMillis;
-    return createdMillis - wallMillis > Math.min(lifeMillis, MARGIN_MILLIS)
+    long lifetimeMillis = task.spec().expiresMillis() - createdMillis;
+    return createdMillis - wallMillis > Math.min(lifetimeMillis, MARGIN_MILLIS)
         || task.spec().isExpired(latestMillis(task, false, wallMillis));
   }
 
   /** Whether the creator has reported a time well after the expiry since this moment. */
   boolean reportsExpiredSince(TaskView task, long sinceWallMillis) {
-    return witnesses(task, false)
+    return peersWithTime(task, false)
         .anyMatch(
             peer ->
-                peer.heardWallMillis() > sinceWallMillis
+                peer.lastSeenWallMillis() > sinceWallMillis
                     && task.spec().isExpired(reportedMillis(peer) - MARGIN_MILLIS));
   }
 
-  private long latestMillis(TaskView task, boolean ofAllPeers, long wallMillis) {
-    return witnesses(task, ofAllPeers)
+  private long latestMillis(TaskView task, boolean allPeers, long wallMillis) {
+    return peersWithTime(task, allPeers)
         .filter(peer -> reportedMillis(peer) >= earliestMillis(task.create()))
         .map(peer -> clockOf(peer, wallMillis))
         .reduce(lastEntry(task).map(last -> last.entry().hlc().wallMillis()).orElse(0L), Math::max);
   }
 
   /** Returns all peers or only the task's creator, omitting those that have not reported a time. */
-  private Stream<Peer> witnesses(TaskView task, boolean allPeers) {
+  private Stream<Peer> peersWithTime(TaskView task, boolean allPeers) {
     return (allPeers ? node.board.peers().stream() : node.board.peer(task.creator()).stream())
         .filter(peer -> peer.report().isPresent());
   }
 
   /** Estimates what a peer's clock shows now. */
   private static long clockOf(Peer peer, long wallMillis) {
-    return reportedMillis(peer) + Math.max(0, wallMillis - peer.heardWallMillis());
+    return reportedMillis(peer) + Math.max(0, wallMillis - peer.lastSeenWallMillis());
   }
 
   private static long reportedMillis(Peer peer) {
@@ -130,12 +130,12 @@ final class ExpiryEvidence {
   private Optional<StoredEntry> lastEntry(TaskView task) {
     LogId log = task.create().log();
     long seq = node.ledger.log(log).maxSeq();
-    StoredEntry cached = lastEntries.get(log);
+    StoredEntry cached = lastEntryByLog.get(log);
     if (cached != null && cached.entry().seq() == seq) {
       return Optional.of(cached);
     }
     Optional<StoredEntry> last = node.ledger.reader().log(log, seq, seq, 1).stream().findFirst();
-    last.ifPresent(entry -> lastEntries.put(log, entry));
+    last.ifPresent(entry -> lastEntryByLog.put(log, entry));
     return last;
   }
 }

@@ -32,18 +32,18 @@ final class FloorFollower {
 
   private final NodeContext node;
   private final LedgerWriter writer;
-  private final UndeliveredEntries undelivered;
+  private final UndeliveredEntries undeliveredEntries;
 
   // Persisted state.
-  private StoredFloor inForce;
+  private StoredFloor currentFloor;
 
   private Optional<LogWalk> removal = Optional.empty();
 
   FloorFollower(NodeContext node, LedgerWriter writer, StoredFloor restored) {
     this.node = node;
     this.writer = writer;
-    this.undelivered = new UndeliveredEntries(node, writer);
-    this.inForce = restored;
+    this.undeliveredEntries = new UndeliveredEntries(node, writer);
+    this.currentFloor = restored;
     beginRemoval();
   }
 
@@ -56,58 +56,58 @@ final class FloorFollower {
     if (removal.isPresent()) {
       removeNext(removal.get());
     } else {
-      node.ledger.floorChange().filter(FloorChange::next).ifPresent(this::raise);
+      node.ledger.floorChange().filter(FloorChange::readNextPage).ifPresent(this::raise);
     }
   }
 
   private void raise(FloorChange change) {
     Ledger ledger = node.ledger;
     List<LogId> diverged =
-        change.logs().stream()
+        change.changedLogs().stream()
             .filter(log -> log.author().equals(node.self))
-            .filter(log -> !change.after(ledger.log(log)).sum().equals(ledger.log(log).sum()))
+            .filter(log -> !change.newState(ledger.log(log)).sum().equals(ledger.log(log).sum()))
             .toList();
     long confirmed = node.engine.views().stream().mapToLong(LinkView::cursor).max().orElse(0);
     // A peer may have confirmed a fork that the floor's author did not have yet.
     for (LogId log : diverged) {
       confirmed = Math.min(confirmed, change.forkArrival(log) - 1);
     }
-    long ownSeq = change.floor().mark(node.own.id()).seq();
-    if (diverged.contains(node.own.id()) || node.own.lastSeq() < ownSeq) {
+    long ownSeq = change.floor().mark(node.ownLog.id()).seq();
+    if (diverged.contains(node.ownLog.id()) || node.ownLog.lastSeq() < ownSeq) {
       // Open a new epoch, because the floor would cover this node's next entries in the current
       // log.
-      node.incarnations.contradicted(ownSeq, node.now);
+      node.incarnations.onLogConflict(ownSeq, node.now);
       writer.openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
-    ledger.raise(change);
-    inForce =
+    ledger.applyFloor(change);
+    currentFloor =
         new StoredFloor(
             change.floor(), ledger.arrivals(), diverged.isEmpty() ? ledger.arrivals() : confirmed);
-    node.out.floor(new Write.PutFloor(inForce));
-    for (LogId log : change.logs()) {
-      node.proofs.floorRose(log);
+    node.out.floor(new Write.PutFloor(currentFloor));
+    for (LogId log : change.changedLogs()) {
+      node.proofs.onFloorRaised(log);
       node.out.log(new Write.Log(ledger.log(log)));
     }
-    node.engine.forgot(change.logs(), node.now.monoMillis());
-    writer.runner().waiting().lookAgain();
+    node.engine.onPruned(change.changedLogs(), node.now.monoMillis());
+    writer.runner().waitingTasks().recheckAll();
     beginRemoval();
   }
 
   private void beginRemoval() {
     SortedMap<LogId, Long> ends = new TreeMap<>();
-    inForce.floor().marks().forEach((log, mark) -> ends.put(log, mark.seq()));
+    currentFloor.floor().marks().forEach((log, mark) -> ends.put(log, mark.seq()));
     removal =
         Optional.of(new LogWalk(node.ledger.reader(), ends, STEP_SEQS))
-            .filter(walk -> !walk.isOver());
+            .filter(walk -> !walk.isFinished());
   }
 
   private void removeNext(LogWalk walk) {
     SortedSet<TaskKey> tasks = new TreeSet<>();
     List<Long> removed = new ArrayList<>();
     for (StoredEntry stored : walk.next()) {
-      if (inForce.floor().forgets(stored.entry()) && stored.entry().key().isPresent()) {
+      if (currentFloor.floor().forgets(stored.entry()) && stored.entry().key().isPresent()) {
         tasks.add(stored.entry().key().get());
-      } else if (inForce.floor().forgets(stored.entry())) {
+      } else if (currentFloor.floor().forgets(stored.entry())) {
         node.ledger.remove(stored);
         removed.add(stored.arrival());
       }
@@ -117,9 +117,9 @@ final class FloorFollower {
       node.out.remove(new Write.Remove(removed));
       node.out.digest(new Write.Digest(node.ledger.live()));
     }
-    if (walk.isOver()) {
+    if (walk.isFinished()) {
       removal = Optional.empty();
-      node.engine.forgot(List.of(), node.now.monoMillis());
+      node.engine.onPruned(List.of(), node.now.monoMillis());
     }
   }
 
@@ -130,11 +130,11 @@ final class FloorFollower {
   private void remove(TaskKey key, List<Long> removed) {
     List<StoredEntry> history = node.ledger.reader().history(key, 0, Integer.MAX_VALUE);
     history.stream()
-        .filter(stored -> inForce.floor().forgets(stored.entry()))
+        .filter(stored -> currentFloor.floor().forgets(stored.entry()))
         .forEach(stored -> removed.add(stored.arrival()));
-    Runnable rescue = undelivered.rescue(history, inForce);
+    Runnable rescue = undeliveredEntries.rescue(history, currentFloor);
     node.out.live(new Write.Live(key, node.ledger.remove(key, history)));
     rescue.run();
-    writer.runner().changed(key);
+    writer.runner().onTaskChanged(key);
   }
 }

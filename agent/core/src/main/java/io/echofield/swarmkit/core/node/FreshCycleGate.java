@@ -5,14 +5,14 @@ package io.echofield.swarmkit.core.node;
  * together with whatever blocked the repair. Times are monotonic. Not thread-safe.
  */
 final class FreshCycleGate {
-  private boolean held;
-  private long freeMono = Long.MIN_VALUE;
-  private long lookedMono = Long.MIN_VALUE;
-  private boolean wanted;
+  private boolean isBlocked;
+  private long unblockedMono = Long.MIN_VALUE;
+  private long lastCycleStartMono = Long.MIN_VALUE;
+  private boolean needsCycle;
 
   /** Records that the repair is currently blocked. */
-  void held() {
-    held = true;
+  void markBlocked() {
+    isBlocked = true;
   }
 
   /**
@@ -20,18 +20,18 @@ final class FreshCycleGate {
    *
    * @return whether a health cycle that started after the repair was unblocked has finished
    */
-  boolean taken(long mono) {
-    if (held) {
-      held = false;
-      freeMono = mono;
+  boolean tryPass(long mono) {
+    if (isBlocked) {
+      isBlocked = false;
+      unblockedMono = mono;
     }
-    wanted = lookedMono < freeMono;
-    return !wanted;
+    needsCycle = lastCycleStartMono < unblockedMono;
+    return !needsCycle;
   }
 
   /** Whether the repair is waiting only for a new health cycle. */
-  boolean wanted() {
-    return wanted;
+  boolean needsCycle() {
+    return needsCycle;
   }
 
   /**
@@ -39,10 +39,10 @@ final class FreshCycleGate {
    *
    * @return whether the repair was waiting for this cycle
    */
-  boolean looked(long begunMono) {
-    lookedMono = begunMono;
-    boolean awaited = wanted && begunMono >= freeMono;
-    wanted &= !awaited;
+  boolean onCycleFinished(long startMono) {
+    lastCycleStartMono = startMono;
+    boolean awaited = needsCycle && startMono >= unblockedMono;
+    needsCycle &= !awaited;
     return awaited;
   }
 }

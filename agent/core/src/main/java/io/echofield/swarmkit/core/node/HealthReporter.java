@@ -16,7 +16,7 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.node.peer.PeerClocks;
 import io.echofield.swarmkit.core.sync.LinkView;
-import io.echofield.swarmkit.core.sync.engine.Announcements.HealthNews;
+import io.echofield.swarmkit.core.sync.engine.Announcements.HealthChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,54 +32,54 @@ import java.util.TreeMap;
  */
 final class HealthReporter {
   /** Maximum age of a health report that is used to compare clocks. */
-  private static final long FRESH_SECONDS = 5;
+  private static final long CLOCK_REPORT_AGE_SECONDS_MAX = 5;
 
   /** Longest time until the next cycle while an action's effect is checked. */
-  private static final long VERIFY_LOOK_MILLIS = 2_000;
+  private static final long VERIFY_INTERVAL_MILLIS = 2_000;
 
   /** Tolerance when comparing the end times of two pauses, which are reported in whole minutes. */
-  private static final long PAUSE_MILLIS = 90_000;
+  private static final long PAUSE_TOLERANCE_MILLIS = 90_000;
 
   /**
    * Delay between a ledger change and the update of the health documents, because changes come in
    * bursts.
    */
-  private static final long LEDGER_MILLIS = 25_000;
+  private static final long LEDGER_UPDATE_DELAY_MILLIS = 25_000;
 
   /** Delay before the health documents are updated again if the ledger statistics were outdated. */
-  private static final long LEDGER_AGAIN_MILLIS = 5_000;
+  private static final long LEDGER_RETRY_MILLIS = 5_000;
 
   /** Name of the reading for the number of links that are up. */
   static final String LINKS_UP = "links_up";
 
   // Set at construction.
-  private final LedgerNumbers numbers;
+  private final LedgerNumbers ledgerStats;
   private final LedgerWriter writer;
   private final NodeContext node;
   private final RepairRecorder repairs;
 
   // In-memory state.
   private Optional<HealthReport> report = Optional.empty();
-  private Findings found = Findings.of(List.of());
-  private List<String> faults = List.of();
+  private Findings findings = Findings.of(List.of());
+  private List<String> checkErrors = List.of();
   private final PeerClocks clocks = new PeerClocks();
-  private boolean checking;
+  private boolean cycleRunning;
   private boolean hasChecked;
   private boolean clockWasSet;
-  private boolean complete = true;
-  private long begunMono;
+  private boolean allChecksFinished = true;
+  private long cycleStartMono;
   private long dueMono;
-  private final SortedMap<LinkName, Published> published = new TreeMap<>();
-  private final SortedMap<LinkName, OwnDocumentRepair> replaced = new TreeMap<>();
+  private final SortedMap<LinkName, PublishedDocument> lastDocumentByLink = new TreeMap<>();
+  private final SortedMap<LinkName, OwnDocumentRepair> documentRepairByLink = new TreeMap<>();
   private long ledgerChangedMono;
   private long ledgerDueMono = Long.MAX_VALUE;
 
   /** The last health document on a link. */
-  private record Published(HealthReport report, long atMono) {}
+  private record PublishedDocument(HealthReport report, long atMono) {}
 
   HealthReporter(NodeContext node, LedgerWriter writer, RepairRecorder repairs) {
     this.node = node;
-    this.numbers = new LedgerNumbers(node.ledger);
+    this.ledgerStats = new LedgerNumbers(node.ledger);
     this.writer = writer;
     this.repairs = repairs;
   }
@@ -90,49 +90,49 @@ final class HealthReporter {
   }
 
   /** Returns what the checks found in the newest cycle, with reasons and details. */
-  Findings found() {
-    return found;
+  Findings findings() {
+    return findings;
   }
 
   /**
    * Schedules a health report after this node's clock was set, so that peers can clear their clock
    * warnings.
    */
-  void clockSet() {
-    clocks.clockSet();
+  void onClockStep() {
+    clocks.onClockStep();
     clockWasSet = true;
     checkSoon(node.now);
   }
 
   /** Returns the checks that failed to run in the newest cycle, one line each. */
-  List<String> faults() {
-    return faults;
+  List<String> checkErrors() {
+    return checkErrors;
   }
 
   /**
    * Returns the newest report with current ledger statistics, so that peers notice equal ledgers
    * soon.
    */
-  Optional<HealthReport> current(Now now) {
-    if (report.isPresent() && numbers.look(now.monoMillis())) {
-      report = report.map(this::fresh);
+  Optional<HealthReport> currentReport(Now now) {
+    if (report.isPresent() && ledgerStats.refreshIfDue(now.monoMillis())) {
+      report = report.map(this::withCurrentStats);
     }
     return report;
   }
 
   /** Notes that a peer holds the same task states now, whatever it reported last. */
-  void agreed(Author author) {
-    current(node.now).ifPresent(own -> node.board.agreed(author, own));
+  void onLedgersEqual(Author author) {
+    currentReport(node.now).ifPresent(own -> node.board.onLedgersEqual(author, own));
   }
 
   /**
    * Handles a peer's health report. A report delayed by a feed is still used for the repair turn,
    * but not to compare clocks.
    */
-  void heard(Author author, HealthReport theirs, long ageSeconds) {
-    repairs.guard().heard(author, theirs, node.now.monoMillis() - 1_000 * ageSeconds);
-    if (ageSeconds < FRESH_SECONDS) {
-      compareClocks(author, theirs);
+  void onPeerReport(Author author, HealthReport peerReport, long ageSeconds) {
+    repairs.guard().onPeerReport(author, peerReport, node.now.monoMillis() - 1_000 * ageSeconds);
+    if (ageSeconds < CLOCK_REPORT_AGE_SECONDS_MAX) {
+      compareClocks(author, peerReport);
     }
   }
 
@@ -140,21 +140,21 @@ final class HealthReporter {
    * Uses retained beacons and beacons without a report to compare clocks. After this node restarts,
    * idle peers send no new report for minutes.
    */
-  void beacon(Author author, Optional<HealthReport> theirs, boolean live) {
+  void onBeacon(Author author, Optional<HealthReport> peerReport, boolean live) {
     if (!live) {
-      theirs.ifPresent(old -> clocks.retained(author, old, node.now));
-    } else if (theirs.isEmpty()) {
-      clocks.confirmed(author, node.now).ifPresent(recent -> compareClocks(author, recent));
+      peerReport.ifPresent(old -> clocks.onRetainedReport(author, old, node.now));
+    } else if (peerReport.isEmpty()) {
+      clocks.confirmRetained(author, node.now).ifPresent(recent -> compareClocks(author, recent));
     }
   }
 
-  private void compareClocks(Author author, HealthReport theirs) {
-    if (clocks.heard(author, theirs, node.now)) {
+  private void compareClocks(Author author, HealthReport peerReport) {
+    if (clocks.onReport(author, peerReport, node.now)) {
       checkSoon(node.now);
     }
   }
 
-  private HealthReport fresh(HealthReport old) {
+  private HealthReport withCurrentStats(HealthReport old) {
     return new HealthReport(
         old.state(),
         old.score(),
@@ -162,8 +162,8 @@ final class HealthReporter {
         old.readings(),
         old.uptimeSeconds(),
         node.engine.pending(),
-        numbers.openTasks(),
-        numbers.hashPrefix(),
+        ledgerStats.openTasks(),
+        ledgerStats.hashPrefix(),
         old.peers(),
         old.confidential());
   }
@@ -174,25 +174,25 @@ final class HealthReporter {
   }
 
   /** Whether a health check is running, including one that has outlasted its cycle. */
-  boolean checking() {
-    return checking || !complete;
+  boolean isChecking() {
+    return cycleRunning || !allChecksFinished;
   }
 
   /** Returns when the next health cycle is due; {@link Long#MAX_VALUE} while one is running. */
   long dueMono() {
-    if (checking) {
+    if (cycleRunning) {
       return Long.MAX_VALUE;
     }
-    return repairs.guard().wantsLook() ? begunMono : dueMono;
+    return repairs.guard().needsHealthCycle() ? cycleStartMono : dueMono;
   }
 
   /** Returns when {@link #pump} has something to do. */
   long wakeMono(Now now) {
     long wake = Math.min(dueMono(), ledgerDueMono);
-    for (OwnDocumentRepair repair : replaced.values()) {
+    for (OwnDocumentRepair repair : documentRepairByLink.values()) {
       wake = Math.min(wake, repair.dueMono());
     }
-    return numbers.isFolding() ? now.monoMillis() : wake;
+    return ledgerStats.isRefreshing() ? now.monoMillis() : wake;
   }
 
   void checkSoon(Now now) {
@@ -202,77 +202,77 @@ final class HealthReporter {
   /** Starts a health cycle and republishes health documents when they are due. */
   void pump(Now now, boolean tick) {
     if (tick) {
-      numbers.foldNext();
+      ledgerStats.continueRefresh();
     }
-    followLedger(now);
-    replaced.forEach(
+    publishLedgerChanges(now);
+    documentRepairByLink.forEach(
         (link, repair) -> {
           if (now.monoMillis() >= repair.dueMono()) {
             publish(link, report, now.monoMillis());
           }
         });
     if (now.monoMillis() >= dueMono()) {
-      checking = true;
-      begunMono = now.monoMillis();
+      cycleRunning = true;
+      cycleStartMono = now.monoMillis();
       dueMono = now.monoMillis() + node.settings.healthMillis();
       node.out.job(new Job.RunChecks());
     }
   }
 
   /** Republishes health documents whose ledger hash is outdated, on links where that is cheap. */
-  private void followLedger(Now now) {
+  private void publishLedgerChanges(Now now) {
     long mono = now.monoMillis();
     long changedMono = mono - node.engine.quietMillis(mono);
     if (changedMono != ledgerChangedMono) {
       ledgerChangedMono = changedMono;
-      ledgerDueMono = Math.min(ledgerDueMono, mono + LEDGER_MILLIS);
+      ledgerDueMono = Math.min(ledgerDueMono, mono + LEDGER_UPDATE_DELAY_MILLIS);
     }
     if (mono >= ledgerDueMono) {
-      current(now).ifPresent(newest -> publishLedger(newest, mono));
+      currentReport(now).ifPresent(newest -> publishLedger(newest, mono));
       ledgerDueMono = Long.MAX_VALUE;
-      awaitNumbers(mono);
+      retryIfStatsOutdated(mono);
     }
   }
 
-  private void awaitNumbers(long nowMono) {
-    if (report.isPresent() && ledgerDueMono == Long.MAX_VALUE && !numbers.isCurrent()) {
-      ledgerDueMono = nowMono + LEDGER_AGAIN_MILLIS;
+  private void retryIfStatsOutdated(long nowMono) {
+    if (report.isPresent() && ledgerDueMono == Long.MAX_VALUE && !ledgerStats.isCurrent()) {
+      ledgerDueMono = nowMono + LEDGER_RETRY_MILLIS;
     }
   }
 
   private void publishLedger(HealthReport newest, long nowMono) {
     for (LinkView link : node.engine.views()) {
-      Published last = published.get(link.name());
+      PublishedDocument last = lastDocumentByLink.get(link.name());
       boolean same = last != null && last.report().ledgerPrefix() == newest.ledgerPrefix();
-      if (link.up() && !same && node.engine.reach().documentsFollowLedger(link.name())) {
+      if (link.up() && !same && node.engine.reachability().documentsFollowLedger(link.name())) {
         publish(link.name(), Optional.of(newest), nowMono);
       }
     }
   }
 
   /** Applies the rules and publishes the new health after a cycle or a late check ended. */
-  void checked(Event.CheckFinished checked, long uptimeSeconds) {
-    checking &= checked.late();
-    complete = checked.complete();
+  void onCheckFinished(Event.CheckFinished event, long uptimeSeconds) {
+    cycleRunning &= event.late();
+    allChecksFinished = event.complete();
     hasChecked = true;
-    faults = checked.faults();
-    Findings own = clocks.found(checked.now());
-    found = checked.findings().and(own);
-    if (node.mode.writable()) {
+    checkErrors = event.checkErrors();
+    Findings own = clocks.findings(event.now());
+    findings = event.findings().and(own);
+    if (node.storeMode.writable()) {
       own = own.and(Findings.of(ownReadings()));
       repairs.observe(
-          checked.findings().and(own),
-          checked.late() ? checked.fresh() : checked.fresh().and(own),
-          checked.late(),
-          checked.late() ? checked.begunMono() : begunMono,
+          event.findings().and(own),
+          event.late() ? event.newFindings() : event.newFindings().and(own),
+          event.late(),
+          event.late() ? event.startMono() : cycleStartMono,
           writer,
-          checked.now());
+          event.now());
     }
-    if (repairs.healer().verifies()) {
-      dueMono = Math.min(dueMono, checked.now().monoMillis() + VERIFY_LOOK_MILLIS);
+    if (repairs.healer().isVerifying()) {
+      dueMono = Math.min(dueMono, event.now().monoMillis() + VERIFY_INTERVAL_MILLIS);
     }
-    report(uptimeSeconds, checked.now());
-    writer.runner().waiting().lookAgain();
+    report(uptimeSeconds, event.now());
+    writer.runner().waitingTasks().recheckAll();
   }
 
   /**
@@ -280,34 +280,35 @@ final class HealthReporter {
    */
   void resume(HealthReporter earlier) {
     report = earlier.report;
-    found = earlier.found;
-    faults = earlier.faults;
+    findings = earlier.findings;
+    checkErrors = earlier.checkErrors;
   }
 
   /** Publishes a new report with the last measurements. */
   void report(long uptimeSeconds, Now now) {
-    numbers.look(now.monoMillis());
-    HealthReport newer = make(readings(now), uptimeSeconds, now.wallMillis());
-    HealthNews news = report.map(before -> news(before, newer)).orElse(HealthNews.STATE);
-    if (clockWasSet && news == HealthNews.NONE) {
-      news = HealthNews.READING;
+    ledgerStats.refreshIfDue(now.monoMillis());
+    HealthReport newer = buildReport(readings(now), uptimeSeconds, now.wallMillis());
+    HealthChange news =
+        report.map(before -> classifyChange(before, newer)).orElse(HealthChange.STATE);
+    if (clockWasSet && news == HealthChange.NONE) {
+      news = HealthChange.READING;
     }
     clockWasSet = false;
     report = Optional.of(newer);
     publish(report, now.monoMillis());
-    awaitNumbers(now.monoMillis());
-    node.engine.announce().healthReported(news, now.monoMillis());
+    retryIfStatsOutdated(now.monoMillis());
+    node.engine.announcements().onHealthReport(news, now.monoMillis());
   }
 
-  private static HealthNews news(HealthReport before, HealthReport after) {
+  private static HealthChange classifyChange(HealthReport before, HealthReport after) {
     if (Turn.of(before) != Turn.of(after)) {
-      return HealthNews.TURN;
+      return HealthChange.TURN;
     } else if (isCritical(before) != isCritical(after) || !samePause(before, after)) {
-      return HealthNews.STATE;
+      return HealthChange.STATE;
     } else if (before.state() != after.state()) {
-      return HealthNews.DEGRADED;
+      return HealthChange.DEGRADED;
     }
-    return before.troubles().equals(after.troubles()) ? HealthNews.NONE : HealthNews.READING;
+    return before.problems().equals(after.problems()) ? HealthChange.NONE : HealthChange.READING;
   }
 
   private static boolean isCritical(HealthReport report) {
@@ -318,11 +319,11 @@ final class HealthReporter {
     OptionalLong end = after.pauseEndMillis();
     OptionalLong last = before.pauseEndMillis();
     return end.isPresent() == last.isPresent()
-        && Math.abs(end.orElse(0) - last.orElse(0)) <= PAUSE_MILLIS;
+        && Math.abs(end.orElse(0) - last.orElse(0)) <= PAUSE_TOLERANCE_MILLIS;
   }
 
   private List<Reading> readings(Now now) {
-    List<Reading> readings = new ArrayList<>(found.readings());
+    List<Reading> readings = new ArrayList<>(findings.readings());
     readings.addAll(ownReadings());
     readings.addAll(new DueRepairs(node, repairs).readings(readings, now));
     readings.addAll(repairs.readings(now));
@@ -331,12 +332,12 @@ final class HealthReporter {
 
   /** Returns the node's internal readings, which do not come from a health check. */
   private List<Reading> ownReadings() {
-    List<Reading> readings = new ArrayList<>(links());
+    List<Reading> readings = new ArrayList<>(linkReadings());
     readings.addAll(node.limits.readings());
-    if (node.incarnations.elsewhere(node.now)) {
+    if (node.incarnations.hasDuplicate(node.now)) {
       readings.add(IncarnationDetector.DUPLICATE);
     }
-    node.mode
+    node.storeMode
         .readOnly()
         .map(why -> new Reading(why.cause().reading(), 1_000, HealthState.CRITICAL))
         .ifPresent(readings::add);
@@ -347,41 +348,42 @@ final class HealthReporter {
    * Publishes the health document on every link where it is due. An empty report means that the
    * node is offline, and is published on every link that is up.
    */
-  void publish(Optional<HealthReport> shown, long nowMono) {
+  void publish(Optional<HealthReport> content, long nowMono) {
     for (LinkView link : node.engine.views()) {
-      if (link.up() && shown.map(newest -> isDue(link.name(), newest, nowMono)).orElse(true)) {
-        publish(link.name(), shown, nowMono);
+      if (link.up() && content.map(newest -> isDue(link.name(), newest, nowMono)).orElse(true)) {
+        publish(link.name(), content, nowMono);
       }
     }
   }
 
   private boolean isDue(LinkName link, HealthReport newest, long nowMono) {
-    Published last = published.get(link);
+    PublishedDocument last = lastDocumentByLink.get(link);
     return last == null
         || nowMono - last.atMono()
             >= node.engine
-                .reach()
-                .documentMillis(link, news(last.report(), newest) != HealthNews.NONE);
+                .reachability()
+                .documentMillis(link, classifyChange(last.report(), newest) != HealthChange.NONE);
   }
 
-  private void publish(LinkName link, Optional<HealthReport> shown, long nowMono) {
-    node.out.send(new Send.OfHealth(link, node.engine.session(), shown));
-    shown.ifPresent(newest -> published.put(link, new Published(newest, nowMono)));
-    Optional.ofNullable(replaced.get(link)).ifPresent(OwnDocumentRepair::published);
+  private void publish(LinkName link, Optional<HealthReport> content, long nowMono) {
+    node.out.send(new Send.OfHealth(link, node.engine.session(), content));
+    content.ifPresent(
+        newest -> lastDocumentByLink.put(link, new PublishedDocument(newest, nowMono)));
+    Optional.ofNullable(documentRepairByLink.get(link)).ifPresent(OwnDocumentRepair::onPublished);
   }
 
   /** Handles a message on this node's own health topic. {@link #linkUp} replaces a retained one. */
-  void seen(Event.NodeShown shown) {
-    Published last = published.get(shown.link());
-    if (last != null && !shown.retained() && shown.document().isPresent()) {
-      replaced
-          .computeIfAbsent(shown.link(), link -> new OwnDocumentRepair())
-          .seen(shown.document().get(), last.report(), shown.now().monoMillis());
+  void onOwnDocument(Event.HealthDocumentReceived event) {
+    PublishedDocument last = lastDocumentByLink.get(event.link());
+    if (last != null && !event.retained() && event.document().isPresent()) {
+      documentRepairByLink
+          .computeIfAbsent(event.link(), link -> new OwnDocumentRepair())
+          .onDocument(event.document().get(), last.report(), event.now().monoMillis());
     }
   }
 
   void linkDown(LinkName link) {
-    replaced.remove(link);
+    documentRepairByLink.remove(link);
   }
 
   /** Publishes the newest report on a link that came up. */
@@ -393,9 +395,9 @@ final class HealthReporter {
    * Returns how many links there are and how many are up. These readings are always OK, because a
    * node without peers is healthy, but rules may use them.
    */
-  private List<Reading> links() {
+  private List<Reading> linkReadings() {
     List<LinkView> views =
-        node.engine.views().stream().filter(link -> !node.engine.isGone(link.name())).toList();
+        node.engine.views().stream().filter(link -> !node.engine.isUnused(link.name())).toList();
     if (views.isEmpty()) {
       return List.of();
     }
@@ -405,7 +407,7 @@ final class HealthReporter {
         new Reading(LINKS_UP, up * 1_000L, HealthState.OK));
   }
 
-  private HealthReport make(List<Reading> measured, long uptimeSeconds, long wallMillis) {
+  private HealthReport buildReport(List<Reading> measured, long uptimeSeconds, long wallMillis) {
     Scoring scoring = Scoring.of(measured);
 
     return new HealthReport(
@@ -415,9 +417,9 @@ final class HealthReporter {
         Scoring.forReport(measured),
         uptimeSeconds,
         node.engine.pending(),
-        numbers.openTasks(),
-        numbers.hashPrefix(),
-        node.board.present(wallMillis).size(),
+        ledgerStats.openTasks(),
+        ledgerStats.hashPrefix(),
+        node.board.presentPeers(wallMillis).size(),
         node.settings.sync().confidential());
   }
 }

@@ -13,29 +13,29 @@ import java.util.Optional;
  */
 final class LedgerNumbers {
   /** Minimum interval between two refreshes. */
-  private static final long PAUSE_MILLIS = 1_000;
+  private static final long REFRESH_INTERVAL_MILLIS = 1_000;
 
   /**
    * Extra refresh delay per changed task while entries are arriving. Recomputing a task takes 0.05
    * to 0.2 ms.
    */
-  private static final long BUSY_MILLIS_A_TASK = 4;
+  private static final long BUSY_MILLIS_PER_TASK = 4;
 
   /** Number of changed tasks that add one millisecond to the refresh delay after the last entry. */
-  private static final long QUIET_TASKS_A_MILLI = 2;
+  private static final long QUIET_TASKS_PER_MILLI = 2;
 
   /**
    * Number of ledger changes during a refresh beyond which the hash cannot keep up, so only the
    * task count is refreshed.
    */
-  private static final long OVERTAKEN_ENTRIES = 256;
+  private static final long CHANGES_DURING_REFRESH_MAX = 256;
 
   private final Ledger ledger;
   // The statistics as last reported.
   private long openTasks;
   private Optional<Bytes> hash = Optional.empty();
-  private long renewedMono;
-  private boolean news;
+  private long refreshedMono;
+  private boolean hasUnreportedChange;
   // The ledger's change count as last observed.
   private long changes;
   private long changedMono;
@@ -43,16 +43,16 @@ final class LedgerNumbers {
   /**
    * Whether a refresh is being spread over several steps. The old statistics apply until it ends.
    */
-  private boolean folding;
+  private boolean refreshInProgress;
 
-  private long foldingFromChange;
+  private long changesAtRefreshStart;
 
   LedgerNumbers(Ledger ledger) {
     this.ledger = ledger;
   }
 
   /** Refreshes the statistics if that is cheap or due. Returns whether they changed. */
-  boolean look(long nowMono) {
+  boolean refreshIfDue(long nowMono) {
     if (changes() != changes) {
       changes = changes();
       changedMono = nowMono;
@@ -61,15 +61,15 @@ final class LedgerNumbers {
     // The statistics may have changed even at zero cost, because a query may have recomputed the
     // hash.
     if (hash.isEmpty() || cost == 0 || nowMono >= dueMono(cost)) {
-      renewedMono = cost > 0 ? nowMono : renewedMono;
-      folding = !ledger.index().isHashAtHand();
-      foldingFromChange = changes;
-      if (!folding) {
-        renew(Optional.of(ledger.index().hash()));
+      refreshedMono = cost > 0 ? nowMono : refreshedMono;
+      refreshInProgress = !ledger.index().isHashCheap();
+      changesAtRefreshStart = changes;
+      if (!refreshInProgress) {
+        update(Optional.of(ledger.index().hash()));
       }
     }
-    boolean changed = news;
-    news = false;
+    boolean changed = hasUnreportedChange;
+    hasUnreportedChange = false;
     return changed;
   }
 
@@ -78,39 +78,39 @@ final class LedgerNumbers {
     return ledger.arrivals() + ledger.removedEntries();
   }
 
-  private void renew(Optional<Bytes> newHash) {
+  private void update(Optional<Bytes> newHash) {
     long open = ledger.index().openTasks();
-    news |= !hash.equals(newHash) || open != openTasks;
+    hasUnreportedChange |= !hash.equals(newHash) || open != openTasks;
     hash = newHash;
     openTasks = open;
   }
 
   /** Whether the statistics include all ledger changes. */
   boolean isCurrent() {
-    return !folding && ledger.index().hashCost() == 0;
+    return !refreshInProgress && ledger.index().hashCost() == 0;
   }
 
-  boolean isFolding() {
-    return folding;
+  boolean isRefreshing() {
+    return refreshInProgress;
   }
 
-  /** Performs the next step of a refresh that was too large for {@link #look}. */
-  void foldNext() {
-    if (!folding) {
+  /** Performs the next step of a refresh that was too large for {@link #refreshIfDue}. */
+  void continueRefresh() {
+    if (!refreshInProgress) {
       return;
     }
-    boolean overtaken = changes() - foldingFromChange > OVERTAKEN_ENTRIES;
-    if (overtaken ? ledger.index().listNext() : ledger.index().hashNext()) {
-      folding = false;
-      renew(overtaken ? hash : Optional.of(ledger.index().hash()));
-    } else if (ledger.index().lacksRoom()) {
-      folding = false;
+    boolean overtaken = changes() - changesAtRefreshStart > CHANGES_DURING_REFRESH_MAX;
+    if (overtaken ? ledger.index().advanceAll() : ledger.index().advanceHash()) {
+      refreshInProgress = false;
+      update(overtaken ? hash : Optional.of(ledger.index().hash()));
+    } else if (ledger.index().isOutOfSpace()) {
+      refreshInProgress = false;
     }
   }
 
   private long dueMono(long cost) {
-    long busy = renewedMono + PAUSE_MILLIS + cost * BUSY_MILLIS_A_TASK;
-    long quiet = changedMono + PAUSE_MILLIS + cost / QUIET_TASKS_A_MILLI;
+    long busy = refreshedMono + REFRESH_INTERVAL_MILLIS + cost * BUSY_MILLIS_PER_TASK;
+    long quiet = changedMono + REFRESH_INTERVAL_MILLIS + cost / QUIET_TASKS_PER_MILLI;
     return Math.min(busy, quiet);
   }
 

@@ -34,18 +34,18 @@ import java.util.TreeMap;
  */
 final class LedgerWriter {
   /** Maximum number of bundle exporters whose names are remembered. */
-  private static final int MAKERS_MAX = 1_024;
+  private static final int EXPORTER_NAMES_MAX = 1_024;
 
   /**
    * Delay before this node signs its new entries, so that a burst needs only one head signature.
    */
-  static final long SIGN_PAUSE_MILLIS = 100;
+  static final long SIGN_DELAY_MILLIS = 100;
 
   /**
    * Signing delay after a task starts in a busy swarm. Most tasks end within it, so one signature
    * covers both start and end.
    */
-  private static final long START_SIGN_PAUSE_MILLIS = 5_000;
+  private static final long START_SIGN_DELAY_MILLIS = 5_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -56,27 +56,27 @@ final class LedgerWriter {
   // In-memory state.
 
   private long signDueMono;
-  private final Map<Author, String> makers = new TreeMap<>();
+  private final Map<Author, String> exporterNameByAuthor = new TreeMap<>();
   private long forgedEntries;
-  private boolean leftBranches;
-  private final EntriesAhead ahead;
+  private boolean hasLeftForkedLog;
+  private final EntriesAhead entriesAhead;
 
   LedgerWriter(NodeContext node, RepairRecorder repairs, Restored restored) {
     this.node = node;
-    this.ahead = new EntriesAhead(node);
+    this.entriesAhead = new EntriesAhead(node);
     this.runner = new TaskRunner(node, repairs, this::writeStep, restored.due());
     if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != node.roster.version()) {
       // The previous process ended before it had searched all tasks for due ones.
-      runner.rosterChanged(true);
+      runner.onRosterChanged(true);
     }
-    node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
+    node.out.counter(Write.Counter.Name.EPOCH, node.ownLog.epoch());
     signDueMono = NEVER;
-    signBy(0);
+    scheduleSigning(0);
   }
 
   /** Schedules a signature for this time at the latest if there is something to sign. */
-  private void signBy(long mono) {
-    if (node.own.lastSeq() > node.ledger.log(node.own.id()).provenSeq()) {
+  private void scheduleSigning(long mono) {
+    if (node.ownLog.lastSeq() > node.ledger.log(node.ownLog.id()).verifiedSeq()) {
       signDueMono = Math.min(signDueMono, mono);
     }
   }
@@ -94,18 +94,18 @@ final class LedgerWriter {
     return forgedEntries;
   }
 
-  EntriesAhead ahead() {
-    return ahead;
+  EntriesAhead entriesAhead() {
+    return entriesAhead;
   }
 
   /** Begins a new epoch if this node's log cannot be continued with what is here. */
   void checkContinuity() {
-    if (node.own.chain().isEmpty()) {
+    if (node.ownLog.chain().isEmpty()) {
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
-    } else if (!leftBranches && Proofs.hasTooManyBranches(node.ledger.log(node.own.id()))) {
+    } else if (!hasLeftForkedLog && Proofs.hasTooManyBranches(node.ledger.log(node.ownLog.id()))) {
       // Peers can verify nothing more in a log with this many forks. Leave it only once per
       // process, so that a forger cannot use up epochs.
-      leftBranches = true;
+      hasLeftForkedLog = true;
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
   }
@@ -117,8 +117,8 @@ final class LedgerWriter {
    */
   boolean merge(Entry entry, Optional<LinkName> from) {
     // An entry in this node's own log must be noticed: it shows a restored or duplicate node.
-    if (!node.limits.admits(entry, node.ledger) && !entry.log().equals(node.own.id())) {
-      node.mode.defer();
+    if (!node.limits.admits(entry, node.ledger) && !entry.log().equals(node.ownLog.id())) {
+      node.storeMode.defer();
       return false;
     }
     return merge(entry, from, from, from.isPresent());
@@ -128,140 +128,140 @@ final class LedgerWriter {
    * Adds an entry of this node that a transport retained from an earlier incarnation. No member has
    * confirmed it, so it is pending on that link as on every other.
    */
-  boolean mergeKept(Entry entry, LinkName from) {
+  boolean mergeRetained(Entry entry, LinkName from) {
     return merge(entry, Optional.of(from), Optional.empty(), true);
   }
 
   /**
    * Returns the name that a node gave in a bundle, if one was imported since the process started.
    */
-  Optional<String> makerName(Author author) {
-    return Optional.ofNullable(makers.get(author));
+  Optional<String> exporterName(Author author) {
+    return Optional.ofNullable(exporterNameByAuthor.get(author));
   }
 
   /**
    * Merges one part of a bundle. Its entries become pending on every link, like this node's own.
    */
-  void takeCarried(Command.TakeCarried carried) {
-    node.ledger.expect(carried.entries());
-    carried.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
-    carried.proofs().forEach(sig -> admit(sig, Optional.empty()));
-    runner.clocks().carried(carried, this::writeStep);
-    if (carried.entries().stream().map(Entry::body).anyMatch(Body::isOfTask)
-        || !carried.heads().isEmpty()) {
-      runner.claims().backlog().carried(carried.heads());
+  void mergeBundle(Command.ImportBundle bundle) {
+    node.ledger.preverify(bundle.entries());
+    bundle.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
+    bundle.proofs().forEach(sig -> mergeSignature(sig, Optional.empty()));
+    runner.clocks().onBundle(bundle, this::writeStep);
+    if (bundle.entries().stream().map(Entry::body).anyMatch(Body::isTaskLifecycle)
+        || !bundle.heads().isEmpty()) {
+      runner.claims().backlog().onBundleMerged(bundle.heads());
     }
-    if (!carried.maker().equals(node.self)) { // This node's own bundle confirms no delivery.
-      if (!carried.makerName().isEmpty() && makers.size() < MAKERS_MAX) {
-        makers.put(carried.maker(), carried.makerName());
+    if (!bundle.exporter().equals(node.self)) { // This node's own bundle confirms no delivery.
+      if (!bundle.exporterName().isEmpty() && exporterNameByAuthor.size() < EXPORTER_NAMES_MAX) {
+        exporterNameByAuthor.put(bundle.exporter(), bundle.exporterName());
       }
-      carried
+      bundle
           .heads()
           .forEach(
               heads ->
-                  node.engine.carried(
-                      carried.link(), carried.maker(), heads, node.now.monoMillis()));
+                  node.engine.onBundleHeads(
+                      bundle.link(), bundle.exporter(), heads, node.now.monoMillis()));
     }
   }
 
   /** Merges entries from a snapshot, or new roster entries. */
-  void takeImported(Command.ImportEntries imported) {
-    node.ledger.expect(imported.entries());
+  void mergeImported(Command.ImportEntries imported) {
+    node.ledger.preverify(imported.entries());
     for (Entry entry : imported.entries()) {
-      Optional<Ledger.Merged> merged = node.ledger.merge(entry);
-      merged.ifPresent(added -> added(added, Optional.empty(), Optional.empty(), false));
-      if (merged.isPresent() && entry.body().isOfTask()) {
-        merged.get().task().ifPresent(key -> runner.merged(key, entry, Optional.empty(), true));
-        runner.claims().backlog().imported();
+      Optional<Ledger.MergeResult> merged = node.ledger.merge(entry);
+      merged.ifPresent(added -> onMerged(added, Optional.empty(), Optional.empty(), false));
+      if (merged.isPresent() && entry.body().isTaskLifecycle()) {
+        merged.get().task().ifPresent(key -> runner.onMerged(key, entry, Optional.empty(), true));
+        runner.claims().backlog().onImported();
       }
     }
-    imported.proofs().forEach(sig -> admit(sig, Optional.empty()));
+    imported.proofs().forEach(sig -> mergeSignature(sig, Optional.empty()));
   }
 
   /**
    * Adds an entry.
    *
-   * @param heldThere the link whose members already hold the entry; if empty, the entry is pending
-   *     on all links
+   * @param confirmedLink the link whose members already hold the entry; if empty, the entry is
+   *     pending on all links
    * @param foreign whether another process wrote it, perhaps with this node's key
    */
   private boolean merge(
-      Entry entry, Optional<LinkName> from, Optional<LinkName> heldThere, boolean foreign) {
-    Optional<Ledger.Merged> merged = node.ledger.merge(entry);
-    merged.ifPresent(added -> added(added, from, heldThere, foreign));
+      Entry entry, Optional<LinkName> from, Optional<LinkName> confirmedLink, boolean foreign) {
+    Optional<Ledger.MergeResult> merged = node.ledger.merge(entry);
+    merged.ifPresent(added -> onMerged(added, from, confirmedLink, foreign));
     return merged.isPresent();
   }
 
   /** Stores a newly merged entry and notifies the sync engine, the proofs and the task runner. */
-  private void added(
-      Ledger.Merged merged,
+  private void onMerged(
+      Ledger.MergeResult merged,
       Optional<LinkName> from,
-      Optional<LinkName> heldThere,
+      Optional<LinkName> confirmedLink,
       boolean foreign) {
     Entry entry = merged.stored().entry();
     write(merged);
     if (foreign) {
-      witness(merged.stored());
+      observeForeignEntry(merged.stored());
     }
-    node.engine.merged(merged.stored(), heldThere, node.now.monoMillis());
-    long provenSeq = node.ledger.log(entry.log()).provenSeq();
-    node.proofs.retry(entry).ifPresent(log -> signed(log, provenSeq, from));
-    if (merged.newStanding()) {
+    node.engine.onMerged(merged.stored(), confirmedLink, node.now.monoMillis());
+    long provenSeq = node.ledger.log(entry.log()).verifiedSeq();
+    node.proofs.retry(entry).ifPresent(log -> onSigned(log, provenSeq, from));
+    if (merged.trustChanged()) {
       if (!merged.task().equals(Optional.of(TaskKey.ROSTER))) {
         // If the process ends before all tasks are searched, the next one must start again. The
         // roster's version cannot show that, since it did not change.
         node.out.counter(Write.Counter.Name.ROSTER_VERSION, 0);
       }
-      runner.rosterChanged(merged.reopens());
-      signBy(node.now.monoMillis() + SIGN_PAUSE_MILLIS);
+      runner.onRosterChanged(merged.affectsKnownTasks());
+      scheduleSigning(node.now.monoMillis() + SIGN_DELAY_MILLIS);
     }
     Optional<TaskKey> task = merged.task().filter(key -> !key.equals(TaskId.ROSTER.key()));
-    task.ifPresent(runner::changed);
-    task.ifPresent(key -> runner.merged(key, entry, from, foreign));
+    task.ifPresent(runner::onTaskChanged);
+    task.ifPresent(key -> runner.onMerged(key, entry, from, foreign));
   }
 
-  private void write(Ledger.Merged merged) {
+  private void write(Ledger.MergeResult merged) {
     node.out.append(new Write.Append(merged.stored()));
     merged.task().ifPresent(key -> node.out.live(new Write.Live(key, merged.liveEntries())));
     node.out.log(new Write.Log(merged.log()));
     node.out.digest(new Write.Digest(node.ledger.live()));
   }
 
-  private void witness(StoredEntry stored) {
+  private void observeForeignEntry(StoredEntry stored) {
     Entry entry = stored.entry();
-    ahead.witnessed(entry, node.clock.witness(entry.hlc(), node.now.wallMillis()));
+    entriesAhead.onEntry(entry, node.clock.observe(entry.hlc(), node.now.wallMillis()));
     node.out.counter(Write.Counter.Name.HYBRID_TIME, node.clock.last().bits());
     if (entry.author().equals(node.self)) {
-      witnessOwn(entry);
+      checkEntryWithOwnKey(entry);
     }
   }
 
   /** Examines an entry in this node's name that this process did not write. */
-  private void witnessOwn(Entry entry) {
-    boolean genuine = node.roster.valid(entry);
-    boolean atHand = entry.log().equals(node.own.id());
-    if (genuine && atHand) {
-      node.incarnations.contradicted(entry.seq(), node.now);
+  private void checkEntryWithOwnKey(Entry entry) {
+    boolean valid = node.roster.hasValidSignature(entry);
+    boolean inCurrentLog = entry.log().equals(node.ownLog.id());
+    if (valid && inCurrentLog) {
+      node.incarnations.onLogConflict(entry.seq(), node.now);
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
-    } else if (atHand) {
+    } else if (inCurrentLog) {
       forgedEntries++;
     }
-    if (genuine) {
-      node.incarnations.entry(entry, node.now);
+    if (valid) {
+      node.incarnations.onForeignEntry(entry, node.now);
     }
   }
 
   /**
    * Signs the current epoch and continues in a new one.
    *
-   * @param known an earlier epoch and the sequence number that it reached, even if the ledger holds
-   *     fewer of its entries
+   * @param earlierEpoch an earlier epoch and the sequence number that it reached, even if the
+   *     ledger holds fewer of its entries
    */
-  void openEpoch(Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known) {
+  void openEpoch(Body.EpochStart.Cause cause, Optional<Body.EpochStart.EarlierEpoch> earlierEpoch) {
     sign();
-    runner.nextSteps().restore().doubt();
-    Entry start = node.own.newEpoch(cause, known, node.now.wallMillis());
-    node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
+    runner.nextSteps().restoreGate().onPossibleRestore();
+    Entry start = node.ownLog.newEpoch(cause, earlierEpoch, node.now.wallMillis());
+    node.out.counter(Write.Counter.Name.EPOCH, node.ownLog.epoch());
     mergeOwn(start);
   }
 
@@ -271,20 +271,20 @@ final class LedgerWriter {
 
   /** Writes an entry of this node. */
   Entry writeOwn(Bytes task, Body body) {
-    Entry entry = node.own.compose(task, body, node.now.wallMillis());
+    Entry entry = node.ownLog.compose(task, body, node.now.wallMillis());
     mergeOwn(entry);
     return entry;
   }
 
   private void mergeOwn(Entry entry) {
-    node.out.counter(Write.Counter.Name.OWN_SEQ, node.own.lastSeq());
+    node.out.counter(Write.Counter.Name.OWN_SEQ, node.ownLog.lastSeq());
     node.out.counter(Write.Counter.Name.HYBRID_TIME, node.clock.last().bits());
     node.ledger
         .mergeOwn(entry)
-        .ifPresent(merged -> added(merged, Optional.empty(), Optional.empty(), false));
+        .ifPresent(merged -> onMerged(merged, Optional.empty(), Optional.empty(), false));
     long mono = node.now.monoMillis();
     boolean starts = entry.body() instanceof Body.Life life && life.phase() == Phase.RUNNING;
-    long pause = starts && node.engine.isBusy(mono) ? START_SIGN_PAUSE_MILLIS : SIGN_PAUSE_MILLIS;
+    long pause = starts && node.engine.isBusy(mono) ? START_SIGN_DELAY_MILLIS : SIGN_DELAY_MILLIS;
     signDueMono = Math.min(signDueMono, mono + pause);
   }
 
@@ -295,42 +295,43 @@ final class LedgerWriter {
    */
   void sign() {
     signDueMono = NEVER;
-    Optional<Bytes> chain = node.own.chain();
-    if (chain.isEmpty() || !node.roster.vouchesFor(node.self)) {
+    Optional<Bytes> chain = node.ownLog.chain();
+    if (chain.isEmpty() || !node.roster.isVerifiableByAll(node.self)) {
       return;
     }
-    Optional<LogState> signed = node.proofs.sign(node.own.id(), node.own.lastSeq(), chain.get());
+    Optional<LogState> signed =
+        node.proofs.sign(node.ownLog.id(), node.ownLog.lastSeq(), chain.get());
     if (signed.isPresent()) {
       node.out.log(new Write.Log(signed.get()));
-      node.engine.signed(node.own.id(), Optional.empty(), node.now.monoMillis());
+      node.engine.onSigned(node.ownLog.id(), Optional.empty(), node.now.monoMillis());
     }
   }
 
   /** Verifies and stores a head signature made by another process. */
-  void admit(HeadSig sig, Optional<LinkName> from) {
-    keysMayHaveChanged(sig.publicKey());
-    boolean atHand =
-        sig.log().equals(node.own.id())
-            && !node.ledger.log(node.own.id()).signature().equals(Optional.of(sig));
-    if (atHand && genuineOwn(sig) && node.own.contradictedBy(sig)) {
-      node.incarnations.contradicted(sig.seq(), node.now);
+  void mergeSignature(HeadSig sig, Optional<LinkName> from) {
+    learnPublicKey(sig.publicKey());
+    boolean inCurrentLog =
+        sig.log().equals(node.ownLog.id())
+            && !node.ledger.log(node.ownLog.id()).signature().equals(Optional.of(sig));
+    if (inCurrentLog && isSignedByOwnKey(sig) && node.ownLog.conflictsWith(sig)) {
+      node.incarnations.onLogConflict(sig.seq(), node.now);
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
-    long provenSeq = node.ledger.log(sig.log()).provenSeq();
-    node.proofs.admit(sig).ifPresent(log -> signed(log, provenSeq, from));
+    long provenSeq = node.ledger.log(sig.log()).verifiedSeq();
+    node.proofs.acceptSignature(sig).ifPresent(log -> onSigned(log, provenSeq, from));
   }
 
   /** Stores and publishes a log's new signature or proof. */
-  private void signed(LogState log, long provenBefore, Optional<LinkName> from) {
+  private void onSigned(LogState log, long provenBefore, Optional<LinkName> from) {
     node.out.log(new Write.Log(log));
-    node.engine.signed(log.log(), from, node.now.monoMillis());
-    runner.clocks().verified(log.log().author());
-    if (log.log().author().equals(node.self) && log.provenSeq() > provenBefore) {
-      node.incarnations.proven(log, node.now);
+    node.engine.onSigned(log.log(), from, node.now.monoMillis());
+    runner.clocks().onVerified(log.log().author());
+    if (log.log().author().equals(node.self) && log.verifiedSeq() > provenBefore) {
+      node.incarnations.onVerified(log, node.now);
     }
   }
 
-  private boolean genuineOwn(HeadSig sig) {
+  private boolean isSignedByOwnKey(HeadSig sig) {
     Bytes input = node.parts.hash().headSignInput(sig.log(), sig.seq(), sig.chain());
     return node.parts.verifier().verify(node.parts.signer().publicKey(), input, sig.signature());
   }
@@ -339,10 +340,10 @@ final class LedgerWriter {
    * Accepts a received public key if that is safe, and re-examines the tasks that the key may
    * verify.
    */
-  void keysMayHaveChanged(Bytes publicKey) {
-    if (!publicKey.isEmpty() && node.roster.learn(publicKey)) {
-      node.ledger.keyLearned(node.parts.verifier().author(publicKey));
-      runner.waiting().lookAgain();
+  void learnPublicKey(Bytes publicKey) {
+    if (!publicKey.isEmpty() && node.roster.learnKey(publicKey)) {
+      node.ledger.onKeyLearned(node.parts.verifier().author(publicKey));
+      runner.waitingTasks().recheckAll();
     }
   }
 
@@ -352,20 +353,20 @@ final class LedgerWriter {
   }
 
   /** Adds a task for this node itself, with one attempt. */
-  TaskId addOwn(ActionName action, Map<String, String> parameters) {
+  TaskId addOwnTask(ActionName action, Map<String, String> parameters) {
     return addTask(new Command.AddTask(action, node.self, Spec.of(parameters), false));
   }
 
   /** Writes a task of this node that is already done. */
-  TaskId recordTask(Command.RecordTask fact) {
-    TaskId task = addOwn(fact.action(), fact.parameters());
+  TaskId recordTask(Command.RecordTask command) {
+    TaskId task = addOwnTask(command.action(), command.parameters());
     writeOwn(task.key().bytes(), TaskSteps.done(0, 1));
     return task;
   }
 
   /** Writes a task of this node for a run that has ended. */
   TaskId recordRun(Command.RecordRun run) {
-    TaskId task = addOwn(run.action(), run.parameters());
+    TaskId task = addOwnTask(run.action(), run.parameters());
     writeOwn(task.key().bytes(), new Body.Note(run.note()));
     writeEnd(task.key(), 0, 1, run.done(), run.text());
     return task;
@@ -389,7 +390,7 @@ final class LedgerWriter {
    * @throws IllegalArgumentException if {@link #addTask} would throw it
    */
   void checkTask(Command.AddTask add) {
-    node.own.check(create(add));
+    node.ownLog.check(create(add));
   }
 
   private Body.Create create(Command.AddTask add) {
@@ -413,7 +414,7 @@ final class LedgerWriter {
   /** Returns a node's current log epoch according to the ledger; 0 if unknown. */
   private int epochOf(Author target) {
     return target.equals(node.self)
-        ? (int) node.own.epoch()
+        ? (int) node.ownLog.epoch()
         : TargetEpochs.newest(node.ledger, target);
   }
 }

@@ -16,7 +16,7 @@ import io.echofield.swarmkit.core.node.peer.RelayedNodeMonitor;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.core.sync.Message.Beacon.Feeding;
+import io.echofield.swarmkit.core.sync.Message.Beacon.FeedRole;
 import io.echofield.swarmkit.core.sync.engine.ClaimLink;
 import io.echofield.swarmkit.core.sync.engine.LinkReceiver;
 import java.util.ArrayDeque;
@@ -44,11 +44,11 @@ final class MessageHandler {
   private final PeerTracker peers;
   private final HealthReporter reporter;
   private final HealthGateway gateway;
-  private final RelayedNodeMonitor far;
+  private final RelayedNodeMonitor relayedNodes;
   private final FeedSummary feeds;
 
   /** The unprocessed slices of the latest frame. If the process exits, peers resend them. */
-  private final Deque<Runnable> left = new ArrayDeque<>();
+  private final Deque<Runnable> remainingSlices = new ArrayDeque<>();
 
   MessageHandler(
       NodeContext node,
@@ -56,115 +56,121 @@ final class MessageHandler {
       PeerTracker peers,
       HealthReporter reporter,
       HealthGateway gateway,
-      RelayedNodeMonitor far,
+      RelayedNodeMonitor relayedNodes,
       FeedSummary feeds) {
     this.node = node;
     this.writer = writer;
     this.peers = peers;
     this.reporter = reporter;
     this.gateway = gateway;
-    this.far = far;
+    this.relayedNodes = relayedNodes;
     this.feeds = feeds;
   }
 
-  boolean hasMore() {
-    return !left.isEmpty();
+  boolean hasRemainingSlices() {
+    return !remainingSlices.isEmpty();
   }
 
   /** Processes the next slice of the latest frame. Returns whether there was one. */
-  boolean takeMore() {
-    boolean any = hasMore();
+  boolean processNextSlice() {
+    boolean any = hasRemainingSlices();
     if (any) {
-      left.removeFirst().run();
+      remainingSlices.removeFirst().run();
     }
     return any;
   }
 
-  void take(Event.FrameReceived received, Frame frame) {
-    while (takeMore()) {
+  void process(Event.FrameReceived event, Frame frame) {
+    while (processNextSlice()) {
       // Finish the previous frame first, to keep frames in order.
     }
-    if (received.channel() == Channel.FEED) {
+    if (event.channel() == Channel.FEED) {
       long pauseMillis =
           frame.message() instanceof Message.Beacon beacon
-              ? beacon.manner().nextSeconds() * 1_000L
+              ? beacon.linkUsage().nextBeaconSeconds() * 1_000L
               : 0;
       node.engine
-          .on(received.link())
-          .fed(pauseMillis, node.now.monoMillis())
-          .forEach(peers::followed);
-      peers.confirmed();
+          .receiver(event.link())
+          .onFeedMessage(pauseMillis, node.now.monoMillis())
+          .forEach(peers::onFeedEnded);
+      peers.onFeedMessage();
     }
-    frame.message().accept(new Incoming(received, frame));
+    frame.message().accept(new FrameVisitor(event, frame));
   }
 
   /** Handles the message of one received frame. */
-  private final class Incoming implements Message.Visitor<Void> {
-    private final Event.FrameReceived received;
+  private final class FrameVisitor implements Message.Visitor<Void> {
+    private final Event.FrameReceived event;
     private final Frame frame;
     private final LinkReceiver link;
     private final boolean live;
-    private final boolean mine;
+    private final boolean isFromSelf;
 
-    Incoming(Event.FrameReceived received, Frame frame) {
-      this.received = received;
+    FrameVisitor(Event.FrameReceived event, Frame frame) {
+      this.event = event;
       this.frame = frame;
-      this.link = node.engine.on(received.link());
-      this.live = !received.retained();
-      this.mine = frame.sender().filter(node.self::equals).isPresent();
+      this.link = node.engine.receiver(event.link());
+      this.live = !event.retained();
+      this.isFromSelf = frame.sender().filter(node.self::equals).isPresent();
     }
 
     @Override
     public Void beacon(Message.Beacon beacon) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("beacon without sender");
-      } else if (mine) {
-        ownBeacon(beacon);
+      } else if (isFromSelf) {
+        onOwnBeacon(beacon);
       } else {
-        writer.keysMayHaveChanged(beacon.publicKey());
+        writer.learnPublicKey(beacon.publicKey());
         Author sender = frame.sender().get();
-        boolean goodbye = beacon.goodbye() && signed(sender);
-        boolean returns = beacon.manner().feeding().reads() && isMissing(sender);
+        boolean goodbye = beacon.goodbye() && isSignedBy(sender);
+        boolean readerReturned = beacon.linkUsage().feedRole().readsFeed() && isMissing(sender);
         boolean newer =
-            peers.heard(
-                sender, beacon, goodbye, profile(sender, beacon), () -> signed(sender), received);
-        boolean fed = received.channel() == Channel.FEED;
-        if (fed
-            ? beacon.manner().feeding() == Feeding.NONE
-            : node.engine.reach().isFed(received.link())) {
+            peers.onBeacon(
+                sender,
+                beacon,
+                goodbye,
+                trustedProfile(sender, beacon),
+                () -> isSignedBy(sender),
+                event);
+        boolean viaFeed = event.channel() == Channel.FEED;
+        if (viaFeed
+            ? beacon.linkUsage().feedRole() == FeedRole.NONE
+            : node.engine.reachability().readsFeed(event.link())) {
           // This beacon either ends the sender's feed or was sent before the feed started.
-          peers.followed(sender);
+          peers.onFeedEnded(sender);
         }
-        if (fed && goodbye) {
-          link.unfed(node.now.monoMillis());
+        if (viaFeed && goodbye) {
+          link.onFeedEnded(node.now.monoMillis());
         }
         if (newer && live) {
-          liveBeacon(sender, beacon);
-        } else if (newer && node.engine.reach().isMetered(received.link())) {
+          onLiveBeacon(sender, beacon);
+        } else if (newer && node.engine.reachability().isMetered(event.link())) {
           // This node was not subscribed when the beacon was sent.
-          beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
+          beacon.health().ifPresent(report -> reporter.onPeerReport(sender, report, 0));
         }
         if (!live) {
-          writer.runner().claims().distances().retained(claimLink(), sender, beacon);
+          writer.runner().claims().distances().onRetainedBeacon(claimLink(), sender, beacon);
         }
         // A feed reader that was cut off has missed reports, even if its own link stayed up.
-        if ((beacon.manner().feeding() == Feeding.BEGINS || (returns && newer)) && live) {
-          feeds.introduced(received.link());
+        if ((beacon.linkUsage().feedRole() == FeedRole.BEGINS || (readerReturned && newer))
+            && live) {
+          feeds.resendAll(event.link());
         }
         if (newer && live) {
-          feeds.heard(received.link(), sender, beacon.manner().feeding());
+          feeds.onBeacon(event.link(), sender, beacon.linkUsage().feedRole());
         }
-        if (!gateway.isRadio(received.link())) {
-          reporter.beacon(sender, beacon.health(), live);
+        if (!gateway.isRadio(event.link())) {
+          reporter.onBeacon(sender, beacon.health(), live);
         }
-        gateway.heard(received.link(), sender);
-        far.spoke(received.link(), sender, beacon, node.now);
-        beacon.far().forEach(other -> far(sender, beacon, other));
-        boolean equal = link.beacon(sender, beacon, live, node.now.monoMillis());
-        received.writer().ifPresent(name -> link.beaconOf(name, beacon, node.now.monoMillis()));
+        gateway.onBeacon(event.link(), sender);
+        relayedNodes.onBeacon(event.link(), sender, beacon, node.now);
+        beacon.relayedReports().forEach(other -> onRelayedReport(sender, beacon, other));
+        boolean equal = link.onBeacon(sender, beacon, live, node.now.monoMillis());
+        event.writer().ifPresent(name -> link.onWriterBeacon(name, beacon, node.now.monoMillis()));
         if (equal) {
-          reporter.agreed(sender);
-          writer.runner().receiptMayHaveCome();
+          reporter.onLedgersEqual(sender);
+          writer.runner().recheckSettlingClaims();
         }
       }
       return null;
@@ -174,28 +180,33 @@ final class MessageHandler {
      * Returns the beacon's profile if it is signed or already known. Operators rely on profiles and
      * open the address in them.
      */
-    private Optional<NodeProfile> profile(Author sender, Message.Beacon beacon) {
-      return beacon.profile().filter(profile -> peers.knows(sender, profile) || signed(sender));
+    private Optional<NodeProfile> trustedProfile(Author sender, Message.Beacon beacon) {
+      return beacon
+          .profile()
+          .filter(profile -> peers.hasProfile(sender, profile) || isSignedBy(sender));
     }
 
     /** Handles a member's report on a node that may not be reachable here. */
-    private void far(Author member, Message.Beacon beacon, Message.Beacon.Far other) {
+    private void onRelayedReport(
+        Author member, Message.Beacon beacon, Message.Beacon.RelayedReport other) {
       boolean echo =
-          received.channel() == Channel.FEED
-              && writer.runner().claims().distances().mayBeEcho(received.link(), other);
+          event.channel() == Channel.FEED
+              && writer.runner().claims().distances().mayBeEcho(event.link(), other);
       if (!other.author().equals(node.self) && !echo) {
-        boolean goodbye = other.goodbye() && signed(member);
+        boolean goodbye = other.goodbye() && isSignedBy(member);
         // A feed only echoes the reports that this node relays itself, and would keep them fresh
         // for ever.
-        boolean fed = received.channel() == Channel.FEED && !far.carries(other.author());
-        peers.reportedBy(member, beacon, other, goodbye, received.retained(), fed);
-        gateway.reported(other.author());
-        far.reportedBy(received.link(), other, node.now);
-        writer.runner().claims().distances().reported(claimLink(), member, beacon, other);
-        if (fed) {
+        boolean viaFeed =
+            event.channel() == Channel.FEED && !relayedNodes.alwaysRelays(other.author());
+        peers.onRelayedReport(member, beacon, other, goodbye, event.retained(), viaFeed);
+        gateway.onReport(other.author());
+        relayedNodes.onRelayedReport(event.link(), other, node.now);
+        writer.runner().claims().distances().onRelayedReport(claimLink(), member, beacon, other);
+        if (viaFeed) {
           other
               .health()
-              .ifPresent(report -> reporter.heard(other.author(), report, other.ageSeconds()));
+              .ifPresent(
+                  report -> reporter.onPeerReport(other.author(), report, other.ageSeconds()));
         }
       }
     }
@@ -203,46 +214,47 @@ final class MessageHandler {
     private boolean isMissing(Author peer) {
       return node.board
           .view(peer, node.now.wallMillis())
-          .filter(view -> !view.state().isThere())
+          .filter(view -> !view.state().isReachable())
           .isPresent();
     }
 
     /** Handles a live beacon and renews the leases that it lists. */
-    private void liveBeacon(Author sender, Message.Beacon beacon) {
-      writer.runner().claims().heard(claimLink(), sender, beacon);
-      beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
-      if (!beacon.leases().isEmpty() && signed(sender)) {
-        writer.runner().claims().renewed(sender, beacon.leases(), node.now);
+    private void onLiveBeacon(Author sender, Message.Beacon beacon) {
+      writer.runner().claims().onBeacon(claimLink(), sender, beacon);
+      beacon.health().ifPresent(report -> reporter.onPeerReport(sender, report, 0));
+      if (!beacon.leases().isEmpty() && isSignedBy(sender)) {
+        writer.runner().claims().onLeasesRenewed(sender, beacon.leases(), node.now);
       }
     }
 
     private ClaimLink claimLink() {
-      return node.engine.claimLink(received.link()).orElseThrow();
+      return node.engine.claimLink(event.link()).orElseThrow();
     }
 
-    private void ownBeacon(Message.Beacon beacon) {
+    private void onOwnBeacon(Message.Beacon beacon) {
       Message.Stamp stamp = beacon.stamp();
-      boolean wasDuplicate = node.incarnations.elsewhere(node.now);
-      boolean otherLife =
-          node.incarnations.foreign(stamp, node.engine.stamp(), received.bytes())
-              && signed(node.self);
-      if (otherLife && beacon.goodbye()) {
-        node.incarnations.left(node.now);
-        node.engine.otherProcessLeft();
-      } else if (otherLife) {
-        node.incarnations.beacon(stamp.session() >= node.engine.session(), node.now);
+      boolean wasDuplicate = node.incarnations.hasDuplicate(node.now);
+      boolean otherIncarnation =
+          node.incarnations.isFromOtherProcess(stamp, node.engine.stamp(), event.bytes())
+              && isSignedBy(node.self);
+      if (otherIncarnation && beacon.goodbye()) {
+        node.incarnations.onForeignShutdown(node.now);
+        node.engine.onOtherProcessShutdown();
+      } else if (otherIncarnation) {
+        node.incarnations.onForeignBeacon(stamp.session() >= node.engine.session(), node.now);
       }
-      if (wasDuplicate != node.incarnations.elsewhere(node.now)) {
+      if (wasDuplicate != node.incarnations.hasDuplicate(node.now)) {
         reporter.checkSoon(node.now);
       }
-      ownHeard(stamp, Channel.BEACON, otherLife);
+      onOwnMessage(stamp, Channel.BEACON, otherIncarnation);
     }
 
-    private void ownHeard(Message.Stamp stamp, Channel channel, boolean otherLife) {
-      node.engine.ownHeard(received.link(), channel, stamp, otherLife, node.now.monoMillis());
+    private void onOwnMessage(Message.Stamp stamp, Channel channel, boolean otherIncarnation) {
+      node.engine.onOwnMessage(
+          event.link(), channel, stamp, otherIncarnation, node.now.monoMillis());
     }
 
-    private boolean signed(Author sender) {
+    private boolean isSignedBy(Author sender) {
       return !frame.signature().isEmpty()
           && node.roster
               .publicKey(sender)
@@ -255,14 +267,14 @@ final class MessageHandler {
     public Void heads(Message.Heads heads) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("heads without sender");
-      } else if (mine && received.channel() == Channel.HEAD) {
-        ownHeard(heads.stamp(), Channel.HEAD, false);
-      } else if (mine) {
+      } else if (isFromSelf && event.channel() == Channel.HEAD) {
+        onOwnMessage(heads.stamp(), Channel.HEAD, false);
+      } else if (isFromSelf) {
         return null;
       } else {
-        link.heads(frame.sender().get(), heads, live, node.now.monoMillis());
-        if (live && received.channel() == Channel.SYNC) {
-          link.report(node.now.monoMillis());
+        link.onHeads(frame.sender().get(), heads, live, node.now.monoMillis());
+        if (live && event.channel() == Channel.SYNC) {
+          link.onLiveHeads(node.now.monoMillis());
         }
       }
       return null;
@@ -270,92 +282,92 @@ final class MessageHandler {
 
     @Override
     public Void head(Message.Head head) {
-      head.signatures().forEach(this::admit);
+      head.signatures().forEach(this::mergeSignature);
       heads(head.heads());
-      received.writer().ifPresent(name -> headOf(name, head.heads()));
-      if (!mine && frame.sender().isPresent()) {
-        link.head(frame.sender().get(), head.heads(), live);
-        writer.runner().receiptMayHaveCome();
+      event.writer().ifPresent(name -> onWriterHead(name, head.heads()));
+      if (!isFromSelf && frame.sender().isPresent()) {
+        link.onHead(frame.sender().get(), head.heads(), live);
+        writer.runner().recheckSettlingClaims();
       }
       return null;
     }
 
-    private void headOf(NodeId name, Message.Heads heads) {
+    private void onWriterHead(NodeId name, Message.Heads heads) {
       if (!live && name.equals(node.settings.node())) {
-        link.ownHead(name, heads, node.now.monoMillis());
-      } else if (!mine && frame.sender().isPresent()) {
-        link.headOf(name, frame.sender().get(), heads, live, node.now.monoMillis());
+        link.onOwnHead(name, heads, node.now.monoMillis());
+      } else if (!isFromSelf && frame.sender().isPresent()) {
+        link.onWriterHead(name, frame.sender().get(), heads, live, node.now.monoMillis());
       }
     }
 
     @Override
     public Void headSig(Message.HeadSigMessage headSig) {
-      admit(headSig.headSig());
+      mergeSignature(headSig.headSig());
       return null;
     }
 
-    private void admit(HeadSig sig) {
-      if (node.mode.writable()) {
-        writer.admit(sig, Optional.of(received.link()));
-      } else if (node.ledger.log(sig.log()).surpassedBy(sig)) {
-        node.mode.defer();
+    private void mergeSignature(HeadSig sig) {
+      if (node.storeMode.writable()) {
+        writer.mergeSignature(sig, Optional.of(event.link()));
+      } else if (node.ledger.log(sig.log()).isOlderThan(sig)) {
+        node.storeMode.defer();
       }
-      link.signature(sig.log(), sig.seq());
+      link.onSignature(sig.log(), sig.seq());
     }
 
     @Override
     public Void delta(Message.Delta delta) {
-      return take(delta.entries());
+      return process(delta.entries());
     }
 
     @Override
     public Void entries(Message.Entries entries) {
-      return take(entries.entries());
+      return process(entries.entries());
     }
 
-    private Void take(List<Entry> entries) {
-      if (node.mode.writable() && node.limits.full().isEmpty()) {
-        node.ledger.expect(entries);
+    private Void process(List<Entry> entries) {
+      if (node.storeMode.writable() && node.limits.full().isEmpty()) {
+        node.ledger.preverify(entries);
       }
       for (int from = SLICE_ENTRIES; from < entries.size(); from += SLICE_ENTRIES) {
         List<Entry> slice = entries.subList(from, Math.min(entries.size(), from + SLICE_ENTRIES));
-        left.addLast(() -> takeSlice(slice));
+        remainingSlices.addLast(() -> processSlice(slice));
       }
-      takeSlice(entries.subList(0, Math.min(entries.size(), SLICE_ENTRIES)));
+      processSlice(entries.subList(0, Math.min(entries.size(), SLICE_ENTRIES)));
       return null;
     }
 
-    private void takeSlice(List<Entry> entries) {
+    private void processSlice(List<Entry> entries) {
       boolean anyNew = false;
       for (Entry entry : entries) {
-        anyNew |= take(entry);
+        anyNew |= process(entry);
       }
-      link.entries(entries, anyNew, live, node.now.monoMillis());
+      link.onEntries(entries, anyNew, live, node.now.monoMillis());
       if (anyNew) {
         // A HEAD message may arrive before the entries that it lists.
-        writer.runner().receiptMayHaveCome();
+        writer.runner().recheckSettlingClaims();
       }
     }
 
-    private boolean take(Entry entry) {
-      boolean room = node.mode.writable() && !node.out.full();
-      if (!room && !node.ledger.log(entry.log()).held().contains(entry.seq())) {
-        node.mode.defer();
+    private boolean process(Entry entry) {
+      boolean canStore = node.storeMode.writable() && !node.out.isFull();
+      if (!canStore && !node.ledger.log(entry.log()).held().contains(entry.seq())) {
+        node.storeMode.defer();
       }
-      if (!room) {
+      if (!canStore) {
         return false;
       }
-      return mine
-          ? writer.mergeKept(entry, received.link())
-          : writer.merge(entry, Optional.of(received.link()));
+      return isFromSelf
+          ? writer.mergeRetained(entry, event.link())
+          : writer.merge(entry, Optional.of(event.link()));
     }
 
     @Override
     public Void want(Message.Want want) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("want without sender");
-      } else if (!mine && news(want.stamp())) {
-        link.want(frame.sender().get(), want, live, node.now.monoMillis());
+      } else if (!isFromSelf && isNewRequest(want.stamp())) {
+        link.onWant(frame.sender().get(), want, live, node.now.monoMillis());
       }
       return null;
     }
@@ -364,28 +376,29 @@ final class MessageHandler {
     public Void ranges(Message.Ranges ranges) {
       if (frame.sender().isEmpty()) {
         node.rejections.count("ranges without sender");
-      } else if (!mine && news(ranges.stamp())) {
-        link.ranges(frame.sender().get(), ranges, live, node.now.monoMillis());
+      } else if (!isFromSelf && isNewRequest(ranges.stamp())) {
+        link.onRanges(frame.sender().get(), ranges, live, node.now.monoMillis());
       }
       return null;
     }
 
     @Override
     public Void frag(Message.Frag frag) {
-      link.fragment(frag, node.now.monoMillis()).ifPresent(whole -> assembled(frag, whole));
+      link.onFragment(frag, node.now.monoMillis())
+          .ifPresent(entryBytes -> onReassembled(frag, entryBytes));
       return null;
     }
 
     /** Whether a request arrived for the first time. */
-    private boolean news(Message.Stamp stamp) {
+    private boolean isNewRequest(Message.Stamp stamp) {
       return link.isNewRequest(frame.sender().orElseThrow(), stamp);
     }
 
-    private void assembled(Message.Frag last, Bytes whole) {
-      Decoded<Entry> decoded = node.parts.entryCodec().decode(whole);
+    private void onReassembled(Message.Frag last, Bytes entryBytes) {
+      Decoded<Entry> decoded = node.parts.entryCodec().decode(entryBytes);
       if (decoded instanceof Decoded.Accepted<Entry> entry
           && entry.value().id().bytes().startsWith(last.id())) {
-        take(List.of(entry.value()));
+        process(List.of(entry.value()));
       } else {
         node.rejections.count("pieces that make no such entry");
       }

@@ -32,10 +32,10 @@ final class NextSteps {
   private final ExecutionGate gate;
   private final ClaimPlanner claims;
   private final RepairRecorder repairs;
-  private final DueTasks due;
-  private final RunningActions running;
-  private final TargetedTasks bound;
-  private final RestoreGate restore;
+  private final DueTasks dueTasks;
+  private final RunningActions runningActions;
+  private final TargetedTasks targetedTasks;
+  private final RestoreGate restoreGate;
   private final OpenTransfers transfers = new OpenTransfers();
 
   NextSteps(
@@ -43,20 +43,20 @@ final class NextSteps {
       ExecutionGate gate,
       ClaimPlanner claims,
       RepairRecorder repairs,
-      DueTasks due,
-      RunningActions running) {
+      DueTasks dueTasks,
+      RunningActions runningActions) {
     this.node = node;
     this.gate = gate;
     this.claims = claims;
     this.repairs = repairs;
-    this.due = due;
-    this.running = running;
-    this.bound = new TargetedTasks(node, gate, repairs, claims.backlog());
-    this.restore = new RestoreGate(node, claims.backlog());
+    this.dueTasks = dueTasks;
+    this.runningActions = runningActions;
+    this.targetedTasks = new TargetedTasks(node, gate, repairs, claims.backlog());
+    this.restoreGate = new RestoreGate(node, claims.backlog());
   }
 
-  RestoreGate restore() {
-    return restore;
+  RestoreGate restoreGate() {
+    return restoreGate;
   }
 
   OpenTransfers transfers() {
@@ -67,8 +67,8 @@ final class NextSteps {
    * Returns a task's next step. {@code order} says whether the task uses the execution slot for
    * orders.
    */
-  NextStep of(TaskView task, boolean order, Now now) {
-    if (!task.counts() || task.collision()) {
+  NextStep nextStep(TaskView task, boolean order, Now now) {
+    if (!task.accepted() || task.collision()) {
       transfers.remove(task.id().key());
       return new NextStep.Waits(
           (task.collision() ? WaitCode.WAIT_SAME_ID : WaitCode.WAIT_UNVERIFIED).reason());
@@ -76,83 +76,86 @@ final class NextSteps {
     if (!node.ledger.mayWrite(node.self)) {
       return new NextStep.Waits(WaitCode.WAIT_NO_MEMBER.reason());
     }
-    if (!runs(task) && awaitsFloor(task)) {
+    if (!isRunning(task) && awaitsFloor(task)) {
       transfers.remove(task.id().key());
       return new NextStep.Waits(WaitCode.WAIT_FLOOR.reason());
     }
-    if (task.settled()) {
-      return cancelled(task, now);
+    if (task.isSettled()) {
+      return nextStepAfterCancel(task, now);
     }
-    if (!takesPart(task)) {
-      return undone(task)
-          .<NextStep>map(first -> new NextStep.Behind(behind(first), first))
-          .orElseGet(NextStep.Rests::new);
+    if (!involvesThisNode(task)) {
+      return unfinishedPrerequisite(task)
+          .<NextStep>map(
+              first -> new NextStep.WaitsForPrerequisite(prerequisiteWaitReason(first), first))
+          .orElseGet(NextStep.Idle::new);
     }
-    Optional<Reason> restored = restore.holds(task);
-    if (restored.isPresent()
+    Optional<Reason> restoreWait = restoreGate.waitReason(task);
+    if (restoreWait.isPresent()
         && task.target().isPresent()
-        && !runs(task)
+        && !isRunning(task)
         && repairs.episode(task).isEmpty()) {
       transfers.remove(task.id().key());
-      return new NextStep.Waits(restored.get());
+      return new NextStep.Waits(restoreWait.get());
     }
     boolean isTransfer = TransferKind.of(task).isPresent();
-    if (movesBytes(task)) {
+    if (transfersData(task)) {
       transfers.put(task);
       if (!task.target().orElse(node.self).equals(node.self)) {
-        undone(task).ifPresent(first -> due.behind(task.id().key(), first));
-        return new NextStep.Rests();
+        unfinishedPrerequisite(task)
+            .ifPresent(first -> dueTasks.addDependency(task.id().key(), first));
+        return new NextStep.Idle();
       }
     }
-    Optional<TaskId> earlier = undone(task).or(() -> arrivingInput(task));
+    Optional<TaskId> earlier = unfinishedPrerequisite(task).or(() -> arrivingInput(task));
 
     if (earlier.isPresent() && !task.isTaken()) {
-      return new NextStep.Behind(behind(earlier.get()), earlier.get());
+      return new NextStep.WaitsForPrerequisite(
+          prerequisiteWaitReason(earlier.get()), earlier.get());
     }
     if (isTransfer) {
       // A transfer is not run as a job. The agent finds it among the open transfers and ends it
       // with a command.
-      NextStep step = bound.look(task, true, true, now);
+      NextStep step = targetedTasks.nextStep(task, true, true, now);
       return step instanceof NextStep.Starts starts ? new NextStep.Writes(starts.life()) : step;
     }
-    boolean isCommand = order && RemoteCommands.is(task);
+    boolean isCommand = order && RemoteCommands.isRemoteCommand(task);
     if (isCommand
-        && !runs(task)
-        && running.count(RemoteCommands.ACTION) >= RemoteCommands.RUNNING_MAX) {
+        && !isRunning(task)
+        && runningActions.count(RemoteCommands.ACTION) >= RemoteCommands.RUNNING_MAX) {
       return new NextStep.Waits(
           WaitCode.WAIT_COMMANDS.reason().with("count", RemoteCommands.RUNNING_MAX));
     }
-    boolean free = isCommand || running.isFree(order);
+    boolean free = isCommand || runningActions.isSlotFree(order);
     return task.target().isPresent()
-        ? bound.look(task, free, runs(task), now)
-        : claims.look(task, free, runs(task), now);
+        ? targetedTasks.nextStep(task, free, isRunning(task), now)
+        : claims.nextStep(task, free, isRunning(task), now);
   }
 
   /**
    * Returns the step that reports the end of a cancelled attempt started by an earlier process.
    * Only a running agent can tell that the attempt has ended.
    */
-  private NextStep cancelled(TaskView task, Now now) {
+  private NextStep nextStepAfterCancel(TaskView task, Now now) {
     boolean mayRun =
-        runs(task)
+        isRunning(task)
             || (judge(task, now) instanceof ExecutionGate.Wait wait
                 && wait.reason().is(WaitCode.WAIT_NO_AGENT));
-    return mayRun ? new NextStep.Rests() : new NextStep.Writes(TaskSteps.interrupted(task));
+    return mayRun ? new NextStep.Idle() : new NextStep.Writes(TaskSteps.interrupted(task));
   }
 
   /** Whether a floor has pruned a task, or a floor that is still arriving may do so (O-6). */
   private boolean awaitsFloor(TaskView task) {
     Entry create = task.create();
     ArrivingFloors floors = node.ledger.floors();
-    boolean own = node.own.wroteSinceStart(create) || repairs.episode(task).isPresent();
+    boolean own = node.ownLog.wroteSinceStart(create) || repairs.episode(task).isPresent();
     return node.ledger.floor().forgets(create)
-        || (!own && (floors.sum().forgets(create) || floors.mayCover(create)));
+        || (!own && (floors.combinedFloor().forgets(create) || floors.mayCover(create)));
   }
 
   /** Returns the task that must be done before this one, if it is not done yet. */
-  private Optional<TaskId> undone(TaskView task) {
-    return task.after()
-        .filter(id -> other(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
+  private Optional<TaskId> unfinishedPrerequisite(TaskView task) {
+    return task.prerequisite()
+        .filter(id -> findTask(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
   }
 
   /** Returns a put that a task waits for, so that other orders can run meanwhile (G-7). */
@@ -162,32 +165,34 @@ final class NextSteps {
         ? Optional.empty()
         : transfers.list().stream()
             .filter(
-                put -> TransferKind.putsInto(put, node.self, folder.get()) && undone(put).isEmpty())
+                put ->
+                    TransferKind.putsInto(put, node.self, folder.get())
+                        && unfinishedPrerequisite(put).isEmpty())
             .map(TaskView::id)
-            .filter(id -> other(id).filter(put -> !put.settled()).isPresent())
+            .filter(id -> findTask(id).filter(put -> !put.isSettled()).isPresent())
             .findFirst();
   }
 
-  private Reason behind(TaskId earlier) {
-    return other(earlier)
+  private Reason prerequisiteWaitReason(TaskId earlier) {
+    return findTask(earlier)
         .map(task -> WaitCode.WAIT_EARLIER.reason().with("status", task.status().word()))
         .orElseGet(WaitCode.WAIT_EARLIER_UNKNOWN::reason)
         .with("earlier", earlier.key().brief());
   }
 
-  Optional<TaskView> other(TaskId id) {
+  Optional<TaskView> findTask(TaskId id) {
     return node.ledger.task(id.key()).filter(task -> task.id().equals(id));
   }
 
   /** Returns whether a task of this node may run now. */
   ExecutionGate.Verdict judge(TaskView task, Now now) {
-    return gate.judge(ExecutionGate.Asked.of(task), node.self, node.roster, now.wallMillis());
+    return gate.judge(ExecutionGate.Request.of(task), node.self, node.roster, now.wallMillis());
   }
 
   /** Returns whether an action may start now without a task, as an order of this node would. */
-  ExecutionGate.Verdict judgeOwn(
+  ExecutionGate.Verdict judgeWithoutTask(
       ActionName action, SortedMap<String, String> parameters, boolean parallel) {
-    Optional<ReadOnly> readOnly = node.mode.readOnly();
+    Optional<ReadOnly> readOnly = node.storeMode.readOnly();
     if (readOnly.isPresent()) {
       return new ExecutionGate.Wait(
           WaitCode.WAIT_READ_ONLY.reason().with("text", readOnly.get().reason()));
@@ -195,10 +200,10 @@ final class NextSteps {
       return new ExecutionGate.Wait(WaitCode.WAIT_NO_MEMBER.reason());
     }
     ExecutionGate.Verdict verdict =
-        node.parts.gate().judgeOwn(action, parameters, parallel, node.self, node.roster);
+        node.parts.gate().judgeWithoutTask(action, parameters, parallel, node.self, node.roster);
     return verdict instanceof ExecutionGate.Run run
-        ? running
-            .ahead(action, run.order(), parallel)
+        ? runningActions
+            .blockingAction(action, run.order(), parallel)
             .<ExecutionGate.Verdict>map(
                 other ->
                     new ExecutionGate.Wait(
@@ -207,17 +212,17 @@ final class NextSteps {
         : verdict;
   }
 
-  boolean takesPart(TaskView task) {
+  boolean involvesThisNode(TaskView task) {
     return task.target().isEmpty()
         || task.target().get().equals(node.self)
-        || (task.creator().equals(node.self) && movesBytes(task));
+        || (task.creator().equals(node.self) && transfersData(task));
   }
 
-  private static boolean movesBytes(TaskView task) {
+  private static boolean transfersData(TaskView task) {
     return TransferKind.of(task).isPresent() || CommandInput.of(task).isPresent();
   }
 
-  private boolean runs(TaskView task) {
-    return running.runs(task.id().key());
+  private boolean isRunning(TaskView task) {
+    return runningActions.isRunning(task.id().key());
   }
 }

@@ -29,62 +29,63 @@ final class NodeCore {
   final HealthReporter reporter;
   final PeerTracker peers;
   final HealthGateway gateway;
-  final RelayedNodeMonitor far;
+  final RelayedNodeMonitor relayedNodes;
   final FeedSummary feeds;
   final MessageHandler messages;
   final CommandHandler commands;
 
   // In-memory state.
   long startedMono = NEVER;
-  boolean leaving;
-  boolean leavesAsPlanned;
-  private boolean continued;
+  boolean shuttingDown;
+  boolean isPlannedShutdown;
+  private boolean continuityChecked;
 
-  NodeCore(NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
-    node = new NodeContext(settings, parts, restored, found, new SyncSender(this));
+  NodeCore(
+      NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound storedContinuity) {
+    node = new NodeContext(settings, parts, restored, storedContinuity, new SyncSender(this));
     settings.links().forEach(node.engine::configure);
     profile = new ProfileMonitor(settings.profile(), parts.profile(), node.engine);
     repairs = new RepairRecorder(node, restored.healing());
     writer = new LedgerWriter(node, repairs, restored);
     floors = new FloorFollower(node, writer, restored.floor());
-    continuity = new ContinuityMonitor(node, restored, found);
+    continuity = new ContinuityMonitor(node, restored, storedContinuity);
     reporter = new HealthReporter(node, writer, repairs);
     gateway = new HealthGateway(node);
     peers = new PeerTracker(node, gateway::isRadio);
     feeds = new FeedSummary(settings, node.board, node.engine);
-    far =
+    relayedNodes =
         new RelayedNodeMonitor(
             settings,
             node.board,
             node.engine,
             feeds,
-            writer.runner().claims().distances()::mayBeOnAir);
+            writer.runner().claims().distances()::mayBeBehindRadio);
     peers.dropRemoved();
-    messages = new MessageHandler(node, writer, peers, reporter, gateway, far, feeds);
-    commands = new CommandHandler(node, writer, peers, reporter, this::nameOf, this::leave);
+    messages = new MessageHandler(node, writer, peers, reporter, gateway, relayedNodes, feeds);
+    commands = new CommandHandler(node, writer, peers, reporter, this::nameOf, this::shutDown);
   }
 
   /** Decides whether this node may continue its log. Call before anything is written. */
   void checkContinuity() {
-    if (node.mode.writable() && !continued) {
-      continued = true;
+    if (node.storeMode.writable() && !continuityChecked) {
+      continuityChecked = true;
       continuity.begin(writer, node.now);
-    } else if (node.mode.writable()) {
+    } else if (node.storeMode.writable()) {
       writer.checkContinuity();
     }
   }
 
   /** Shuts the node down: signs its last entries and sends a shutdown notice on every link. */
-  private void leave(Command.Goodbye goodbye) {
-    leavesAsPlanned = leaving ? leavesAsPlanned : goodbye.planned();
-    leaving = true;
-    if (node.mode.writable()) {
-      writer.runner().leave();
+  private void shutDown(Command.Shutdown goodbye) {
+    isPlannedShutdown = shuttingDown ? isPlannedShutdown : goodbye.planned();
+    shuttingDown = true;
+    if (node.storeMode.writable()) {
+      writer.runner().releaseUnstartedClaims();
       writer.sign();
-      continuity.leave();
+      continuity.onShutdown();
     }
     reporter.publish(Optional.empty(), node.now.monoMillis());
-    node.engine.announce().sendShutdownNotice(node.now.monoMillis());
+    node.engine.announcements().sendShutdownNotice(node.now.monoMillis());
   }
 
   /** See {@link SwarmNode#nameOf}. */
@@ -97,7 +98,7 @@ final class NodeCore {
         .or(() -> node.roster.formerMember(author))
         .map(member -> member.name().text())
         .or(() -> node.board.peer(author).map(Peer::name).filter(name -> !name.isEmpty()))
-        .or(() -> writer.makerName(author))
+        .or(() -> writer.exporterName(author))
         .orElse(author.toString());
   }
 

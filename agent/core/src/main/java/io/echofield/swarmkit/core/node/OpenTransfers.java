@@ -14,25 +14,25 @@ final class OpenTransfers {
   private final SortedMap<TaskKey, TaskView> tasks = new TreeMap<>();
 
   /** Cached copy of the tasks; null after a change. */
-  private List<TaskView> list = List.of();
+  private List<TaskView> cachedList = List.of();
 
   void put(TaskView task) {
     if (!task.equals(tasks.put(task.id().key(), task))) {
-      list = null;
+      cachedList = null;
     }
   }
 
   void remove(TaskKey key) {
     if (tasks.remove(key) != null) {
-      list = null;
+      cachedList = null;
     }
   }
 
   /** Returns the open transfers. The same list instance is returned until a transfer changes. */
   List<TaskView> list() {
-    if (list == null) {
-      list = List.copyOf(tasks.values());
+    if (cachedList == null) {
+      cachedList = List.copyOf(tasks.values());
     }
-    return list;
+    return cachedList;
   }
 }

@@ -33,73 +33,74 @@ public final class OrphanedTasks {
   // Set at construction.
   private final NodeContext node;
   private final BacklogGate backlog;
-  private final TaskRunner.Steps steps;
+  private final TaskRunner.StepWriter steps;
 
   // In-memory state.
-  private final SortedMap<TaskKey, Long> cancelMono = new TreeMap<>();
+  private final SortedMap<TaskKey, Long> cancelMonoByTask = new TreeMap<>();
 
-  OrphanedTasks(NodeContext node, BacklogGate backlog, TaskRunner.Steps steps) {
+  OrphanedTasks(NodeContext node, BacklogGate backlog, TaskRunner.StepWriter steps) {
     this.node = node;
     this.backlog = backlog;
     this.steps = steps;
   }
 
   /** Whether this node may have to cancel a task that is targeted at another node. */
-  boolean watches(TaskView task) {
+  boolean shouldWatch(TaskView task) {
     return mayCancel(task) && (isRemoved(task.target()) || !task.body().after().isEmpty());
   }
 
   /**
-   * Cancels an orphaned task, or waits for this node's turn to do so. Returns {@code usual} for any
-   * other task.
+   * Cancels an orphaned task, or waits for this node's turn to do so. Returns {@code defaultStep}
+   * for any other task.
    */
-  NextStep look(TaskView task, NextStep usual) {
+  NextStep nextStep(TaskView task, NextStep defaultStep) {
     TaskKey key = task.id().key();
-    Long planned = cancelMono.remove(key);
+    Long planned = cancelMonoByTask.remove(key);
     Optional<String> reason =
-        mayCancel(task) && !mayGoOn(task, usual) ? reason(task) : Optional.empty();
+        mayCancel(task) && !mayContinue(task, defaultStep) ? reason(task) : Optional.empty();
     if (reason.isEmpty()) {
-      return usual;
+      return defaultStep;
     }
     long now = node.now.monoMillis();
     // Wait for any backlog, which may contain a failure that cancelling would hide.
-    long mono = planned == null || backlog.mayArrive() ? now + turnMillis() : planned;
+    long mono = planned == null || backlog.mayHaveResultsInTransit() ? now + turnMillis() : planned;
     if (now < mono) {
-      cancelMono.put(key, mono);
+      cancelMonoByTask.put(key, mono);
       return new NextStep.WaitsUntil(
           WaitCode.WAIT_REFUSED.reason().with("text", reason.get()), mono);
     }
     steps.write(task, new Body.Cancel(task.gen(), reason.get()));
-    return new NextStep.Rests();
+    return new NextStep.Idle();
   }
 
   void drop(TaskKey key) {
-    cancelMono.remove(key);
+    cancelMonoByTask.remove(key);
   }
 
   private boolean mayCancel(TaskView task) {
     return !node.roster.revoked().isEmpty()
         && node.ledger.mayWrite(node.self)
-        && node.ledger.operator(node.self)
-        && task.counts()
-        && !task.settled()
+        && node.ledger.isOperator(node.self)
+        && task.accepted()
+        && !task.isSettled()
         && !task.collision()
-        && !InternalTasks.has(task);
+        && !InternalTasks.isInternal(task);
   }
 
   /**
    * Whether a task can still make progress. A member keeps a running task until this node would
    * consider a takeover.
    */
-  private boolean mayGoOn(TaskView task, NextStep usual) {
-    boolean leaseEnded = waits(usual, WaitCode.WAIT_REFUSED) || waits(usual, WaitCode.WAIT_LABEL);
-    return usual instanceof NextStep.Writes
-        || usual instanceof NextStep.Starts
-        || waits(usual, WaitCode.WAIT_FLOOR)
+  private boolean mayContinue(TaskView task, NextStep defaultStep) {
+    boolean leaseEnded =
+        waitsFor(defaultStep, WaitCode.WAIT_REFUSED) || waitsFor(defaultStep, WaitCode.WAIT_LABEL);
+    return defaultStep instanceof NextStep.Writes
+        || defaultStep instanceof NextStep.Starts
+        || waitsFor(defaultStep, WaitCode.WAIT_FLOOR)
         || (task.status() == TaskStatus.RUNNING && !isRemoved(task.holder()) && !leaseEnded);
   }
 
-  private static boolean waits(NextStep step, WaitCode code) {
+  private static boolean waitsFor(NextStep step, WaitCode code) {
     return step instanceof NextStep.Waits waits && waits.reason().is(code);
   }
 
@@ -111,14 +112,14 @@ public final class OrphanedTasks {
         && isRemoved(task.holder())
         && ClaimPlanner.whyNoTakeover(task).isPresent()) {
       return Optional.of(CancelReason.HOLDER_REMOVED.text());
-    } else if (task.target().isEmpty() && isOfRemoved(task)) {
+    } else if (task.target().isEmpty() && isFromRemovedMember(task)) {
       // A targeted task is refused by its target instead.
       return Optional.of(CancelReason.AUTHOR_REMOVED.text());
     }
     if (task.isTaken()) {
       return Optional.empty();
     }
-    return task.after()
+    return task.prerequisite()
         .flatMap(after -> node.ledger.task(after.key()))
         .filter(this::isLost)
         .map(earlier -> CancelReason.EARLIER_LOST.text());
@@ -127,15 +128,16 @@ public final class OrphanedTasks {
   /** Whether a task has not succeeded, and neither a retry nor a reopen can change that. */
   private boolean isLost(TaskView task) {
     return task.status() != TaskStatus.DONE
-        && (task.settled() || !task.counts())
+        && (task.isSettled() || !task.accepted())
         && (isRemoved(task.target())
-            || isOfRemoved(task)
+            || isFromRemovedMember(task)
             || CancelReason.read(task.reason()) == CancelReason.EARLIER_LOST);
   }
 
-  private boolean isOfRemoved(TaskView task) {
+  private boolean isFromRemovedMember(TaskView task) {
     return Stream.of(task.creator(), task.specEntry().author())
-        .anyMatch(key -> node.roster.revoked().containsKey(key) && node.roster.lost(key).isEmpty());
+        .anyMatch(
+            key -> node.roster.revoked().containsKey(key) && node.roster.lostMember(key).isEmpty());
   }
 
   private boolean isRemoved(Optional<Author> author) {
@@ -143,10 +145,10 @@ public final class OrphanedTasks {
   }
 
   private long turnMillis() {
-    long before =
-        node.board.present(node.now.wallMillis()).stream()
-            .filter(peer -> peer.compareTo(node.self) < 0 && node.ledger.operator(peer))
+    long precedingOperators =
+        node.board.presentPeers(node.now.wallMillis()).stream()
+            .filter(peer -> peer.compareTo(node.self) < 0 && node.ledger.isOperator(peer))
             .count();
-    return TURN_MILLIS * Math.min(1 + before, TURNS_MAX);
+    return TURN_MILLIS * Math.min(1 + precedingOperators, TURNS_MAX);
   }
 }

@@ -20,14 +20,14 @@ final class OwnDocumentRepair {
   private static final long DELAY_MILLIS_MAX = 600_000;
 
   /** The backoff is reset if the document stays intact for this long beyond the next delay. */
-  private static final long CALM_MILLIS = 30_000;
+  private static final long BACKOFF_RESET_MILLIS = 30_000;
 
   private long delayMillis = DELAY_MILLIS_MIN;
-  private long calmMono = Long.MIN_VALUE;
+  private long backoffResetMono = Long.MIN_VALUE;
   private long dueMono = NEVER;
 
   /** Compares a document on the node's topic with the report that the node published last. */
-  void seen(HealthDocument document, HealthReport published, long nowMono) {
+  void onDocument(HealthDocument document, HealthReport published, long nowMono) {
     HealthDocument own =
         HealthDocument.of(Optional.empty(), published.time().wallMillis(), published.state());
     if (document.via().isEmpty()
@@ -36,14 +36,16 @@ final class OwnDocumentRepair {
       dueMono = NEVER;
     } else if (dueMono == NEVER) {
       delayMillis =
-          nowMono >= calmMono ? DELAY_MILLIS_MIN : Math.min(2 * delayMillis, DELAY_MILLIS_MAX);
+          nowMono >= backoffResetMono
+              ? DELAY_MILLIS_MIN
+              : Math.min(2 * delayMillis, DELAY_MILLIS_MAX);
       dueMono = nowMono + delayMillis;
-      calmMono = dueMono + 2 * delayMillis + CALM_MILLIS;
+      backoffResetMono = dueMono + 2 * delayMillis + BACKOFF_RESET_MILLIS;
     }
   }
 
   /** Call when the node has published its document, for any reason. */
-  void published() {
+  void onPublished() {
     dueMono = NEVER;
   }
 

@@ -32,18 +32,20 @@ public final class PeerAbilities {
    * refuse the orders of a lost operator.
    */
   public boolean isFirstRelease() {
-    return node.board().peer(machine).filter(Peer::hasFirstVersion).isPresent();
+    return node.board().peer(machine).filter(Peer::runsFirstRelease).isPresent();
   }
 
   /**
    * Whether an action on the machine accepts a parameter; empty if the machine is not known to have
    * the action.
    */
-  public Optional<Boolean> takes(ActionName action, String parameter) {
+  public Optional<Boolean> acceptsParameter(ActionName action, String parameter) {
     return node.profile(machine).stream()
         .flatMap(profile -> profile.actions().stream())
         .filter(one -> one.name().equals(action))
         .findFirst()
-        .map(one -> one.parameters().stream().anyMatch(its -> its.name().equals(parameter)));
+        .map(
+            one ->
+                one.parameters().stream().anyMatch(declared -> declared.name().equals(parameter)));
   }
 }

@@ -20,22 +20,22 @@ public record RepairInProgress(
     String action,
     String condition,
     String reading,
-    boolean runs,
+    boolean isRunning,
     boolean stuck,
     long sinceMillis,
     String failure) {
 
-  static final long PATIENCE_MILLIS = 600_000;
+  static final long GRACE_PERIOD_MILLIS = 600_000;
 
   /** Whether the machine may still repair itself without manual intervention. */
-  public boolean isFresh(long nowMillis) {
-    return !stuck && (runs || nowMillis - sinceMillis < PATIENCE_MILLIS);
+  public boolean maySelfHeal(long nowMillis) {
+    return !stuck && (isRunning || nowMillis - sinceMillis < GRACE_PERIOD_MILLIS);
   }
 
   /** Returns the current repairs of all machines. The task list must be up to date. */
   public static SortedMap<Author, List<RepairInProgress>> all(SwarmNode node) {
     SortedMap<Author, List<RepairInProgress>> repairs = new TreeMap<>();
-    for (TaskView task : StalledTask.unsettled(node)) {
+    for (TaskView task : StalledTask.unsettledTasks(node)) {
       Optional<RepairNote> note = RepairNote.of(task);
       if (note.isPresent()) {
         repairs.computeIfAbsent(task.creator(), any -> new ArrayList<>()).add(of(task, note.get()));
@@ -50,7 +50,7 @@ public record RepairInProgress(
         note.condition(),
         note.reading(),
         task.status() == TaskStatus.RUNNING,
-        RepairNote.isWaiting(task) || StalledTask.isTriedOften(task),
+        RepairNote.awaitsApproval(task) || StalledTask.hasFailedRepeatedly(task),
         task.updated().wallMillis(),
         note.outcome(task.reason()).text());
   }

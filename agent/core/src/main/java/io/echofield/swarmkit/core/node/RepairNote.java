@@ -26,67 +26,74 @@ import java.util.stream.Stream;
  * @param condition the rule's condition, as configured
  * @param steps the names of the rule's actions
  * @param reading the name of the reading that triggered the rule
- * @param seen the reading with its value and reason
+ * @param observation the reading with its value and reason
  */
-public record RepairNote(String condition, List<String> steps, String reading, String seen) {
+public record RepairNote(String condition, List<String> steps, String reading, String observation) {
   /** Prefix of the result of a dry run. */
   public static final String DRY_RUN = "dry run: ";
 
   /** Prefix of the note that says that a task's next action needs approval. */
-  private static final String ASKS = "waits for approval";
+  private static final String APPROVAL_PREFIX = "waits for approval";
 
-  private static final String OF = " of ";
+  private static final String ACTION_SEPARATOR = " of ";
 
-  private static final String CURED = "cured: ";
-  private static final String BACK = "came back: ";
-  private static final String USELESS = "it did not help: ";
+  private static final String CURED_PREFIX = "cured: ";
+  private static final String RECURRED_PREFIX = "came back: ";
+  private static final String INEFFECTIVE_PREFIX = "it did not help: ";
 
-  private static final String RAN = "already ran for this fault: ";
+  private static final String ALREADY_RAN_PREFIX = "already ran for this fault: ";
 
-  private static final Pattern TEXT =
+  private static final Pattern FIRED_PATTERN =
       Pattern.compile("rule (.{1,400}) -> ([a-z0-9, -]{1,300}): (([a-z][a-z0-9_]{0,31}) .*)");
 
   /** Matches a stored reading: its name, followed by its value or "was not read". */
-  private static final Pattern SEEN =
+  private static final Pattern OBSERVATION_PATTERN =
       Pattern.compile(
           "([a-z][a-z0-9_]{0,31}) (?:(-?[0-9]{1,15}(?:\\.[0-9]{1,3})?)|was not read)(?=$|[,;])");
 
   /** Matches the text before a reading in a note or a failure reason. */
-  private static final Pattern BEFORE_SEEN =
+  private static final Pattern OBSERVATION_PREFIX_PATTERN =
       Pattern.compile(
           "rule .{1,400}? -> [a-z0-9, -]{1,300}: |"
-              + CURED
+              + CURED_PREFIX
               + "|"
-              + BACK
+              + RECURRED_PREFIX
               + "|(?:[a-z0-9-]{1,32}: )?"
-              + USELESS);
+              + INEFFECTIVE_PREFIX);
 
   /**
    * Rewrites the reading in a note or failure reason for display. The stored form keeps the raw
    * name and value, because released nodes parse it. Returns any other text unchanged.
    */
-  public static String plain(String stored) {
-    Matcher before = BEFORE_SEEN.matcher(stored);
-    return before.lookingAt() ? before.group() + plainSeen(stored.substring(before.end())) : stored;
+  public static String toDisplayText(String stored) {
+    Matcher before = OBSERVATION_PREFIX_PATTERN.matcher(stored);
+    return before.lookingAt()
+        ? before.group() + formatObservation(stored.substring(before.end()))
+        : stored;
   }
 
-  /** Whether a text, stored or {@link #plain}, reports the reading before or after a repair. */
+  /**
+   * Whether a text, stored or {@link #toDisplayText}, reports the reading before or after a repair.
+   */
   public static boolean isAboutReading(String text) {
-    return BEFORE_SEEN.matcher(text).lookingAt();
+    return OBSERVATION_PREFIX_PATTERN.matcher(text).lookingAt();
   }
 
-  /** Like {@link #plain}, for a text that begins with the reading, such as {@link #seen}. */
-  public static String plainSeen(String seen) {
-    Matcher reading = SEEN.matcher(seen);
+  /**
+   * Like {@link #toDisplayText}, for a text that begins with the reading, such as {@link
+   * #observation}.
+   */
+  public static String formatObservation(String observation) {
+    Matcher reading = OBSERVATION_PATTERN.matcher(observation);
     if (!reading.lookingAt()) {
-      return seen;
+      return observation;
     }
     String name = reading.group(1);
     String worded =
         reading.group(2) == null
             ? ReadingText.subject(name) + " was not read"
             : ReadingText.of(name, new BigDecimal(reading.group(2)).movePointRight(3).longValue());
-    return worded + seen.substring(reading.end());
+    return worded + observation.substring(reading.end());
   }
 
   /** Returns a reading that has no value, as it is stored. */
@@ -95,42 +102,44 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   }
 
   /** Returns the reason why an attempt failed although its action ran. */
-  static String useless(String seen) {
-    return USELESS + seen;
+  static String ineffectiveReason(String observation) {
+    return INEFFECTIVE_PREFIX + observation;
   }
 
   /** Returns whether a note says why a rule fired. */
-  public static boolean isFired(String note) {
-    return TEXT.matcher(note).matches();
+  public static boolean isFiredNote(String note) {
+    return FIRED_PATTERN.matcher(note).matches();
   }
 
   /** Returns the reading from a note that reports a successful repair; empty for other notes. */
-  public static Optional<String> curedIn(String note) {
-    return after(CURED, note);
+  public static Optional<String> parseCure(String note) {
+    return stripPrefix(CURED_PREFIX, note);
   }
 
   /** Returns the reading from a note that reports a recurring fault; empty for other notes. */
-  public static Optional<String> backIn(String note) {
-    return after(BACK, note);
+  public static Optional<String> parseRecurrence(String note) {
+    return stripPrefix(RECURRED_PREFIX, note);
   }
 
   /** Returns what an action would have done, if this is the result of a dry run. */
   public static Optional<String> dryRunIn(String result) {
-    return after(DRY_RUN, result);
+    return stripPrefix(DRY_RUN, result);
   }
 
   /** Whether a note asks for an approval. */
   public static boolean isAsking(String note) {
-    return note.startsWith(ASKS);
+    return note.startsWith(APPROVAL_PREFIX);
   }
 
-  private static Optional<String> after(String begin, String note) {
-    return note.startsWith(begin) ? Optional.of(note.substring(begin.length())) : Optional.empty();
+  private static Optional<String> stripPrefix(String prefix, String note) {
+    return note.startsWith(prefix)
+        ? Optional.of(note.substring(prefix.length()))
+        : Optional.empty();
   }
 
   /** Returns the note on why a rule fired. */
-  static String fired(Rule rule, String seen) {
-    return "rule " + rule.text() + ": " + seen;
+  static String firedNote(Rule rule, String observation) {
+    return "rule " + rule.text() + ": " + observation;
   }
 
   /** Formats an action's result or failure reason, prefixed with the action's name. */
@@ -139,23 +148,23 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   }
 
   /** Returns the note that reports a successful repair, with the reading that shows it. */
-  static String cured(String seen) {
-    return CURED + seen;
+  static String cureText(String observation) {
+    return CURED_PREFIX + observation;
   }
 
   /** Returns the note that reports that a fault recurred soon after its repair. */
-  static String back(String seen) {
-    return BACK + seen;
+  static String recurrenceText(String observation) {
+    return RECURRED_PREFIX + observation;
   }
 
   /** Returns the note that an action already ran in an earlier task for the same fault. */
-  static String ranBefore(ActionName action) {
-    return RAN + action.text();
+  static String alreadyRanNote(ActionName action) {
+    return ALREADY_RAN_PREFIX + action.text();
   }
 
   /** Whether an action has completed for a task's fault, in this task or an earlier one. */
   static boolean hasRun(TaskView task, ActionName action) {
-    return notes(task).anyMatch(ranBefore(action)::equals)
+    return notes(task).anyMatch(alreadyRanNote(action)::equals)
         || task.results()
             .map(Body.Result::text)
             .anyMatch(
@@ -165,7 +174,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   /** Reads why a task's rule fired; empty if no rule created the task. */
   public static Optional<RepairNote> of(TaskView task) {
     return notes(task)
-        .map(TEXT::matcher)
+        .map(FIRED_PATTERN::matcher)
         .filter(Matcher::matches)
         .findFirst()
         .map(
@@ -189,40 +198,40 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   }
 
   /** Returns the note that an action needs an approval. */
-  static String asks(ActionName action) {
-    return ASKS + OF + action.text();
+  static String approvalRequestNote(ActionName action) {
+    return APPROVAL_PREFIX + ACTION_SEPARATOR + action.text();
   }
 
   /**
    * Returns the action for which the task's node last requested approval; empty if it never did.
    */
-  static Optional<String> asked(TaskView task) {
+  static Optional<String> lastApprovalRequest(TaskView task) {
     return task.target().stream()
         .flatMap(target -> notes(task, target))
-        .filter(text -> text.startsWith(ASKS + OF))
+        .filter(text -> text.startsWith(APPROVAL_PREFIX + ACTION_SEPARATOR))
         .reduce((first, second) -> second)
-        .map(text -> text.substring(ASKS.length() + OF.length()));
+        .map(text -> text.substring(APPROVAL_PREFIX.length() + ACTION_SEPARATOR.length()));
   }
 
   /** Whether the task's node has asked for an approval and has none for the next attempt. */
-  public static boolean isWaiting(TaskView task) {
+  public static boolean awaitsApproval(TaskView task) {
     return !task.approved()
-        && !task.settled()
+        && !task.isSettled()
         && task.status() != TaskStatus.RUNNING
-        && asked(task).isPresent();
+        && lastApprovalRequest(task).isPresent();
   }
 
   /**
    * Returns the reading that showed the repair's success; empty if the fault persists or has
    * recurred.
    */
-  public static Optional<String> cured(TaskView task) {
-    return last(task, CURED);
+  public static Optional<String> cureText(TaskView task) {
+    return lastOutcomeNote(task, CURED_PREFIX);
   }
 
   /** Whether a note says that a repair helped. */
   public static boolean isCure(Body.Note note) {
-    return note.text().startsWith(CURED);
+    return note.text().startsWith(CURED_PREFIX);
   }
 
   /** Returns when a repair succeeded; empty if it did not, or if the fault recurred. */
@@ -232,7 +241,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
         .filter(remark -> remark.body() instanceof Body.Note note && isCure(note))
         .map(Entry::hlc)
         .findFirst()
-        .filter(at -> cured(task).isPresent());
+        .filter(at -> cureText(task).isPresent());
   }
 
   /** Returns the first term of the condition, without how long it must hold: {@code web down}. */
@@ -253,22 +262,22 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   /**
    * Returns the reading with which the fault recurred soon after the repair; empty if it did not.
    */
-  public static Optional<String> back(TaskView task) {
-    return last(task, BACK);
+  public static Optional<String> recurrenceText(TaskView task) {
+    return lastOutcomeNote(task, RECURRED_PREFIX);
   }
 
   /**
    * Returns the rest of the last "cured" or "came back" note, if that note has the given prefix.
    */
-  private static Optional<String> last(TaskView task, String begin) {
+  private static Optional<String> lastOutcomeNote(TaskView task, String prefix) {
     return notes(task)
-        .filter(text -> text.startsWith(CURED) || text.startsWith(BACK))
+        .filter(text -> text.startsWith(CURED_PREFIX) || text.startsWith(RECURRED_PREFIX))
         .reduce((first, second) -> second)
-        .flatMap(text -> after(begin, text));
+        .flatMap(text -> stripPrefix(prefix, text));
   }
 
   /** Returns what the action would have done, if it was a dry run. */
-  public static Optional<String> wouldDo(TaskView task) {
+  public static Optional<String> dryRunResult(TaskView task) {
     return task.results()
         .map(Body.Result::text)
         .reduce((first, second) -> second)

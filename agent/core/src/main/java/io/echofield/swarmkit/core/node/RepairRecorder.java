@@ -41,47 +41,47 @@ import java.util.TreeMap;
  */
 final class RepairRecorder {
   /** Interval at which the node's running time is saved while the healer has state to keep. */
-  private static final long SAVE_MILLIS = 3_600_000;
+  private static final long SAVE_INTERVAL_MILLIS = 3_600_000;
 
   /**
    * Number of successful repairs by one rule within a week at which the node is reported as
    * degraded.
    */
-  static final int CURES_DEGRADED = 5;
+  static final int DEGRADED_REPAIRS_PER_WEEK = 5;
 
-  static final String CURES_READING = "repairs_week";
+  static final String REPAIRS_READING = "repairs_week";
 
   // Set at construction.
   private final NodeContext node;
   private final ExecutionGate gate;
-  private final long boot;
+  private final long bootId;
   private final DisruptionGuard guard;
   private final RepairTasks tasks;
-  private final HealingState restored;
+  private final HealingState restoredState;
   // Persisted state.
   private final Healer healer;
-  private final RunningTime time;
-  private long savedRun;
+  private final RunningTime runningTime;
+  private long savedRunningMillis;
   // In-memory state.
-  private Findings found = Findings.of(List.of());
+  private Findings findings = Findings.of(List.of());
   private boolean dryRun;
 
-  RepairRecorder(NodeContext node, HealingState restored) {
+  RepairRecorder(NodeContext node, HealingState restoredState) {
     this.node = node;
     NodeSettings settings = node.settings;
     this.gate = node.parts.gate();
-    this.boot = settings.healing().boot();
-    this.time = new RunningTime(restored);
-    this.savedRun = restored.run();
-    this.restored = restored;
+    this.bootId = settings.healing().bootId();
+    this.runningTime = new RunningTime(restoredState);
+    this.savedRunningMillis = restoredState.runMillis();
+    this.restoredState = restoredState;
     this.healer =
         new Healer(
             settings.rules(),
-            restored,
+            restoredState,
             gate::precautions,
             settings.healing().verifyMillis(),
             settings.healthMillis(),
-            settings.healing().all(),
+            settings.healing().totalAllowance(),
             node.parts.random());
     this.tasks = new RepairTasks(node, healer);
     this.guard = new DisruptionGuard(node);
@@ -96,31 +96,34 @@ final class RepairRecorder {
     return guard;
   }
 
-  private long run(Now now) {
-    return time.at(now.wallMillis(), now.monoMillis());
+  private long runningMillis(Now now) {
+    return runningTime.millisAt(now.wallMillis(), now.monoMillis());
   }
 
   private void save(Now now) {
-    savedRun = run(now);
+    savedRunningMillis = runningMillis(now);
     node.out.healing(new Write.Healing(state(now)));
   }
 
   HealingState state(Now now) {
-    return healer.state(run(now), now.wallMillis());
+    return healer.state(runningMillis(now), now.wallMillis());
   }
 
   /** Returns the stored state, for a node that has not had an event yet. */
-  HealingState restored() {
-    return healer.state(restored.run(), restored.wallMillis());
+  HealingState restoredState() {
+    return healer.state(restoredState.runMillis(), restoredState.wallMillis());
   }
 
   /** Returns the readings that repairs add to this node's health. */
   List<Reading> readings(Now now) {
     List<Reading> readings = new ArrayList<>(guard.turn().readings());
     long cures =
-        healer.episodes().stream().mapToInt(e -> healer.cures(e, run(now))).max().orElse(0);
-    if (cures >= CURES_DEGRADED) {
-      readings.add(new Reading(CURES_READING, cures * 1_000, HealthState.DEGRADED));
+        healer.episodes().stream()
+            .mapToInt(e -> healer.countSuccesses(e, runningMillis(now)))
+            .max()
+            .orElse(0);
+    if (cures >= DEGRADED_REPAIRS_PER_WEEK) {
+      readings.add(new Reading(REPAIRS_READING, cures * 1_000, HealthState.DEGRADED));
     }
     return readings;
   }
@@ -134,27 +137,35 @@ final class RepairRecorder {
    * @param fresh the findings that are new in this cycle
    * @param late whether the new findings are from a single late check; rules on other readings are
    *     skipped
-   * @param begunMono when the checks that produced the new findings started
+   * @param checkStartMono when the checks that produced the new findings started
    */
   void observe(
-      Findings all, Findings fresh, boolean late, long begunMono, LedgerWriter writer, Now now) {
-    found = all;
+      Findings all,
+      Findings fresh,
+      boolean late,
+      long checkStartMono,
+      LedgerWriter writer,
+      Now now) {
+    findings = all;
     if (!late) {
-      guard.looked(begunMono, now);
+      guard.onHealthCycle(checkStartMono, now);
     }
-    long run = run(now);
+    long runningMillis = runningMillis(now);
     List<EpisodeState> before = episodeStates();
     healer
         .takeOrphans()
         .forEach(key -> tasks.cancel(key, CancelReason.RULE_CHANGED.text(), writer));
-    healer.episodes().forEach(episode -> tasks.follow(episode, writer, run));
-    long begunRun = run - (now.monoMillis() - begunMono);
-    List<Decision> decisions = healer.observe(fresh, late, begunRun, run, now.monoMillis());
+    healer.episodes().forEach(episode -> tasks.reconcile(episode, writer, runningMillis));
+    long checkStartRunningMillis = runningMillis - (now.monoMillis() - checkStartMono);
+    List<Decision> decisions =
+        healer.observe(fresh, late, checkStartRunningMillis, runningMillis, now.monoMillis());
     decisions.forEach(decision -> write(decision, writer, now));
-    healer.episodes().forEach(episode -> tasks.endCancel(episode, run));
-    guard.follow(healer.episodes(), now);
+    healer.episodes().forEach(episode -> tasks.rearmIfRecovered(episode, runningMillis));
+    guard.releaseTurnIfIdle(healer.episodes(), now);
     boolean changed = !episodeStates().equals(before);
-    if (changed || (run - savedRun >= SAVE_MILLIS && healer.remembers())) {
+    if (changed
+        || (runningMillis - savedRunningMillis >= SAVE_INTERVAL_MILLIS
+            && healer.hasStateToStore())) {
       save(now);
     }
   }
@@ -171,42 +182,47 @@ final class RepairRecorder {
   private void write(Decision decision, LedgerWriter writer, Now now) {
     if (decision instanceof Decision.Begin begin) {
       begin(begin.episode(), writer, now);
-    } else if (decision instanceof Decision.Cured cured) {
+    } else if (decision instanceof Decision.Repaired cured) {
       node.ledger
           .task(cured.task())
-          .filter(task -> !task.settled())
-          .ifPresent(task -> done(task, cured.episode(), writer));
-    } else if (decision instanceof Decision.Useless useless) {
-      String reason = RepairNote.useless(seen(useless.episode()));
-      running(useless.task())
-          .ifPresent(task -> failed(task, RepairNote.of(useless.action(), reason), writer));
-    } else if (decision instanceof Decision.Over over) {
-      boolean seen = over.episode().trouble().isPresent();
+          .filter(task -> !task.isSettled())
+          .ifPresent(task -> markDone(task, cured.episode(), writer));
+    } else if (decision instanceof Decision.Ineffective useless) {
+      String reason = RepairNote.ineffectiveReason(describeReading(useless.episode()));
+      findRunningTask(useless.task())
+          .ifPresent(task -> markFailed(task, RepairNote.of(useless.action(), reason), writer));
+    } else if (decision instanceof Decision.ProblemGone over) {
+      boolean seen = over.episode().problemPresent().isPresent();
       tasks.cancel(
           over.task(), seen ? CancelReason.WELL_AGAIN.text() : CancelReason.UNSEEN.text(), writer);
     }
   }
 
   private void begin(Episode episode, LedgerWriter writer, Now now) {
-    if (tasks.othersAct(episode, writer)) {
+    if (tasks.hasOtherTaskForAction(episode, writer)) {
       return;
     }
-    Spec once = Spec.of(new TreeMap<>());
-    int attempts = gate.asksForEach(episode.rule().name()) ? 1 : Spec.ATTEMPTS_MAX;
-    Spec often = new Spec(once.version(), once.priority(), 0, attempts, once.parameters());
-    TaskId task = writer.addTask(new Command.AddTask(episode.action(), node.self, often, false));
+    Spec defaults = Spec.of(new TreeMap<>());
+    int attempts = gate.needsApprovalPerAction(episode.rule().name()) ? 1 : Spec.ATTEMPTS_MAX;
+    Spec spec =
+        new Spec(defaults.version(), defaults.priority(), 0, attempts, defaults.parameters());
+    TaskId task = writer.addTask(new Command.AddTask(episode.action(), node.self, spec, false));
     Optional<TaskKey> before =
         episode.state().task().filter(key -> node.ledger.task(key).isPresent());
-    boolean again = healer.begun(episode, task.key(), run(now));
-    if (again) {
-      before.ifPresent(key -> note(key, RepairNote.back(seen(episode)), writer));
+    boolean recurred = healer.onTaskCreated(episode, task.key(), runningMillis(now));
+    if (recurred) {
+      before.ifPresent(
+          key -> writeNote(key, RepairNote.recurrenceText(describeReading(episode)), writer));
     }
-    String since = again ? "; the last repair did not hold" : "";
-    note(task.key(), RepairNote.fired(episode.rule(), seen(episode) + since), writer);
-    if (again) {
+    String suffix = recurred ? "; the last repair did not hold" : "";
+    writeNote(
+        task.key(),
+        RepairNote.firedNote(episode.rule(), describeReading(episode) + suffix),
+        writer);
+    if (recurred) {
       before
           .flatMap(node.ledger::task)
-          .ifPresent(earlier -> carryAlerts(earlier, task.key(), episode, writer));
+          .ifPresent(earlier -> carryOverAlerts(earlier, task.key(), episode, writer));
     }
   }
 
@@ -214,49 +230,50 @@ final class RepairRecorder {
    * Notes on the new task which alert actions have already run. A fault that recurs soon after its
    * repair is not alerted again.
    */
-  private void carryAlerts(TaskView earlier, TaskKey task, Episode episode, LedgerWriter writer) {
+  private void carryOverAlerts(
+      TaskView earlier, TaskKey task, Episode episode, LedgerWriter writer) {
     episode.rule().steps().stream()
-        .filter(step -> node.settings.healing().alerts().containsKey(step))
+        .filter(step -> node.settings.healing().alertTextByAction().containsKey(step))
         .filter(step -> RepairNote.hasRun(earlier, step))
-        .forEach(step -> note(task, RepairNote.ranBefore(step), writer));
+        .forEach(step -> writeNote(task, RepairNote.alreadyRanNote(step), writer));
   }
 
   /** Raises an action's alert, unless the action has already run for the same fault. */
   private void alert(TaskView task, ActionName action, LedgerWriter writer) {
-    String text = node.settings.healing().alerts().get(action);
+    String text = node.settings.healing().alertTextByAction().get(action);
     if (text != null && !RepairNote.hasRun(task, action)) {
-      writer.recordTask(new RuleNotification(text, action.text()).record());
+      writer.recordTask(new RuleNotification(text, action.text()).toCommand());
     }
   }
 
   /** Formats the reading that triggered an episode, with its value and reason. */
-  private String seen(Episode episode) {
+  private String describeReading(Episode episode) {
     String name = episode.rule().trouble().reading();
     String value =
-        DisruptionGuard.reading(found, name)
+        DisruptionGuard.reading(findings, name)
             .map(reading -> name + " " + Reading.decimal(reading.milli()))
             .orElse(RepairNote.unread(name));
-    return Optional.ofNullable(found.reasons().get(name))
+    return Optional.ofNullable(findings.reasons().get(name))
         .map(reason -> value + ", " + reason)
         .orElse(value);
   }
 
-  private Optional<TaskView> running(TaskKey key) {
+  private Optional<TaskView> findRunningTask(TaskKey key) {
     return node.ledger.task(key).filter(task -> task.status() == TaskStatus.RUNNING);
   }
 
-  private void done(TaskView task, Episode episode, LedgerWriter writer) {
-    note(task.id().key(), RepairNote.cured(seen(episode)), writer);
+  private void markDone(TaskView task, Episode episode, LedgerWriter writer) {
+    writeNote(task.id().key(), RepairNote.cureText(describeReading(episode)), writer);
     int term = Math.max(1, task.term()); // The term is 0 if the task was reopened in the meantime.
     writer.writeOwn(task.id().key().bytes(), TaskSteps.done(task.gen(), term));
   }
 
-  private static void failed(TaskView task, String reason, LedgerWriter writer) {
-    String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
-    writer.writeOwn(task.id().key().bytes(), TaskSteps.failed(task.gen(), task.term(), fitting));
+  private static void markFailed(TaskView task, String reason, LedgerWriter writer) {
+    String truncated = Utf8.clip(reason, Body.REASON_BYTES_MAX);
+    writer.writeOwn(task.id().key().bytes(), TaskSteps.failed(task.gen(), task.term(), truncated));
   }
 
-  private static void note(TaskKey task, String text, LedgerWriter writer) {
+  private static void writeNote(TaskKey task, String text, LedgerWriter writer) {
     writer.writeOwn(task.bytes(), new Body.Note(Utf8.clip(text, Body.TEXT_BYTES_MAX)));
   }
 
@@ -264,51 +281,53 @@ final class RepairRecorder {
 
   /** Returns the episode that a task of this node belongs to. */
   Optional<Episode> episode(TaskView task) {
-    return healer.of(task.id().key());
+    return healer.episodeOf(task.id().key());
   }
 
   /** Returns a waiting step if an episode's next action is not due yet; otherwise empty. */
-  Optional<NextStep> early(Episode episode, Now now) {
+  Optional<NextStep> waitStepUntilDue(Episode episode, Now now) {
     if (episode.phase() == Phase.VERIFIES) {
       // The episode's task was reopened, or a duplicate node failed it. The last action may still
       // help.
-      return Optional.of(new NextStep.Rests());
+      return Optional.of(new NextStep.Idle());
     }
-    return healer.early(episode, run(now)).map(this::waits);
+    return healer.readinessDelay(episode, runningMillis(now)).map(this::toWaitStep);
   }
 
-  private NextStep waits(Healer.Held held) {
-    return new NextStep.WaitsUntil(held.reason(), time.mono(held.untilRun()));
+  private NextStep toWaitStep(Healer.Delay held) {
+    return new NextStep.WaitsUntil(held.reason(), runningTime.toMonotonic(held.untilRunMillis()));
   }
 
   /** Returns what holds an episode's next action back; empty if it may start. */
-  Optional<NextStep> held(Episode episode, boolean inDryRun, Now now) {
-    boolean alone = guard.alone(now);
-    Optional<Healer.Held> held = healer.held(episode, inDryRun, alone, run(now));
-    if (held.isPresent() && healer.fallsBack(episode, held.get(), alone, run(now))) {
+  Optional<NextStep> waitStep(Episode episode, boolean inDryRun, Now now) {
+    boolean alone = guard.isAlone(now);
+    Optional<Healer.Delay> held =
+        healer.rateLimitDelay(episode, inDryRun, alone, runningMillis(now));
+    if (held.isPresent() && healer.tryFallback(episode, held.get(), alone, runningMillis(now))) {
       save(now);
-      return early(episode, now).or(() -> Optional.of(new NextStep.Waits(held.get().reason())));
+      return waitStepUntilDue(episode, now)
+          .or(() -> Optional.of(new NextStep.Waits(held.get().reason())));
     }
     if (held.isPresent()) {
-      return held.map(this::waits);
+      return held.map(this::toWaitStep);
     }
     boolean verifies =
         healer.episodes().stream().anyMatch(e -> e != episode && e.phase() == Phase.VERIFIES);
-    if (inDryRun || !guard.disturbs(episode, found)) {
+    if (inDryRun || !guard.isDisruptive(episode, findings)) {
       return Optional.empty();
     }
     return verifies
         ? Optional.of(new NextStep.Waits(WaitCode.WAIT_OTHER_REPAIR.reason()))
-        : guard.held(episode, now);
+        : guard.waitStep(episode, now);
   }
 
   /** Call when the episode's next action starts. */
-  void starts(Episode episode, boolean inDryRun, Now now) {
-    if (!inDryRun && guard.disturbs(episode, found)) {
-      guard.acts();
+  void onActionStarted(Episode episode, boolean inDryRun, Now now) {
+    if (!inDryRun && guard.isDisruptive(episode, findings)) {
+      guard.onActionStarted();
     }
     dryRun = inDryRun;
-    healer.acts(episode, inDryRun, run(now), boot);
+    healer.onActionStarted(episode, inDryRun, runningMillis(now), bootId);
     save(now);
   }
 
@@ -318,24 +337,24 @@ final class RepairRecorder {
    *
    * @return whether the result was written here, because the task belongs to an episode
    */
-  boolean ended(Event.RemedyFinished remedied, LedgerWriter writer) {
-    TaskKey key = remedied.task();
-    boolean done = remedied.done();
-    Now now = remedied.now();
-    Optional<Episode> episode = healer.of(key);
+  boolean onActionFinished(Event.ActionFinished event, LedgerWriter writer) {
+    TaskKey key = event.task();
+    boolean done = event.done();
+    Now now = event.now();
+    Optional<Episode> episode = healer.episodeOf(key);
     Optional<TaskView> task = node.ledger.task(key);
     if (episode.isEmpty()) {
       return false;
     }
     ActionName action = episode.get().action();
-    boolean passes = done && dryRun && mayActLater(episode.get());
-    Healer.Ended ended;
-    if (remedied.untried()) {
-      ended = healer.untried(episode.get(), run(now));
-    } else if (passes) {
-      ended = healer.passed(episode.get(), run(now));
+    boolean skipsToNextAction = done && dryRun && mayActLater(episode.get());
+    Healer.ActionOutcome ended;
+    if (event.targetMissing()) {
+      ended = healer.onTargetMissing(episode.get(), runningMillis(now));
+    } else if (skipsToNextAction) {
+      ended = healer.onDryRunStep(episode.get(), runningMillis(now));
     } else {
-      ended = healer.ended(episode.get(), done, dryRun, run(now));
+      ended = healer.onActionEnded(episode.get(), done, dryRun, runningMillis(now));
     }
     save(now);
     if (task.isEmpty()) {
@@ -344,25 +363,25 @@ final class RepairRecorder {
     if (done && !dryRun) {
       alert(task.get(), action, writer);
     }
-    if (ended == Healer.Ended.DONE) {
+    if (ended == Healer.ActionOutcome.DONE) {
       return false;
     }
     if (done) {
-      String result = Utf8.clip(RepairNote.of(action, remedied.text()), Body.TEXT_BYTES_MAX);
-      writer.writeOwn(key.bytes(), new Body.Result(remedied.gen(), remedied.term(), result));
+      String result = Utf8.clip(RepairNote.of(action, event.text()), Body.TEXT_BYTES_MAX);
+      writer.writeOwn(key.bytes(), new Body.Result(event.gen(), event.term(), result));
     }
-    if (ended == Healer.Ended.FAILED) {
+    if (ended == Healer.ActionOutcome.FAILED) {
       String reason;
-      if (passes) {
+      if (skipsToNextAction) {
         reason = "it only reported what it would do";
       } else if (done) {
         reason = "that alone is no cure";
       } else {
-        reason = remedied.text();
+        reason = event.text();
       }
-      running(key).ifPresent(one -> failed(one, RepairNote.of(action, reason), writer));
+      findRunningTask(key).ifPresent(one -> markFailed(one, RepairNote.of(action, reason), writer));
     }
-    guard.follow(healer.episodes(), now);
+    guard.releaseTurnIfIdle(healer.episodes(), now);
     return true;
   }
 
@@ -373,13 +392,13 @@ final class RepairRecorder {
         .skip(episode.state().step() + 1)
         .anyMatch(
             step ->
-                gate.precautions(step).changes()
+                gate.precautions(step).makesChanges()
                     && gate.whyPassive(episode.rule().name(), step).isEmpty());
   }
 
   /** Called when this node permanently refuses an episode's action. */
-  void refused(Episode episode, Now now) {
-    healer.refused(episode, run(now));
+  void onActionRefused(Episode episode, Now now) {
+    healer.onRefused(episode, runningMillis(now));
     save(now);
   }
 
@@ -387,9 +406,9 @@ final class RepairRecorder {
    * Whether the effect of an episode's last action is still being verified, in which case its task
    * stays RUNNING although no action runs in this process.
    */
-  boolean verifies(Episode episode, Now now) {
+  boolean isVerifying(Episode episode, Now now) {
     if (episode.phase() == Phase.ACTS) {
-      healer.interrupted(episode, run(now), boot);
+      healer.onInterrupted(episode, runningMillis(now), bootId);
       save(now);
     }
     return episode.phase() == Phase.VERIFIES;

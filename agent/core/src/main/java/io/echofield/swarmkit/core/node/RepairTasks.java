@@ -30,28 +30,28 @@ final class RepairTasks {
   }
 
   /** Updates an episode to match its task. Call before the rules evaluate a health cycle. */
-  void follow(Episode episode, LedgerWriter writer, long run) {
+  void reconcile(Episode episode, LedgerWriter writer, long runningMillis) {
     Optional<TaskKey> key = episode.task();
     if (key.isEmpty()
-        || writer.runner().running().runs(key.get())
+        || writer.runner().runningActions().isRunning(key.get())
         || !node.ledger.mayWrite(node.self)) {
       return;
     }
-    Optional<TaskView> task = node.ledger.task(key.get()).filter(one -> !isVoid(one));
+    Optional<TaskView> task = node.ledger.task(key.get()).filter(one -> !canNeverRun(one));
     boolean continues =
         switch (episode.phase()) {
           case CALM, VERIFIES -> true; // Only new readings end these phases.
-          case OPEN -> task.isPresent() && followOpen(episode, task.get(), writer);
+          case OPEN -> task.isPresent() && reconcileOpen(episode, task.get(), writer);
           // No action runs. The runner notices that only if the task is still running.
           case ACTS -> task.filter(one -> one.status() == TaskStatus.RUNNING).isPresent();
-          case FINISHED -> followFinished(episode, task);
+          case FINISHED -> reconcileFinished(episode, task);
         };
     if (!continues) {
       // Cancel the task, because without an episode it would ignore the rule's condition and
       // limits.
-      task.filter(one -> !one.settled())
+      task.filter(one -> !one.isSettled())
           .ifPresent(one -> cancel(key.get(), CancelReason.REPLACED.text(), writer));
-      healer.again(episode, run);
+      healer.reset(episode, runningMillis);
     }
   }
 
@@ -59,7 +59,7 @@ final class RepairTasks {
    * Re-arms a manually cancelled rule once its fault has ended. Call after the rules have evaluated
    * a health cycle.
    */
-  void endCancel(Episode episode, long run) {
+  void rearmIfRecovered(Episode episode, long runningMillis) {
     if (episode.phase() == Phase.FINISHED
         && episode.hasRecovered()
         && episode
@@ -67,7 +67,7 @@ final class RepairTasks {
             .flatMap(node.ledger::task)
             .filter(this::isCancelledByPerson)
             .isPresent()) {
-      healer.again(episode, run);
+      healer.reset(episode, runningMillis);
     }
   }
 
@@ -77,11 +77,11 @@ final class RepairTasks {
    *
    * @return whether the episode continues
    */
-  private boolean followOpen(Episode episode, TaskView task, LedgerWriter writer) {
-    if (!task.settled()) {
+  private boolean reconcileOpen(Episode episode, TaskView task, LedgerWriter writer) {
+    if (!task.isSettled()) {
       return true;
     } else if (isCancelledByPerson(task)) {
-      healer.cancelled(episode);
+      healer.onCancelled(episode);
       return true;
     }
     if (task.status() != TaskStatus.FAILED) {
@@ -93,15 +93,16 @@ final class RepairTasks {
   }
 
   /** Returns whether the episode continues. A dry run or a notification is not repeated. */
-  private boolean followFinished(Episode episode, Optional<TaskView> task) {
-    if (task.filter(one -> !one.settled()).isPresent()) {
-      healer.reopened(episode);
+  private boolean reconcileFinished(Episode episode, Optional<TaskView> task) {
+    if (task.filter(one -> !one.isSettled()).isPresent()) {
+      healer.onReopened(episode);
       return true;
     }
     ExecutionGate gate = node.parts.gate();
     boolean hasWorkLeft =
-        task.flatMap(RepairNote::wouldDo).isPresent()
-            || episode.rule().steps().stream().anyMatch(step -> gate.precautions(step).changes());
+        task.flatMap(RepairNote::dryRunResult).isPresent()
+            || episode.rule().steps().stream()
+                .anyMatch(step -> gate.precautions(step).makesChanges());
     return !hasWorkLeft
         || task.filter(this::isCancelledByPerson).isPresent()
         || gate.whyPassive(episode.rule().name(), episode.action()).isPresent();
@@ -114,30 +115,30 @@ final class RepairTasks {
   private boolean isCancelledByPerson(TaskView task) {
     return task.status() == TaskStatus.CANCELLED
         && !CancelReason.read(task.reason()).isOfOwnRepair()
-        && task.create().log().equals(node.own.id());
+        && task.create().log().equals(node.ownLog.id());
   }
 
   /** Whether a task can never run. */
-  private boolean isVoid(TaskView task) {
-    return !task.counts() || task.collision() || node.ledger.floor().forgets(task.create());
+  private boolean canNeverRun(TaskView task) {
+    return !task.accepted() || task.collision() || node.ledger.floor().forgets(task.create());
   }
 
   /** Whether another task for this node is about to run the episode's action. */
-  boolean othersAct(Episode episode, LedgerWriter writer) {
+  boolean hasOtherTaskForAction(Episode episode, LedgerWriter writer) {
     return writer.runner().dueTasks(episode.action()).stream()
         .flatMap(key -> node.ledger.task(key).stream())
         .filter(task -> task.target().filter(node.self::equals).isPresent())
         .filter(task -> task.body().action().equals(episode.action()))
-        .anyMatch(task -> !task.settled() && !isVoid(task) && !isBehindAnother(task));
+        .anyMatch(task -> !task.isSettled() && !canNeverRun(task) && !awaitsPrerequisite(task));
   }
 
   /**
    * Whether a task's prerequisite is not done. Such a task may wait for ever, for example in a
    * stopped rollout.
    */
-  private boolean isBehindAnother(TaskView task) {
-    return task.after().isPresent()
-        && task.after()
+  private boolean awaitsPrerequisite(TaskView task) {
+    return task.prerequisite().isPresent()
+        && task.prerequisite()
             .flatMap(earlier -> node.ledger.task(earlier.key()))
             .filter(earlier -> earlier.status() == TaskStatus.DONE)
             .isEmpty();

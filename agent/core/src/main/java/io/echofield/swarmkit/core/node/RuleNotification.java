@@ -13,9 +13,9 @@ import java.util.TreeMap;
  * The message of a rule's {@code notify} action that has no address. It is stored in the ledger,
  * where the nodes that send alerts read it.
  *
- * @param via the name of the rule's action
+ * @param actionName the name of the rule's action
  */
-public record RuleNotification(String text, String via) {
+public record RuleNotification(String text, String actionName) {
   /** The action name of the completed tasks that carry notifications. */
   public static final ActionName ACTION = new ActionName("swarm-notify");
 
@@ -23,22 +23,22 @@ public record RuleNotification(String text, String via) {
   private static final int TEXT_BYTES_MAX = 400;
 
   /** Returns the command that writes this notification to the ledger. */
-  public Command.RecordTask record() {
-    SortedMap<String, String> facts = new TreeMap<>();
-    facts.put("text", Utf8.clip(text, TEXT_BYTES_MAX));
-    facts.put("via", via);
-    return new Command.RecordTask(ACTION, facts);
+  public Command.RecordTask toCommand() {
+    SortedMap<String, String> parameters = new TreeMap<>();
+    parameters.put("text", Utf8.clip(text, TEXT_BYTES_MAX));
+    parameters.put("via", actionName);
+    return new Command.RecordTask(ACTION, parameters);
   }
 
   /** Reads the notification from a task's original parameters; empty if the task carries none. */
   public static Optional<RuleNotification> of(TaskView task) {
-    Map<String, String> facts = task.body().spec().parameters();
+    Map<String, String> parameters = task.body().spec().parameters();
     boolean isRecord =
         task.body().action().equals(ACTION) && task.target().equals(Optional.of(task.creator()));
     if (!isRecord) {
       return Optional.empty();
     }
-    return Optional.ofNullable(facts.get("text"))
-        .map(text -> new RuleNotification(text, facts.getOrDefault("via", "")));
+    return Optional.ofNullable(parameters.get("text"))
+        .map(text -> new RuleNotification(text, parameters.getOrDefault("via", "")));
   }
 }

@@ -23,17 +23,17 @@ import java.util.TreeMap;
 final class RunningActions {
   /** A job that has not ended. */
   static final class Run {
-    private final Job.RunRemedy job;
+    private final Job.RunAction job;
 
     /** The task of this run. A scheduled run gets a task only if it lasts long. */
     private Optional<TaskKey> task;
 
     /** An extra task that represents this run while another machine holds its any-node task. */
-    private Optional<TaskKey> second = Optional.empty();
+    private Optional<TaskKey> duplicateRunTask = Optional.empty();
 
     private boolean stopped;
 
-    private Run(Job.RunRemedy job, Optional<TaskKey> task) {
+    private Run(Job.RunAction job, Optional<TaskKey> task) {
       this.job = job;
       this.task = task;
     }
@@ -49,41 +49,41 @@ final class RunningActions {
   }
 
   private final NodeContext node;
-  private final DueTasks due;
+  private final DueTasks dueTasks;
   private final List<Run> runs = new ArrayList<>(2);
 
-  RunningActions(NodeContext node, DueTasks due) {
+  RunningActions(NodeContext node, DueTasks dueTasks) {
     this.node = node;
-    this.due = due;
+    this.dueTasks = dueTasks;
   }
 
-  void start(Job.RunRemedy job) {
+  void start(Job.RunAction job) {
     runs.add(new Run(job, job.resumed() ? findTask(job) : ownTask(job)));
     node.out.job(job);
   }
 
   /** Takes over a job that was started before the node's core was rebuilt. */
-  void keep(Job.RunRemedy job) {
+  void adopt(Job.RunAction job) {
     runs.add(new Run(job, findTask(job)));
   }
 
-  private static Optional<TaskKey> ownTask(Job.RunRemedy job) {
-    if (job.term() == Job.RunRemedy.NO_TASK) {
+  private static Optional<TaskKey> ownTask(Job.RunAction job) {
+    if (job.term() == Job.RunAction.NO_TASK_TERM) {
       return Optional.empty();
     }
     return Optional.of(job.task().key());
   }
 
   /**
-   * Finds a job's task. For a scheduled run, the action name identifies the task that {@link #show}
-   * wrote, because a script has only one scheduled run at a time.
+   * Finds a job's task. For a scheduled run, the action name identifies the task that {@link
+   * #ensureTask} wrote, because a script has only one scheduled run at a time.
    */
-  private Optional<TaskKey> findTask(Job.RunRemedy job) {
+  private Optional<TaskKey> findTask(Job.RunAction job) {
     return ownTask(job)
         .or(
             () ->
-                due.keys(job.action(), true).stream()
-                    .filter(key -> job.isScript() && !runs(key))
+                dueTasks.keys(job.action(), true).stream()
+                    .filter(key -> job.isScript() && !isRunning(key))
                     .flatMap(key -> node.ledger.task(key).stream())
                     .filter(
                         task ->
@@ -98,10 +98,11 @@ final class RunningActions {
   }
 
   /** Returns the task of a scheduled run, creating it if necessary; empty if the run has ended. */
-  Optional<TaskId> show(Command.ShowRun show, LedgerWriter writer) {
-    Optional<Run> run = of(show.id().key()).filter(one -> one.job.isScript());
+  Optional<TaskId> ensureTask(Command.PublishRun command, LedgerWriter writer) {
+    Optional<Run> run = findRun(command.id().key()).filter(one -> one.job.isScript());
     if (run.isPresent() && run.get().task.isEmpty()) {
-      run.get().task = Optional.of(write(run.get(), new TreeMap<>(), show.note(), writer));
+      run.get().task =
+          Optional.of(writeRunningTask(run.get(), new TreeMap<>(), command.note(), writer));
     }
     return run.flatMap(Run::task).flatMap(node.ledger::task).map(TaskView::id);
   }
@@ -111,49 +112,53 @@ final class RunningActions {
    * or completed. Otherwise the script would be invisible, and could not be stopped once that task
    * is done.
    */
-  void showSecondRuns(LedgerWriter writer) {
+  void recordDuplicateRuns(LedgerWriter writer) {
     for (Run run : runs) {
-      if (run.job.isScript() && !run.stopped && run.second.isEmpty()) {
-        run.second =
+      if (run.job.isScript() && !run.stopped && run.duplicateRunTask.isEmpty()) {
+        run.duplicateRunTask =
             run.task
                 .flatMap(node.ledger::task)
                 .filter(task -> task.target().isEmpty())
                 .filter(task -> !task.holder().equals(Optional.of(node.self)))
-                .map(task -> write(run, task.spec().parameters(), secondRunOf(run), writer));
+                .map(
+                    task ->
+                        writeRunningTask(
+                            run, task.spec().parameters(), describeDuplicateRun(run), writer));
       }
     }
   }
 
   /** Ends the extra task of a duplicate run. A failure is reported only by the any-node task. */
-  void endSecond(Run run, boolean done, String text, LedgerWriter writer) {
-    for (TaskView task : run.second.flatMap(node.ledger::task).stream().toList()) {
-      if (!done && !task.settled()) {
-        writer.writeOwn(task.id().bytes(), new Body.Cancel(0, secondRunOf(run) + " ended early"));
+  void endDuplicateRun(Run run, boolean done, String text, LedgerWriter writer) {
+    for (TaskView task : run.duplicateRunTask.flatMap(node.ledger::task).stream().toList()) {
+      if (!done && !task.isSettled()) {
+        writer.writeOwn(
+            task.id().bytes(), new Body.Cancel(0, describeDuplicateRun(run) + " ended early"));
       }
       writer.writeEnd(task.id().key(), 0, 1, done, text);
     }
   }
 
-  private static String secondRunOf(Run run) {
+  private static String describeDuplicateRun(Run run) {
     return "a second run of task " + run.job.task().key().brief();
   }
 
-  private TaskKey write(
+  private TaskKey writeRunningTask(
       Run run, SortedMap<String, String> parameters, String note, LedgerWriter writer) {
-    TaskKey task = writer.addOwn(run.job.action(), parameters).key();
+    TaskKey task = writer.addOwnTask(run.job.action(), parameters).key();
     writer.writeOwn(task.bytes(), new Body.Note(note));
     writer.writeOwn(task.bytes(), new Body.Life(0, 1, Phase.RUNNING, ""));
     return task;
   }
 
   /** Returns the run whose job has this key. */
-  Optional<Run> of(TaskKey job) {
+  Optional<Run> findRun(TaskKey job) {
     return runs.stream().filter(run -> run.job.task().key().equals(job)).findFirst();
   }
 
   /** Removes the run of a job that has ended; empty if there is none. */
   Optional<Run> end(TaskKey job, int gen, int term) {
-    Optional<Run> run = of(job).filter(one -> one.job.gen() == gen && one.job.term() == term);
+    Optional<Run> run = findRun(job).filter(one -> one.job.gen() == gen && one.job.term() == term);
     run.ifPresent(runs::remove);
     return run;
   }
@@ -167,7 +172,7 @@ final class RunningActions {
       if (run.job.isScript() && !run.stopped && run.task.isPresent()) {
         run.stopped =
             isCancelled(run.task.get(), run.job.gen())
-                || run.second.filter(task -> isCancelled(task, 0)).isPresent();
+                || run.duplicateRunTask.filter(task -> isCancelled(task, 0)).isPresent();
         if (run.stopped) {
           node.out.job(new Job.Stop(run.job));
         }
@@ -182,7 +187,7 @@ final class RunningActions {
         .isEmpty();
   }
 
-  boolean any() {
+  boolean isAnyRunning() {
     return !runs.isEmpty();
   }
 
@@ -190,23 +195,23 @@ final class RunningActions {
     return runs.stream().filter(run -> run.job.action().equals(action)).count();
   }
 
-  boolean runs(TaskKey task) {
+  boolean isRunning(TaskKey task) {
     Optional<TaskKey> key = Optional.of(task);
-    return runs.stream().anyMatch(run -> run.task.equals(key) || run.second.equals(key));
+    return runs.stream().anyMatch(run -> run.task.equals(key) || run.duplicateRunTask.equals(key));
   }
 
   /** Whether the slot for orders (if {@code order}) or the slot for other actions is free. */
-  boolean isFree(boolean order) {
+  boolean isSlotFree(boolean order) {
     return runs.stream().noneMatch(run -> run.job.order() == order && !run.job.parallel());
   }
 
   /** Returns the running action that blocks a scheduled run. */
-  Optional<ActionName> ahead(ActionName action, boolean order, boolean parallel) {
-    String lane = Job.RunRemedy.lane(action, order, parallel);
+  Optional<ActionName> blockingAction(ActionName action, boolean order, boolean parallel) {
+    String lane = Job.RunAction.lane(action, order, parallel);
     return runs.stream()
         .map(run -> run.job)
         .filter(job -> job.lane().equals(lane) || job.action().equals(action))
-        .map(Job.RunRemedy::action)
+        .map(Job.RunAction::action)
         .findFirst();
   }
 }

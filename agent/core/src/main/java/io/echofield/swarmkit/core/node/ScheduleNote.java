@@ -17,20 +17,20 @@ import java.util.stream.Stream;
  */
 public record ScheduleNote(String name, boolean parallel) {
 
-  private static final String PARALLEL = ", parallel";
+  private static final String PARALLEL_SUFFIX = ", parallel";
 
-  private static final Pattern TEXT = Pattern.compile("schedule ([a-z0-9-]{1,32}): .*");
+  private static final Pattern NOTE_PATTERN = Pattern.compile("schedule ([a-z0-9-]{1,32}): .*");
 
   /** Formats the note, for example {@code schedule update-maps: at 03:00}. */
   public static String text(String schedule, String when, boolean parallel) {
-    return "schedule " + schedule + ": " + when + (parallel ? PARALLEL : "");
+    return "schedule " + schedule + ": " + when + (parallel ? PARALLEL_SUFFIX : "");
   }
 
   /** Reads a {@link #text}; empty for any other note. */
   static Optional<ScheduleNote> read(String text) {
-    Matcher found = TEXT.matcher(text);
+    Matcher found = NOTE_PATTERN.matcher(text);
     return found.matches()
-        ? Optional.of(new ScheduleNote(found.group(1), text.endsWith(PARALLEL)))
+        ? Optional.of(new ScheduleNote(found.group(1), text.endsWith(PARALLEL_SUFFIX)))
         : Optional.empty();
   }
 

@@ -23,18 +23,18 @@ import java.util.TreeSet;
  * @param repair why a rule created the task; empty if no rule did
  * @param reason why the last attempt failed, or the work that the task blocks; may be empty
  * @param sinceMillis when the task stalled
- * @param mine whether this node may approve the task
+ * @param mayApprove whether this node may approve the task
  * @param group the head of a failed or blocking task's group
  */
 public record StalledTask(
-    For kind,
+    Kind kind,
     Author machine,
     TaskKey task,
     String action,
     Optional<RepairNote> repair,
     String reason,
     long sinceMillis,
-    boolean mine,
+    boolean mayApprove,
     Optional<TaskKey> group) {
   /** How long {@code status} shows a failed task. The task is not pruned during this time. */
   public static final long FAILED_SHOWN_MILLIS = 7 * 86_400_000L;
@@ -49,12 +49,12 @@ public record StalledTask(
   private static final int GROUPED_TASKS_MAX = 1_000;
 
   /** Number of failures of a rule's last action after which it is retried only hourly. */
-  private static final int QUICK_FAILURES = 3;
+  private static final int FAILURES_BEFORE_LONG_BACKOFF = 3;
 
-  private static final long WATCHED_MILLIS = 60_000;
+  private static final long INTERACTIVE_COMMAND_MILLIS = 60_000;
 
   /** The reason why a task is stalled. */
-  public enum For {
+  public enum Kind {
     /** The task needs approval. */
     APPROVAL,
     /** All actions of the rule were tried several times and did not help. */
@@ -79,7 +79,7 @@ public record StalledTask(
    * the key.
    */
   public String subject() {
-    return group.orElse(task) + " " + action + (kind == For.BLOCKING ? " (running)" : "");
+    return group.orElse(task) + " " + action + (kind == Kind.BLOCKING ? " (running)" : "");
   }
 
   /**
@@ -90,22 +90,27 @@ public record StalledTask(
    */
   public static List<StalledTask> all(SwarmNode node, long failedAfterMillis) {
     List<StalledTask> stalled = new ArrayList<>();
-    unsettled(node).forEach(task -> ofUnsettled(node, task).ifPresent(stalled::add));
+    unsettledTasks(node).forEach(task -> ofUnsettled(node, task).ifPresent(stalled::add));
     TaskFilter failed =
         new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
     Set<TaskKey> orders = new TreeSet<>();
-    for (TaskSortKey place :
+    for (TaskSortKey sortKey :
         node.ledger().index().page(failed, Optional.empty(), GROUPED_TASKS_MAX)) {
       Optional<StalledTask> found =
           node.ledger()
-              .task(place.task())
-              .filter(task -> task.counts() && task.settled() && !isFetch(task) && !isWatched(task))
+              .task(sortKey.task())
+              .filter(
+                  task ->
+                      task.accepted()
+                          && task.isSettled()
+                          && !isFetch(task)
+                          && !isInteractiveCommand(task))
               .filter(
                   task ->
                       task.updated().wallMillis() >= failedAfterMillis
                           || ScheduleNote.isFailing(node, task))
-              .flatMap(task -> of(node, For.FAILED, task));
-      orders.add(found.flatMap(StalledTask::group).orElse(place.task()));
+              .flatMap(task -> of(node, Kind.FAILED, task));
+      orders.add(found.flatMap(StalledTask::group).orElse(sortKey.task()));
       if (orders.size() > TASKS_MAX) {
         break;
       }
@@ -123,52 +128,53 @@ public record StalledTask(
   }
 
   /** Whether a command ended so soon that the person who typed it has seen its exit code. */
-  private static boolean isWatched(TaskView task) {
-    return RemoteCommands.is(task)
-        && task.updated().wallMillis() - task.create().hlc().wallMillis() < WATCHED_MILLIS;
+  private static boolean isInteractiveCommand(TaskView task) {
+    return RemoteCommands.isRemoteCommand(task)
+        && task.updated().wallMillis() - task.create().hlc().wallMillis()
+            < INTERACTIVE_COMMAND_MILLIS;
   }
 
   /** Describes a task as awaiting approval on this node. */
-  public static StalledTask approvalHere(SwarmNode node, TaskView task) {
-    return of(node, For.APPROVAL, task, node.self());
+  public static StalledTask awaitingLocalApproval(SwarmNode node, TaskView task) {
+    return of(node, Kind.APPROVAL, task, node.self());
   }
 
   /** Returns the newest accepted tasks that are not settled. */
-  static List<TaskView> unsettled(SwarmNode node) {
+  static List<TaskView> unsettledTasks(SwarmNode node) {
     return node.ledger().index().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
         .takeWhile(TaskSortKey::unsettled)
-        .flatMap(place -> node.ledger().task(place.task()).stream())
-        .filter(TaskView::counts)
+        .flatMap(sortKey -> node.ledger().task(sortKey.task()).stream())
+        .filter(TaskView::accepted)
         .toList();
   }
 
   private static Optional<StalledTask> ofUnsettled(SwarmNode node, TaskView task) {
-    if (RepairNote.isWaiting(task)) {
-      return of(node, For.APPROVAL, task);
+    if (RepairNote.awaitsApproval(task)) {
+      return of(node, Kind.APPROVAL, task);
     }
-    return isTriedOften(task) ? of(node, For.REPAIR, task) : Optional.empty();
+    return hasFailedRepeatedly(task) ? of(node, Kind.REPAIR, task) : Optional.empty();
   }
 
   /**
    * Whether a rule has tried all its actions, and the last one so often that it has reached the
    * long backoff.
    */
-  static boolean isTriedOften(TaskView task) {
-    int begun = task.gen() * task.spec().attemptsMax() + task.attempts();
-    int failed = begun - (task.status() == TaskStatus.RUNNING ? 1 : 0);
+  static boolean hasFailedRepeatedly(TaskView task) {
+    int started = task.gen() * task.spec().attemptsMax() + task.attempts();
+    int failed = started - (task.status() == TaskStatus.RUNNING ? 1 : 0);
     return RepairNote.of(task)
-        .filter(rule -> failed >= rule.steps().size() - 1 + QUICK_FAILURES)
+        .filter(rule -> failed >= rule.steps().size() - 1 + FAILURES_BEFORE_LONG_BACKOFF)
         .isPresent();
   }
 
-  private static Optional<StalledTask> of(SwarmNode node, For kind, TaskView task) {
+  private static Optional<StalledTask> of(SwarmNode node, Kind kind, TaskView task) {
     return task.target().or(task::holder).map(machine -> of(node, kind, task, machine));
   }
 
-  private static StalledTask of(SwarmNode node, For kind, TaskView task, Author machine) {
+  private static StalledTask of(SwarmNode node, Kind kind, TaskView task, Author machine) {
     String action = task.body().action().text();
-    if (kind == For.APPROVAL) {
-      action = RepairNote.asked(task).orElse(action);
+    if (kind == Kind.APPROVAL) {
+      action = RepairNote.lastApprovalRequest(task).orElse(action);
     }
     return new StalledTask(
         kind,
@@ -178,7 +184,7 @@ public record StalledTask(
         RepairNote.of(task),
         task.reason(),
         task.updated().wallMillis(),
-        node.ledger().governs(node.self(), task),
-        kind == For.FAILED ? GroupTasks.headOf(task) : Optional.empty());
+        node.ledger().mayManage(node.self(), task),
+        kind == Kind.FAILED ? GroupTasks.headOf(task) : Optional.empty());
   }
 }

@@ -58,7 +58,7 @@ import java.util.function.Predicate;
  *
  * <p>Equal constructor arguments and equal events give equal outcomes. {@link #apply} never throws
  * because of bad data from a peer or a file. Not thread-safe. The owner makes the writes of one or
- * more outcomes durable, calls {@link #committed}, and only then sends, replies and starts jobs.
+ * more outcomes durable, calls {@link #onCommitted}, and only then sends, replies and starts jobs.
  */
 public final class SwarmNode {
   /** Peers report their ledgers at least once in this many intervals. */
@@ -72,7 +72,7 @@ public final class SwarmNode {
   private final EventHandler handler;
 
   // In-memory state.
-  private boolean begun;
+  private boolean hasStarted;
 
   /** The wall-clock start time, adjusted whenever the clock is set. */
   private long startedWall;
@@ -80,11 +80,11 @@ public final class SwarmNode {
   /**
    * Creates a node from what its store restored.
    *
-   * @param found the continuity record read at startup
+   * @param storedContinuity the continuity record read at startup
    */
   public SwarmNode(
-      NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
-    this.core = new NodeCore(settings, parts, restored, found);
+      NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound storedContinuity) {
+    this.core = new NodeCore(settings, parts, restored, storedContinuity);
     this.node = core.node;
     this.handler = new EventHandler(core, node);
   }
@@ -94,47 +94,47 @@ public final class SwarmNode {
     Now before = node.now;
     Now now = event.now();
     node.now = now;
-    core.writer.runner().at(now);
-    if (begun) {
-      followClock(before, now);
+    core.writer.runner().expireClaims(now);
+    if (hasStarted) {
+      detectClockStep(before, now);
     } else {
       begin(now);
     }
     if (event instanceof Event.StoreReadOnly fault) {
       // This may be the first event, and nothing may be written from here on.
-      node.mode.set(Optional.of(fault.why()));
+      node.storeMode.set(Optional.of(fault.why()));
     }
     core.checkContinuity();
-    boolean tookEntries = event instanceof Event.Tick && core.messages.takeMore();
+    boolean tookEntries = event instanceof Event.Tick && core.messages.processNextSlice();
     event.accept(handler);
-    core.peers.followRoster();
+    core.peers.syncWithRoster();
     pump(now, event instanceof Event.Tick && !tookEntries);
-    return node.out.take(wakeMono(now), node.mode.writable());
+    return node.out.buildAndReset(wakeMono(now), node.storeMode.writable());
   }
 
   /** Does what is due in each part of the node. */
   private void pump(Now now, boolean tick) {
-    boolean writable = node.mode.writable();
+    boolean writable = node.storeMode.writable();
     node.engine.updateCatchUp(now.monoMillis());
     if (writable && now.monoMillis() >= core.writer.signDueMono()) {
       core.writer.sign();
     }
-    if (writable && !core.leaving) {
+    if (writable && !core.shuttingDown) {
       if (tick) {
         core.floors.step();
       }
       DisruptionGuard guard = core.repairs.guard();
-      guard.linked(node.engine.reach().isAnyLinkUp(), now);
+      guard.updateLinkState(node.engine.reachability().isAnyLinkUp(), now);
       core.writer.runner().pump(now, tick);
-      if (guard.takeChange()) {
+      if (guard.pollTurnChanged()) {
         core.reporter.report(uptimeSeconds(), now);
       }
     }
-    if (!core.leaving) {
+    if (!core.shuttingDown) {
       core.reporter.pump(now, tick);
     }
     node.engine.pump(now.monoMillis());
-    if (!core.leaving) {
+    if (!core.shuttingDown) {
       core.gateway.pump(now.monoMillis());
       core.feeds.pump(now);
     }
@@ -144,12 +144,12 @@ public final class SwarmNode {
   }
 
   private long wakeMono(Now now) {
-    boolean writable = node.mode.writable();
-    long wake = takesFrame() ? now.monoMillis() : node.engine.wakeMono(now.monoMillis());
+    boolean writable = node.storeMode.writable();
+    long wake = isProcessingFrame() ? now.monoMillis() : node.engine.wakeMono(now.monoMillis());
     if (writable) {
       wake = Math.min(wake, Math.min(core.writer.signDueMono(), core.continuity.dueMono()));
     }
-    if (core.leaving) {
+    if (core.shuttingDown) {
       return wake;
     }
     if (writable) {
@@ -165,22 +165,22 @@ public final class SwarmNode {
   }
 
   /** Shifts recorded timestamps if the wall clock was set, so that ages stay correct. */
-  private void followClock(Now before, Now now) {
+  private void detectClockStep(Now before, Now now) {
     long step = now.wallMillis() - before.wallMillis() - (now.monoMillis() - before.monoMillis());
     if (Math.abs(step) >= ClockStep.STEP_MILLIS_MIN) {
       ClockStep set = new ClockStep(startedWall, before.wallMillis(), step);
       startedWall += step;
-      core.writer.ahead().clockSet();
-      core.writer.runner().clocks().clockSet();
-      core.peers.clockSet(set);
-      node.rejections.clockSet(set);
-      core.reporter.clockSet();
-      core.continuity.clockSet(set);
+      core.writer.entriesAhead().onClockStep();
+      core.writer.runner().clocks().onClockStep();
+      core.peers.onClockStep(set);
+      node.rejections.onClockStep(set);
+      core.reporter.onClockStep();
+      core.continuity.onClockStep(set);
     }
   }
 
   private void begin(Now now) {
-    begun = true;
+    hasStarted = true;
     core.startedMono = Math.min(core.startedMono, now.monoMillis());
     startedWall = now.wallMillis();
     node.board.expect(node.settings.expectedPeers(), now.wallMillis());
@@ -193,28 +193,28 @@ public final class SwarmNode {
    *
    * @param running the jobs that still run
    */
-  public void resume(SwarmNode predecessor, List<Job.RunRemedy> running) {
+  public void resume(SwarmNode predecessor, List<Job.RunAction> running) {
     NodeCore earlier = predecessor.core;
-    node.ledger.memory().resume(earlier.node.ledger);
-    node.own.resume(earlier.node.own);
+    node.ledger.indexSnapshots().resume(earlier.node.ledger);
+    node.ownLog.resume(earlier.node.ownLog);
     node.engine.resume(earlier.node.engine);
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
     node.board.resume(earlier.node.board);
     core.peers.dropRemoved();
-    earlier.node.board.peers().forEach(peer -> core.writer.keysMayHaveChanged(peer.publicKey()));
+    earlier.node.board.peers().forEach(peer -> core.writer.learnPublicKey(peer.publicKey()));
     core.gateway.resume(earlier.gateway);
     core.reporter.resume(earlier.reporter);
-    node.mode.resume(earlier.node.mode);
+    node.storeMode.resume(earlier.node.storeMode);
     node.limits.resume(earlier.node.limits);
     core.startedMono = earlier.startedMono;
-    core.leaving = earlier.leaving;
-    core.leavesAsPlanned = earlier.leavesAsPlanned;
+    core.shuttingDown = earlier.shuttingDown;
+    core.isPlannedShutdown = earlier.isPlannedShutdown;
     core.writer.runner().resume(earlier.writer.runner(), running);
   }
 
   /** Sets the number of received frames still queued. Call before each event. */
-  public void unreadFrames(int frames) {
-    node.engine.unreadFrames(frames);
+  public void setUnreadFrames(int frames) {
+    node.engine.setUnreadFrames(frames);
   }
 
   /** See {@link SyncEngine#isBusy}. */
@@ -223,19 +223,19 @@ public final class SwarmNode {
   }
 
   /** Call when the writes of all outcomes so far are durable and visible to the reader. */
-  public void committed(Now now) {
-    node.ledger.settled();
-    core.writer.runner().leases().sent(now);
+  public void onCommitted(Now now) {
+    node.ledger.onCommitted();
+    core.writer.runner().leases().markSent(now);
   }
 
   /** Call when the continuity record of an outcome is durable. */
-  public void continuityKept(Continuity record) {
-    core.continuity.kept(record);
+  public void onContinuitySaved(Continuity record) {
+    core.continuity.onSaved(record);
   }
 
   /** Called when writing the continuity record failed. The previous record remains. */
-  public void continuityNotKept(String reason) {
-    core.continuity.notKept(reason);
+  public void onContinuitySaveFailed(String reason) {
+    core.continuity.onSaveFailed(reason);
   }
 
   /** Returns whether this node's log was interrupted, for example by a restored data folder. */
@@ -256,33 +256,33 @@ public final class SwarmNode {
    * Returns a node's rank for a subject, such as a task ID (M-6). All nodes compute the same rank;
    * compare ranks as unsigned.
    */
-  public long rank(Bytes of, Author author) {
-    return node.parts.hash().rank(of, author);
+  public long rank(Bytes subject, Author author) {
+    return node.parts.hash().rank(subject, author);
   }
 
   /**
    * Returns how long a machine on a link may be silent before that is reported: the given default,
    * or at least about an hour on a radio link.
    */
-  public long patienceMillis(LinkName link, long usualMillis) {
+  public long silenceTimeoutMillis(LinkName link, long defaultMillis) {
     return isRadio(link)
-        ? Math.max(usualMillis, node.engine.reach().silenceMillisMax(link))
-        : usualMillis;
+        ? Math.max(defaultMillis, node.engine.reachability().silenceMillisMax(link))
+        : defaultMillis;
   }
 
   /** Whether this node publishes a feed for metered members on a link. */
-  public boolean feeds(LinkName link) {
-    return node.engine.reach().feeds(link);
+  public boolean publishesFeed(LinkName link) {
+    return node.engine.reachability().publishesFeed(link);
   }
 
   /** See {@link Reachability#hopTo(LinkName, Author, long)}. */
   public Optional<Hop> hopTo(LinkName link, Author member) {
-    return node.engine.reach().hopTo(link, member, node.now.monoMillis());
+    return node.engine.reachability().hopTo(link, member, node.now.monoMillis());
   }
 
   /** See {@link Reachability#hopTo(Author, Predicate, long)}. */
   public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable) {
-    return node.engine.reach().hopTo(member, usable, node.now.monoMillis());
+    return node.engine.reachability().hopTo(member, usable, node.now.monoMillis());
   }
 
   /** Whether messages to a member may need a minute. */
@@ -327,7 +327,7 @@ public final class SwarmNode {
 
   /** Whether a peer's profile shows all labels of a task. */
   public boolean hasLabelsOf(Peer peer, TaskView task) {
-    return Labels.of(peer).filter(labels -> labels.lacking(task).isEmpty()).isPresent();
+    return Labels.of(peer).filter(labels -> labels.firstMissing(task).isEmpty()).isPresent();
   }
 
   public long session() {
@@ -336,7 +336,7 @@ public final class SwarmNode {
 
   /** Returns the log epoch that this node writes in, as an unsigned 32-bit number. */
   public long epoch() {
-    return node.own.epoch();
+    return node.ownLog.epoch();
   }
 
   public Ledger ledger() {
@@ -344,7 +344,7 @@ public final class SwarmNode {
   }
 
   /** Whether a floor is about to be applied, or pruned entries may still be stored. */
-  public boolean isForgetting() {
+  public boolean isPruning() {
     return core.floors.isBusy();
   }
 
@@ -354,11 +354,15 @@ public final class SwarmNode {
   }
 
   /** Returns the reachable members whose beacons do not say that they follow a floor. */
-  public List<Author> withoutFloor() {
+  public List<Author> membersWithoutFloor() {
     return node.engine.claimLinks().stream()
         .flatMap(
             link ->
-                node.engine.reach().heard(link.name(), node.now.monoMillis()).stream()
+                node
+                    .engine
+                    .reachability()
+                    .reachablePeers(link.name(), node.now.monoMillis())
+                    .stream()
                     .filter(peer -> !link.peers().has(peer, Message.Beacon.Trait.FOLLOWS_FLOOR)))
         .filter(node.ledger::mayWrite)
         .distinct()
@@ -391,7 +395,7 @@ public final class SwarmNode {
    * Returns the state of the rules at the latest event, including their actions of the last week.
    */
   public HealingState healingState() {
-    return begun ? core.repairs.state(node.now) : core.repairs.restored();
+    return hasStarted ? core.repairs.state(node.now) : core.repairs.restoredState();
   }
 
   /** Returns this node's newest health report; empty before the first cycle has ended. */
@@ -405,13 +409,13 @@ public final class SwarmNode {
   }
 
   /** Returns what the checks found in the newest cycle, with reasons and details for this node. */
-  public Findings found() {
-    return core.reporter.found();
+  public Findings findings() {
+    return core.reporter.findings();
   }
 
   /** Returns the checks that failed to run in the newest cycle, one line each. */
-  public List<String> faults() {
-    return core.reporter.faults();
+  public List<String> checkErrors() {
+    return core.reporter.checkErrors();
   }
 
   public List<LinkView> links() {
@@ -428,8 +432,8 @@ public final class SwarmNode {
     return node.settings.links().contains(link);
   }
 
-  public Reachability reach() {
-    return node.engine.reach();
+  public Reachability reachability() {
+    return node.engine.reachability();
   }
 
   /** See {@link SyncEngine#headsHash}. */
@@ -437,9 +441,9 @@ public final class SwarmNode {
     return node.engine.headsHash();
   }
 
-  /** See {@link SyncEngine#holds}. */
-  public boolean holds(Author member, StoredEntry entry) {
-    return node.engine.holds(member, entry);
+  /** See {@link SyncEngine#hasConfirmed}. */
+  public boolean hasConfirmed(Author member, StoredEntry entry) {
+    return node.engine.hasConfirmed(member, entry);
   }
 
   /** Returns the number of entries that are pending on some link. */
@@ -449,7 +453,7 @@ public final class SwarmNode {
 
   /** Whether this node was restored, and its peers may be about to return what it lost (C-19). */
   public boolean awaitsLostEntries() {
-    return core.writer.runner().nextSteps().restore().isHolding();
+    return core.writer.runner().nextSteps().restoreGate().isHolding();
   }
 
   public Rejections rejections() {
@@ -462,13 +466,13 @@ public final class SwarmNode {
   }
 
   /** Returns the entries of each peer whose clock is still far ahead of this node's. */
-  public List<EntriesAhead.Found> entriesAhead() {
-    return core.writer.ahead().current();
+  public List<EntriesAhead.FutureEntries> entriesAhead() {
+    return core.writer.entriesAhead().current();
   }
 
   /** Returns why the store is read-only; empty if it is writable. */
   public Optional<ReadOnly> readOnly() {
-    return node.mode.readOnly();
+    return node.storeMode.readOnly();
   }
 
   /** Returns how close heap and disk are to their limits. */
@@ -480,8 +484,8 @@ public final class SwarmNode {
    * Returns how many entries and head signatures were deferred, because the store was read-only,
    * heap or disk were at their limit, or a single frame brought too many. Peers resend them.
    */
-  public long deferred() {
-    return node.mode.deferred();
+  public long deferredCount() {
+    return node.storeMode.deferredCount();
   }
 
   /** Returns the number of unsettled tasks that are for this node or for any node. */
@@ -495,10 +499,12 @@ public final class SwarmNode {
   }
 
   /** Whether a check or an action is running or about to start. */
-  public boolean busy() {
+  public boolean hasActiveWork() {
     boolean running =
-        node.mode.writable() ? core.writer.runner().busy() : core.writer.runner().running().any();
-    return core.reporter.checking() || running;
+        node.storeMode.writable()
+            ? core.writer.runner().isBusy()
+            : core.writer.runner().runningActions().isAnyRunning();
+    return core.reporter.isChecking() || running;
   }
 
   /** Returns which node holds an any-node task, and until when; empty if none does. */
@@ -507,22 +513,22 @@ public final class SwarmNode {
   }
 
   /** Returns why a task that this node could run does not run now; empty if nothing holds it. */
-  public Optional<Reason> waitingFor(TaskKey key) {
-    return node.mode
+  public Optional<Reason> waitReason(TaskKey key) {
+    return node.storeMode
         .readOnly()
         .map(mode -> WaitCode.WAIT_READ_ONLY.reason().with("text", mode.reason()))
-        .or(() -> core.writer.runner().waiting().waitingFor(key));
+        .or(() -> core.writer.runner().waitingTasks().waitReason(key));
   }
 
   /** Returns whether {@link Command.StartRun} would start an action now, or why not. */
-  public ExecutionGate.Verdict judgeOwn(
+  public ExecutionGate.Verdict judgeWithoutTask(
       ActionName action, SortedMap<String, String> parameters, boolean parallel) {
-    return core.writer.runner().nextSteps().judgeOwn(action, parameters, parallel);
+    return core.writer.runner().nextSteps().judgeWithoutTask(action, parameters, parallel);
   }
 
   /** Whether the run that {@link Command.StartRun} started with this ID has not ended. */
-  public boolean runs(TaskId run) {
-    return core.writer.runner().running().of(run.key()).isPresent();
+  public boolean isRunning(TaskId run) {
+    return core.writer.runner().runningActions().findRun(run.key()).isPresent();
   }
 
   /**
@@ -544,25 +550,26 @@ public final class SwarmNode {
   }
 
   /** Returns the tasks that are waiting on this node for the given reason. */
-  public List<TaskKey> waiting(WaitCode code) {
-    return core.writer.runner().waiting().because(code);
+  public List<TaskKey> tasksWaitingFor(WaitCode code) {
+    return core.writer.runner().waitingTasks().tasksWaitingFor(code);
   }
 
   /**
    * Whether the ledger has been unchanged for so long that every reachable peer has reported its
    * own since.
    */
-  public boolean comparable() {
+  public boolean canCompareLedgers() {
     long reported =
-        REPORT_INTERVALS * (node.settings.healthMillis() + node.engine.reach().pauseMillisMax());
+        REPORT_INTERVALS
+            * (node.settings.healthMillis() + node.engine.reachability().beaconIntervalMillisMax());
     return node.engine.quietMillis(node.now.monoMillis()) > reported;
   }
 
   /** Whether a peer has sent something since this ledger last changed. */
-  public boolean reportsAfterChange(PeerView peer) {
+  public boolean hasReportedSinceChange(PeerView peer) {
     long changedMillis =
         node.now.wallMillis() - node.engine.quietMillis(node.now.monoMillis()) + SETTLE_MILLIS;
-    return peer.peer().filter(known -> known.heardWallMillis() > changedMillis).isPresent();
+    return peer.peer().filter(known -> known.lastSeenWallMillis() > changedMillis).isPresent();
   }
 
   /**
@@ -577,7 +584,7 @@ public final class SwarmNode {
    * Whether a large frame still has unprocessed entries. Each tick processes a slice; a new frame
    * would force all of them to be processed first.
    */
-  public boolean takesFrame() {
-    return core.messages.hasMore();
+  public boolean isProcessingFrame() {
+    return core.messages.hasRemainingSlices();
   }
 }

@@ -38,8 +38,8 @@ final class SyncSender implements SyncHost {
   public Message.Beacon beacon(
       LinkName link, Message.Stamp stamp, Digests digests, BeaconForm form, int leasesMax) {
     NodeContext node = core.node;
-    boolean whole = form.whole() || form == BeaconForm.FEED;
-    boolean open = node.roster.open();
+    boolean full = form.isFull() || form == BeaconForm.FEED;
+    boolean open = node.roster.isOpen();
     Optional<HealthReport> health = form == BeaconForm.DIGEST ? Optional.empty() : health();
     return new Message.Beacon(
         stamp,
@@ -48,27 +48,29 @@ final class SyncSender implements SyncHost {
         node.roster.pauseVersion(),
         node.settings.sync().liveOnly(),
         form == BeaconForm.DIGEST ? List.of() : leases(leasesMax),
-        health.map(r -> form.whole() ? r : r.brief()),
-        form != BeaconForm.DIGEST && (whole || open) ? node.settings.node().text() : "",
-        whole && open ? node.parts.signer().publicKey() : Bytes.EMPTY,
-        core.leaving,
-        whole ? node.settings.version() : "",
-        far(link, form).stream().map(far -> far.at(claims().distances().of(far.author()))).toList(),
+        health.map(r -> form.isFull() ? r : r.shortened()),
+        form != BeaconForm.DIGEST && (full || open) ? node.settings.node().text() : "",
+        full && open ? node.parts.signer().publicKey() : Bytes.EMPTY,
+        core.shuttingDown,
+        full ? node.settings.version() : "",
+        relayedReports(link, form).stream()
+            .map(far -> far.withDistance(claims().distances().distanceTo(far.author())))
+            .toList(),
         form == BeaconForm.WITH_PROFILE ? profile() : Optional.empty(),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 
   private Optional<NodeProfile> profile() {
     return core.profile
         .get()
-        .map(own -> core.node.roster.open() ? own.with(own.machine().forAnyone()) : own);
+        .map(own -> core.node.roster.isOpen() ? own.withMachine(own.machine().publicPart()) : own);
   }
 
-  private List<Message.Beacon.Far> far(LinkName link, BeaconForm form) {
+  private List<Message.Beacon.RelayedReport> relayedReports(LinkName link, BeaconForm form) {
     if (form == BeaconForm.FEED) {
       return core.feeds.reports(link, core.node.now);
     }
-    return form.whole() ? core.far.reports(link, core.node.now) : List.of();
+    return form.isFull() ? core.relayedNodes.reports(link, core.node.now) : List.of();
   }
 
   @Override
@@ -91,14 +93,14 @@ final class SyncSender implements SyncHost {
   }
 
   @Override
-  public boolean isSound(Author peer) {
-    return core.node.board.viewIfThere(peer, core.node.now.wallMillis()).isPresent();
+  public boolean isPresumedAlive(Author peer) {
+    return core.node.board.viewIfReachable(peer, core.node.now.wallMillis()).isPresent();
   }
 
   @Override
   public void listen(LinkName link, Listening listening) {
-    if (listening == Listening.TAILS && !core.node.engine.reach().anyFed()) {
-      core.node.board.unfed();
+    if (listening == Listening.TAILS && !core.node.engine.reachability().readsAnyFeed()) {
+      core.node.board.onFeedEnded();
     }
     core.node.out.send(new Send.OfListening(link, listening));
   }
@@ -109,18 +111,19 @@ final class SyncSender implements SyncHost {
   }
 
   private List<Message.Beacon.Lease> leases(int leasesMax) {
-    boolean claimsToo = core.node.mode.writable() && !core.leaving;
-    return core.writer.runner().leases().renew(claimsToo, leasesMax, core.node.now);
+    boolean includeUnstarted = core.node.storeMode.writable() && !core.shuttingDown;
+    return core.writer.runner().leases().renew(includeUnstarted, leasesMax, core.node.now);
   }
 
   private Optional<HealthReport> health() {
-    Optional<HealthReport> current = core.reporter.current(core.node.now);
-    if (core.leaving && !core.leavesAsPlanned && current.isEmpty()) {
+    Optional<HealthReport> current = core.reporter.currentReport(core.node.now);
+    if (core.shuttingDown && !core.isPlannedShutdown && current.isEmpty()) {
       HealthReport blank = HealthReport.blank(HybridTime.ofWall(core.node.now.wallMillis()));
       current =
           Optional.of(core.node.settings.sync().confidential() ? blank.asConfidential() : blank);
     }
-    return current.map(report -> core.leaving ? report.offline(core.leavesAsPlanned) : report);
+    return current.map(
+        report -> core.shuttingDown ? report.asOffline(core.isPlannedShutdown) : report);
   }
 
   @Override
@@ -128,24 +131,24 @@ final class SyncSender implements SyncHost {
     Optional<Signer> signer = signed ? Optional.of(core.node.parts.signer()) : Optional.empty();
     Bytes frame = core.node.parts.frameCodec().encode(message, signer);
     if (message instanceof Message.Beacon beacon) {
-      core.node.incarnations.sent(beacon.stamp(), frame);
+      core.node.incarnations.onBeaconSent(beacon.stamp(), frame);
     }
     core.node.out.send(new Send.OfFrame(link, channel, slot, frame));
     return frame.size();
   }
 
   @Override
-  public boolean knowsHealth() {
+  public boolean hasHealthReport() {
     return core.reporter.report().isPresent();
   }
 
   @Override
-  public void session(long session) {
+  public void saveSession(long session) {
     core.node.out.counter(Write.Counter.Name.SESSION, session);
   }
 
   @Override
-  public void cursor(LinkName link, long arrival) {
+  public void saveCursor(LinkName link, long arrival) {
     core.node.out.cursor(new Write.Cursor(link, arrival));
   }
 }

@@ -27,23 +27,23 @@ final class TargetEpochs {
     List<LogId> logs = LogState.of(author, ledger.logs()).stream().map(LogState::log).toList();
     SortedSet<Integer> earlier = new TreeSet<>();
     for (LogId log : logs) {
-      if (first(ledger, log).map(Entry::body).orElse(null) instanceof Body.EpochStart start) {
+      if (firstEntry(ledger, log).map(Entry::body).orElse(null) instanceof Body.EpochStart start) {
         start.earlier().forEach(one -> earlier.add(one.epoch()));
       }
     }
     int newest = 0;
-    HybridTime begun = HybridTime.ZERO;
+    HybridTime newestStart = HybridTime.ZERO;
     for (LogId log : logs) {
-      HybridTime time = first(ledger, log).map(Entry::hlc).orElse(HybridTime.ZERO);
-      if (!earlier.contains(log.epoch()) && (newest == 0 || time.compareTo(begun) > 0)) {
+      HybridTime time = firstEntry(ledger, log).map(Entry::hlc).orElse(HybridTime.ZERO);
+      if (!earlier.contains(log.epoch()) && (newest == 0 || time.compareTo(newestStart) > 0)) {
         newest = log.epoch();
-        begun = time;
+        newestStart = time;
       }
     }
     return newest;
   }
 
-  private static Optional<Entry> first(Ledger ledger, LogId log) {
+  private static Optional<Entry> firstEntry(Ledger ledger, LogId log) {
     return ledger.reader().log(log, 1, 1, 1).stream().findFirst().map(stored -> stored.entry());
   }
 }

@@ -29,7 +29,7 @@ final class TargetedTasks {
    * How long a new task may arrive ahead of a roster update before any beacon announces that
    * update.
    */
-  private static final long OVERTAKE_MILLIS = 3_000;
+  private static final long ROSTER_LAG_MILLIS = 3_000;
 
   private final NodeContext node;
   private final ExecutionGate gate;
@@ -46,53 +46,53 @@ final class TargetedTasks {
   /**
    * Decides the next step of a task that is unsettled, accepted and waits for no other task.
    *
-   * @param handsFree whether no action runs here that this one must wait for
-   * @param runs whether this task's action runs here
+   * @param slotFree whether no action runs here that this one must wait for
+   * @param isRunning whether this task's action runs here
    */
-  NextStep look(TaskView task, boolean handsFree, boolean runs, Now now) {
+  NextStep nextStep(TaskView task, boolean slotFree, boolean isRunning, Now now) {
     if (repairs.healer().isOrphan(task.id().key())) {
       // The next health cycle cancels this task. Without its rule, no limits would apply to it.
-      return new NextStep.Rests();
+      return new NextStep.Idle();
     }
     Optional<Episode> episode = repairs.episode(task);
     if (task.status() == TaskStatus.RUNNING) {
-      return runs || episode.filter(rule -> repairs.verifies(rule, now)).isPresent()
-          ? new NextStep.Rests()
+      return isRunning || episode.filter(rule -> repairs.isVerifying(rule, now)).isPresent()
+          ? new NextStep.Idle()
           : new NextStep.Writes(TaskSteps.interrupted(task));
     }
-    Optional<String> stale = stale(task);
+    Optional<String> stale = staleEpochReason(task);
     if (stale.isPresent()) {
       return refuse(task, stale.get());
     }
-    if (!handsFree) {
+    if (!slotFree) {
       return new NextStep.WaitsForOtherAction(Long.MAX_VALUE);
     }
-    ExecutionGate.Asked asked =
+    ExecutionGate.Request request =
         episode
-            .map(rule -> ExecutionGate.Asked.step(task, rule.rule().name(), rule.action()))
-            .orElseGet(() -> ExecutionGate.Asked.of(task));
-    ExecutionGate.Verdict verdict = gate.judge(asked, node.self, node.roster, now.wallMillis());
+            .map(rule -> ExecutionGate.Request.step(task, rule.rule().name(), rule.action()))
+            .orElseGet(() -> ExecutionGate.Request.of(task));
+    ExecutionGate.Verdict verdict = gate.judge(request, node.self, node.roster, now.wallMillis());
     // Report first the wait reasons that an operator can resolve.
     if (verdict instanceof ExecutionGate.Wait wait) {
       return wait.reason().is(WaitCode.WAIT_APPROVAL)
-          ? new NextStep.Asks(wait.reason(), asked.action())
+          ? new NextStep.WaitsForApproval(wait.reason(), request.action())
           : new NextStep.Waits(wait.reason());
     }
-    Optional<NextStep> early = episode.flatMap(rule -> repairs.early(rule, now));
+    Optional<NextStep> early = episode.flatMap(rule -> repairs.waitStepUntilDue(rule, now));
     if (early.isPresent()) {
       return early.get();
     }
     if (verdict instanceof ExecutionGate.Run run) {
       return episode
-          .flatMap(rule -> repairs.held(rule, run.dryRun(), now))
-          .orElseGet(() -> start(asked, run, episode, now));
+          .flatMap(rule -> repairs.waitStep(rule, run.dryRun(), now))
+          .orElseGet(() -> start(request, run, episode, now));
     }
     if (mayGainRights(task.creator(), task, now)
         || mayGainRights(task.specEntry().author(), task, now)) {
       return new NextStep.WaitsUntil(
-          WaitCode.WAIT_ROSTER.reason(), now.monoMillis() + TaskRunner.LOOK_AGAIN_MILLIS);
+          WaitCode.WAIT_ROSTER.reason(), now.monoMillis() + TaskRunner.RECHECK_INTERVAL_MILLIS);
     }
-    episode.ifPresent(rule -> repairs.refused(rule, now));
+    episode.ifPresent(rule -> repairs.onActionRefused(rule, now));
     return refuse(task, ((ExecutionGate.Refuse) verdict).reason());
   }
 
@@ -102,36 +102,40 @@ final class TargetedTasks {
    */
   private boolean mayGainRights(Author author, TaskView task, Now now) {
     return !author.equals(node.self)
-        && node.roster.member(author).filter(one -> !one.may(Capability.OPERATOR)).isPresent()
-        && (Math.abs(now.wallMillis() - task.specEntry().hlc().wallMillis()) < OVERTAKE_MILLIS
+        && node.roster
+            .member(author)
+            .filter(one -> !one.hasCapability(Capability.OPERATOR))
+            .isPresent()
+        && (Math.abs(now.wallMillis() - task.specEntry().hlc().wallMillis()) < ROSTER_LAG_MILLIS
             || backlog.hasNewerRoster(author)
-            || backlog.mayArrive());
+            || backlog.mayHaveResultsInTransit());
   }
 
   private NextStep start(
-      ExecutionGate.Asked asked, ExecutionGate.Run run, Optional<Episode> episode, Now now) {
-    Optional<Body.Life> life = TaskSteps.start(asked.task(), node.self);
+      ExecutionGate.Request request, ExecutionGate.Run run, Optional<Episode> episode, Now now) {
+    Optional<Body.Life> life = TaskSteps.start(request.task(), node.self);
     if (life.isEmpty()) {
       return new NextStep.Waits(WaitCode.WAIT_TERMS_USED.reason());
     }
-    episode.ifPresent(rule -> repairs.starts(rule, run.dryRun(), now));
-    return new NextStep.Starts(life.get(), asked.action(), run);
+    episode.ifPresent(rule -> repairs.onActionStarted(rule, run.dryRun(), now));
+    return new NextStep.Starts(life.get(), request.action(), run);
   }
 
   /** Returns why a task is out of date: it may have run before this node's log was restored. */
-  private Optional<String> stale(TaskView task) {
-    int epoch = node.own.id().epoch();
-    int meant = task.body().targetEpoch();
-    return meant == 0 || meant == epoch
+  private Optional<String> staleEpochReason(TaskView task) {
+    int epoch = node.ownLog.id().epoch();
+    int targetEpoch = task.body().targetEpoch();
+    return targetEpoch == 0 || targetEpoch == epoch
         ? Optional.empty()
-        : Optional.of(FailureText.staleEpoch(meant, epoch));
+        : Optional.of(FailureText.staleEpoch(targetEpoch, epoch));
   }
 
   /** Uses up the remaining attempts, so that the refusal is final. */
   private static NextStep refuse(TaskView task, String reason) {
-    String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
-    return TaskSteps.refuse(task, fitting)
+    String truncated = Utf8.clip(reason, Body.REASON_BYTES_MAX);
+    return TaskSteps.refuse(task, truncated)
         .<NextStep>map(NextStep.Writes::new)
-        .orElseGet(() -> new NextStep.Waits(WaitCode.WAIT_REFUSED.reason().with("text", fitting)));
+        .orElseGet(
+            () -> new NextStep.Waits(WaitCode.WAIT_REFUSED.reason().with("text", truncated)));
   }
 }

@@ -36,22 +36,22 @@ final class TaskRunner {
    * Maximum number of due tasks examined, and of ledger tasks scanned, per event. The next event
    * continues the work.
    */
-  static final int LOOKED_AT_MAX = 256;
+  static final int TASKS_PER_EVENT_MAX = 256;
 
   /**
    * Maximum number of due tasks examined in an event other than a tick while there is a backlog.
    */
-  private static final int LOOKED_AT_BESIDE_MAX = 4;
+  private static final int TASKS_PER_NON_TICK_MAX = 4;
 
   /**
    * Interval at which waiting tasks are re-examined, because the gate's verdict may depend on the
-   * time. With more than {@value #LOOKED_AT_MAX} due tasks only a sample is examined; the rest of a
-   * wait group follows when the verdict for its first task changes.
+   * time. With more than {@value #TASKS_PER_EVENT_MAX} due tasks only a sample is examined; the
+   * rest of a wait group follows when the verdict for its first task changes.
    */
-  static final long LOOK_AGAIN_MILLIS = 1_000;
+  static final long RECHECK_INTERVAL_MILLIS = 1_000;
 
   /** The reasons that {@code BacklogGate} gives. */
-  private static final List<WaitCode> BACKLOG =
+  private static final List<WaitCode> BACKLOG_WAIT_CODES =
       List.of(
           WaitCode.WAIT_AT_LIMIT,
           WaitCode.WAIT_CATCH_UP,
@@ -61,7 +61,7 @@ final class TaskRunner {
           WaitCode.WAIT_LINK_BACK);
 
   /** Writes the entries that the runner decides on. */
-  interface Steps {
+  interface StepWriter {
     void write(TaskView task, Body body);
   }
 
@@ -71,69 +71,71 @@ final class TaskRunner {
   private final OrphanedTasks orphans;
   private final LeaseTable leases;
   private final RepairRecorder repairs;
-  private final Steps steps;
+  private final StepWriter stepWriter;
   private final CreatorClocks clocks;
-  private final ClockAnswers answers;
+  private final ClockAnswers clockAnswers;
   // Only the task keys are persisted.
-  private final DueTasks due;
+  private final DueTasks dueTasks;
   // In-memory state.
-  private final WaitingTasks waiting;
+  private final WaitingTasks waitingTasks;
   private final NextSteps nextSteps;
   private final Approvals approvals = new Approvals();
-  private final RunningActions running;
-  private boolean adopted;
-  private boolean seeking;
-  private boolean backlog;
-  private Optional<TaskKey> soughtTo = Optional.empty();
+  private final RunningActions runningActions;
+  private boolean jobsAdopted;
+  private boolean scanInProgress;
+  private boolean hasBacklog;
+  private Optional<TaskKey> scanCursor = Optional.empty();
 
-  TaskRunner(NodeContext node, RepairRecorder repairs, Steps steps, List<TaskKey> due) {
+  TaskRunner(
+      NodeContext node, RepairRecorder repairs, StepWriter stepWriter, List<TaskKey> dueTasks) {
     this.node = node;
-    this.due = new DueTasks(due);
-    this.clocks = new CreatorClocks(node, this.due);
-    this.answers = new ClockAnswers(node);
-    ExecutionGate gate = (asked, self, roster, wallMillis) -> clocks.judge(approvals.with(asked));
+    this.dueTasks = new DueTasks(dueTasks);
+    this.clocks = new CreatorClocks(node, this.dueTasks);
+    this.clockAnswers = new ClockAnswers(node);
+    ExecutionGate gate =
+        (asked, self, roster, wallMillis) -> clocks.judge(approvals.applyTo(asked));
     this.leases = new LeaseTable(node.settings.leaseMillis());
     this.claims = new ClaimPlanner(node, gate, leases);
-    this.orphans = new OrphanedTasks(node, claims.backlog(), steps);
+    this.orphans = new OrphanedTasks(node, claims.backlog(), stepWriter);
     this.repairs = repairs;
-    this.steps = steps;
-    this.running = new RunningActions(node, this.due);
-    this.waiting = new WaitingTasks(node, this.due);
-    this.nextSteps = new NextSteps(node, gate, claims, repairs, this.due, running);
+    this.stepWriter = stepWriter;
+    this.runningActions = new RunningActions(node, this.dueTasks);
+    this.waitingTasks = new WaitingTasks(node, this.dueTasks);
+    this.nextSteps = new NextSteps(node, gate, claims, repairs, this.dueTasks, runningActions);
   }
 
   /** Call when a task changed. It becomes due if it concerns this node and is not settled. */
-  void changed(TaskKey key) {
-    if (isHeapFull() && due.restored(key) && toDo(key).isEmpty()) {
+  void onTaskChanged(TaskKey key) {
+    if (isHeapFull() && dueTasks.isUnloaded(key) && findActionable(key).isEmpty()) {
       settle(key);
-    } else if (due.contains(key)) {
-      due.look(key);
+    } else if (dueTasks.contains(key)) {
+      dueTasks.enqueue(key);
     } else {
-      toDo(key).ifPresent(this::becomesDue);
+      findActionable(key).ifPresent(this::markDue);
     }
-    due.lookBehind(key);
-    if (runs(key)) {
-      running.stopCancelled();
+    dueTasks.enqueueDependents(key);
+    if (isRunning(key)) {
+      runningActions.stopCancelled();
     }
   }
 
   /**
-   * Call after {@link #changed} with the entry that changed the task.
+   * Call after {@link #onTaskChanged} with the entry that changed the task.
    *
    * @param from the link on which the entry arrived
    * @param foreign whether another process wrote the entry
    */
-  void merged(TaskKey key, Entry entry, Optional<LinkName> from, boolean foreign) {
+  void onMerged(TaskKey key, Entry entry, Optional<LinkName> from, boolean foreign) {
     if (from.isPresent()) {
-      claims.distances().arrived(entry.author());
+      claims.distances().onEntryArrived(entry.author());
     }
     if (foreign) {
-      answers.merged(key, entry);
+      clockAnswers.onMerged(key, entry);
     }
-    if (due.contains(key)) {
-      toDo(key)
-          .filter(task -> task.target().isEmpty() && !task.settled())
-          .ifPresent(task -> claims.merged(task, entry, from, foreign));
+    if (dueTasks.contains(key)) {
+      findActionable(key)
+          .filter(task -> task.target().isEmpty() && !task.isSettled())
+          .ifPresent(task -> claims.onMerged(task, entry, from, foreign));
     }
   }
 
@@ -150,8 +152,8 @@ final class TaskRunner {
     return nextSteps;
   }
 
-  WaitingTasks waiting() {
-    return waiting;
+  WaitingTasks waitingTasks() {
+    return waitingTasks;
   }
 
   LeaseTable leases() {
@@ -159,9 +161,9 @@ final class TaskRunner {
   }
 
   /** Periodically re-examines waiting tasks and stops cancelled scripts. */
-  void timePassed(Now now) {
-    if (waiting.timePassed(now)) {
-      running.stopCancelled();
+  void onTick(Now now) {
+    if (waitingTasks.recheckIfDue(now)) {
+      runningActions.stopCancelled();
     }
   }
 
@@ -169,15 +171,15 @@ final class TaskRunner {
    * Re-examines the claims that are waiting to settle, after a peer has reported which entries it
    * holds.
    */
-  void receiptMayHaveCome() {
-    leases.notStarted().stream()
+  void recheckSettlingClaims() {
+    leases.unstartedTasks().stream()
         .filter(
             key ->
-                waiting
-                    .waitingFor(key)
+                waitingTasks
+                    .waitReason(key)
                     .filter(why -> why.is(WaitCode.WAIT_OTHER_CLAIMS))
                     .isPresent())
-        .forEach(due::look);
+        .forEach(dueTasks::enqueue);
   }
 
   /**
@@ -185,32 +187,33 @@ final class TaskRunner {
    *
    * @return whether the task was not already approved
    */
-  boolean approveHere(TaskView task) {
-    boolean given = approvals.give(task);
-    changed(task.id().key());
+  boolean approveLocally(TaskView task) {
+    boolean given = approvals.approve(task);
+    onTaskChanged(task.id().key());
     return given;
   }
 
   /**
    * Returns the task if it concerns this node and is not settled, or this node must report its end.
    */
-  private Optional<TaskView> toDo(TaskKey key) {
+  private Optional<TaskView> findActionable(TaskKey key) {
     return node.ledger
         .task(key)
         .filter(
             task ->
-                task.settled()
-                    ? Cancelling.lacksEnd(task) && task.holder().equals(Optional.of(node.self))
-                    : concerns(task));
+                task.isSettled()
+                    ? Cancelling.awaitsEndReport(task)
+                        && task.holder().equals(Optional.of(node.self))
+                    : isRelevant(task));
   }
 
-  private void becomesDue(TaskView task) {
-    if (!waiting.hasMany() && node.parts.gate().isOrder(task)) {
+  private void markDue(TaskView task) {
+    if (!waitingTasks.usesSampling() && node.parts.gate().isOrder(task)) {
       // The script that an earlier order is waiting for may have been installed since it was last
       // examined.
-      waiting.because(WaitCode.WAIT_MACHINE).forEach(due::look);
+      waitingTasks.tasksWaitingFor(WaitCode.WAIT_MACHINE).forEach(dueTasks::enqueue);
     }
-    due.put(task);
+    dueTasks.put(task);
     node.out.due(task.id().key(), true);
   }
 
@@ -220,38 +223,38 @@ final class TaskRunner {
    * @param reopens whether other entries are accepted now, so that a settled task may be open again
    *     and all tasks must be searched
    */
-  void rosterChanged(boolean reopens) {
-    waiting.lookAgain();
+  void onRosterChanged(boolean reopens) {
+    waitingTasks.recheckAll();
     if (reopens) {
-      seeking = true;
-      soughtTo = Optional.empty();
-    } else if (!seeking) {
+      scanInProgress = true;
+      scanCursor = Optional.empty();
+    } else if (!scanInProgress) {
       node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
     }
   }
 
   /** Searches the next part of the ledger for due tasks. */
-  private void seek(Now now) {
+  private void scanNextPage(Now now) {
     if (!node.ledger.isSmall()
-        && !node.ledger.index().listNext()
-        && !node.ledger.index().lacksRoom()) {
+        && !node.ledger.index().advanceAll()
+        && !node.ledger.index().isOutOfSpace()) {
       return;
     }
-    List<TaskKey> page = node.ledger.index().mayBeUnsettled(soughtTo, tickTasks());
+    List<TaskKey> page = node.ledger.index().unsettledCandidates(scanCursor, tasksPerTick());
     for (TaskKey key : page) {
-      if (!due.contains(key)) {
-        toDo(key).ifPresent(task -> found(task, now));
-      } else if (waiting.hasMany() && node.ledger.isSmall()) {
-        due.look(key);
+      if (!dueTasks.contains(key)) {
+        findActionable(key).ifPresent(task -> onTaskFound(task, now));
+      } else if (waitingTasks.usesSampling() && node.ledger.isSmall()) {
+        dueTasks.enqueue(key);
       }
     }
-    if (page.size() == tickTasks()) {
-      soughtTo = Optional.of(page.get(page.size() - 1));
+    if (page.size() == tasksPerTick()) {
+      scanCursor = Optional.of(page.get(page.size() - 1));
     } else {
-      seeking = false;
-      if (waiting.hasMany() && !node.ledger.isSmall()) {
+      scanInProgress = false;
+      if (waitingTasks.usesSampling() && !node.ledger.isSmall()) {
         // The search has left out due tasks that are settled now.
-        due.lookAtAll();
+        dueTasks.enqueueAll();
       }
       node.out.counter(Write.Counter.Name.ROSTER_VERSION, node.roster.version());
     }
@@ -261,146 +264,148 @@ final class TaskRunner {
    * Makes due a task that the ledger scan found. It is not claimed immediately, because peers may
    * have claimed it long ago.
    */
-  private void found(TaskView task, Now now) {
-    claims.found(task, now);
-    becomesDue(task);
+  private void onTaskFound(TaskView task, Now now) {
+    claims.onTaskFound(task, now);
+    markDue(task);
   }
 
   /**
    * Returns how many tasks to read per tick. The limit is lower for a large ledger, which is read
    * from disk.
    */
-  private int tickTasks() {
-    return node.ledger.isSmall() ? LOOKED_AT_MAX : LOOKED_AT_MAX / 2;
+  private int tasksPerTick() {
+    return node.ledger.isSmall() ? TASKS_PER_EVENT_MAX : TASKS_PER_EVENT_MAX / 2;
   }
 
   /** Call before each event. Gives up claims whose lease has ended, even if a clock steps back. */
-  void at(Now now) {
-    for (TaskKey key : leases.notStarted()) {
-      if (!due.contains(key)) {
+  void expireClaims(Now now) {
+    for (TaskKey key : leases.unstartedTasks()) {
+      if (!dueTasks.contains(key)) {
         // A failed commit rolled the task back, and it may never become due again.
         claims.drop(key);
-      } else if (leases.held(key).filter(claim -> leases.lost(claim, now)).isPresent()) {
+      } else if (leases.claimOf(key).filter(claim -> leases.isExpired(claim, now)).isPresent()) {
         leases.expire(key);
-        due.look(key);
+        dueTasks.enqueue(key);
       }
     }
   }
 
   /** Returns which node holds an any-node task; empty if none does. */
   Optional<LeaseView> lease(TaskKey key, Now now) {
-    return node.ledger.task(key).flatMap(task -> claims.lease(task, runs(key), now));
+    return node.ledger.task(key).flatMap(task -> claims.lease(task, isRunning(key), now));
   }
 
   int dueCount() {
-    return due.size();
+    return dueTasks.size();
   }
 
   /** Returns the due tasks that may have this action, in the order of keys. */
   List<TaskKey> dueTasks(ActionName action) {
-    return due.keys(action, !isHeapFull());
+    return dueTasks.keys(action, !isHeapFull());
   }
 
   /** Takes over from an earlier core of this process, with the jobs that still run. */
-  void resume(TaskRunner earlier, List<Job.RunRemedy> jobs) {
+  void resume(TaskRunner earlier, List<Job.RunAction> jobs) {
     // A failed commit may have rolled back the adoption of resumed jobs.
-    adopted = earlier.adopted && earlier.running.any() == !jobs.isEmpty();
-    jobs.forEach(running::keep);
+    jobsAdopted = earlier.jobsAdopted && earlier.runningActions.isAnyRunning() == !jobs.isEmpty();
+    jobs.forEach(runningActions::adopt);
     leases.resume(earlier.leases, jobs.stream().map(job -> job.task().key()).toList());
     claims.resume(earlier.claims);
-    nextSteps.restore().resume(earlier.nextSteps.restore());
+    nextSteps.restoreGate().resume(earlier.nextSteps.restoreGate());
   }
 
   /** Call when a job ended. Returns its run, if it was running. */
-  Optional<RunningActions.Run> ended(TaskKey job, int gen, int term) {
-    Optional<RunningActions.Run> run = running.end(job, gen, term);
+  Optional<RunningActions.Run> onJobFinished(TaskKey job, int gen, int term) {
+    Optional<RunningActions.Run> run = runningActions.end(job, gen, term);
     run.flatMap(RunningActions.Run::task)
         .ifPresent(
             key -> {
               leases.drop(key);
-              due.look(key);
-              if (!due.contains(key)) {
+              dueTasks.enqueue(key);
+              if (!dueTasks.contains(key)) {
                 claims.drop(key);
               }
             });
     return run;
   }
 
-  RunningActions running() {
-    return running;
+  RunningActions runningActions() {
+    return runningActions;
   }
 
   /** Whether an action runs or may start immediately. */
-  boolean busy() {
-    return running.any() || wantsPump() || claims.busy();
+  boolean isBusy() {
+    return runningActions.isAnyRunning() || hasImmediateWork() || claims.hasUnstartedClaims();
   }
 
   /** Whether {@link #pump} has something to do immediately. */
-  private boolean wantsPump() {
-    return seeking
-        || clocks.hasQuestions()
-        || mayPlace()
-        || due.anyToLook()
-        || (due.anyOrder() && running.isFree(true))
-        || (due.anyReady(claims.room()) && running.isFree(false));
+  private boolean hasImmediateWork() {
+    return scanInProgress
+        || clocks.hasQueuedRequests()
+        || canLoadMore()
+        || dueTasks.hasQueuedTasks()
+        || (dueTasks.hasWaitingOrder() && runningActions.isSlotFree(true))
+        || (dueTasks.hasReadyTask(claims.canClaimMore()) && runningActions.isSlotFree(false));
   }
 
   /** Returns when {@link #pump} has something to do next. */
   long wakeMono(long nowMono) {
     long gates =
-        Math.min(claims.backlog().wakeMono(nowMono), nextSteps.restore().wakeMono(nowMono));
-    return wantsPump() ? nowMono : Math.min(due.ringsMono(), gates);
+        Math.min(claims.backlog().wakeMono(nowMono), nextSteps.restoreGate().wakeMono(nowMono));
+    return hasImmediateWork() ? nowMono : Math.min(dueTasks.nextTimerMono(), gates);
   }
 
   /** Starts the next task if one may run, and takes all other steps that are due. */
   void pump(Now now, boolean tick) {
-    if (!adopted) {
-      adopted = true;
-      node.parts.gate().resumable().forEach(job -> adopt(job, now));
-      running.stopCancelled();
+    if (!jobsAdopted) {
+      jobsAdopted = true;
+      node.parts.gate().resumableJobs().forEach(job -> adopt(job, now));
+      runningActions.stopCancelled();
     }
-    answers.write(steps);
-    clocks.ask(steps);
-    due.ring(now.monoMillis());
+    clockAnswers.write(stepWriter);
+    clocks.writeRequests(stepWriter);
+    dueTasks.fireTimers(now.monoMillis());
     if (claims.backlog().update()) {
-      BACKLOG.forEach(code -> due.lookAtKinds(code.name() + " "));
+      BACKLOG_WAIT_CODES.forEach(code -> dueTasks.enqueueGroups(code.name() + " "));
     }
-    if (nextSteps.restore().update()) {
-      due.lookAtKinds(WaitCode.WAIT_RESTORED.name() + " ");
+    if (nextSteps.restoreGate().update()) {
+      dueTasks.enqueueGroups(WaitCode.WAIT_RESTORED.name() + " ");
     }
     // Work through a large backlog only on ticks, so that it does not slow down each of hundreds of
     // queued events.
-    boolean whole = tick || !backlog || node.ledger.isSmall();
-    if (seeking && whole) {
-      seek(now);
+    boolean fullBatch = tick || !hasBacklog || node.ledger.isSmall();
+    if (scanInProgress && fullBatch) {
+      scanNextPage(now);
     }
-    for (int looked = 0; looked < (whole ? tickTasks() : LOOKED_AT_BESIDE_MAX); looked++) {
+    for (int examined = 0;
+        examined < (fullBatch ? tasksPerTick() : TASKS_PER_NON_TICK_MAX);
+        examined++) {
       Optional<TaskKey> next = next();
       if (next.isEmpty()) {
-        backlog = seeking;
+        hasBacklog = scanInProgress;
         return;
       }
-      waiting.examine(next.get(), () -> examine(next.get(), now));
+      waitingTasks.examine(next.get(), () -> examine(next.get(), now));
     }
-    backlog = true;
+    hasBacklog = true;
   }
 
   /**
    * Adopts an action that outlived an earlier session, before any other action can start. A rule's
    * action is not adopted; the rule's condition decides its outcome.
    */
-  private void adopt(Job.RunRemedy job, Now now) {
+  private void adopt(Job.RunAction job, Now now) {
     TaskKey key = job.task().key();
-    if (running.of(key).isPresent()) {
+    if (runningActions.findRun(key).isPresent()) {
       return;
-    } else if (job.term() == Job.RunRemedy.NO_TASK) {
-      running.start(job);
+    } else if (job.term() == Job.RunAction.NO_TASK_TERM) {
+      runningActions.start(job);
       return;
     }
     Optional<TaskView> task =
         nextSteps
-            .other(job.task())
-            .filter(one -> one.status() == TaskStatus.RUNNING || Cancelling.lacksEnd(one))
+            .findTask(job.task())
+            .filter(one -> one.status() == TaskStatus.RUNNING || Cancelling.awaitsEndReport(one))
             .filter(one -> repairs.episode(one).isEmpty())
             .filter(one -> one.gen() == job.gen() && one.term() == job.term())
             .filter(one -> one.target().or(one::holder).equals(Optional.of(node.self)));
@@ -408,10 +413,10 @@ final class TaskRunner {
       return;
     }
     if (task.get().target().isEmpty()) {
-      leases.claimed(key, job.gen(), job.term(), claims.hasRadio(), false, now);
+      leases.addClaim(key, job.gen(), job.term(), claims.hasRadio(), false, now);
       leases.started(key);
     }
-    running.start(job);
+    runningActions.start(job);
   }
 
   private boolean isHeapFull() {
@@ -422,51 +427,56 @@ final class TaskRunner {
    * Whether restored tasks remain to be loaded and the heap allows it. A loaded task needs four
    * times as much heap.
    */
-  private boolean mayPlace() {
-    return !due.allPlaced() && !isHeapFull();
+  private boolean canLoadMore() {
+    return !dueTasks.isFullyLoaded() && !isHeapFull();
   }
 
   /**
    * Returns a restored repair task that is not loaded yet. Repairs are loaded even if the heap is
    * full.
    */
-  private Optional<TaskKey> unplacedRepair() {
+  private Optional<TaskKey> unloadedRepair() {
     return repairs.healer().episodes().stream()
         .flatMap(episode -> episode.task().stream())
-        .filter(due::restored)
+        .filter(dueTasks::isUnloaded)
         .findFirst();
   }
 
   private Optional<TaskKey> next() {
     // Load all tasks first, so that they start in order. If the heap may be too small for all,
     // examine each task as it is loaded, because examining needs further heap.
-    boolean scarce = node.limits.high(Resource.HEAP).isPresent();
-    if (mayPlace() && !(scarce && due.anyToLook())) {
-      return due.unplaced();
-    } else if (due.anyToLook()) {
-      return due.next();
-    } else if (!due.allPlaced() && unplacedRepair().isPresent()) {
-      return unplacedRepair();
-    } else if (due.anyOrder() && running.isFree(true)) {
-      return due.nextOrder();
+    boolean scarce = node.limits.highUsage(Resource.HEAP).isPresent();
+    if (canLoadMore() && !(scarce && dueTasks.hasQueuedTasks())) {
+      return dueTasks.pollUnloaded();
+    } else if (dueTasks.hasQueuedTasks()) {
+      return dueTasks.next();
+    } else if (!dueTasks.isFullyLoaded() && unloadedRepair().isPresent()) {
+      return unloadedRepair();
+    } else if (dueTasks.hasWaitingOrder() && runningActions.isSlotFree(true)) {
+      return dueTasks.nextOrder();
     }
-    return running.isFree(false) ? due.nextReady(claims.room()) : Optional.empty();
+    return runningActions.isSlotFree(false)
+        ? dueTasks.nextReady(claims.canClaimMore())
+        : Optional.empty();
   }
 
   private void examine(TaskKey key, Now now) {
-    Optional<TaskView> task = toDo(key);
+    Optional<TaskView> task = findActionable(key);
     if (task.isEmpty()) {
       settle(key);
-    } else if (due.misplaced(task.get())) {
-      if (due.restored(key)) {
-        claims.found(task.get(), now);
+    } else if (dueTasks.hasStaleSortKey(task.get())) {
+      if (dueTasks.isUnloaded(key)) {
+        claims.onTaskFound(task.get(), now);
       }
-      due.put(task.get());
+      dueTasks.put(task.get());
     } else {
       boolean order =
           node.parts.gate().isOrder(task.get()) && repairs.episode(task.get()).isEmpty();
-      follow(
-          key, task.get(), order, orphans.look(task.get(), nextSteps.of(task.get(), order, now)));
+      applyStep(
+          key,
+          task.get(),
+          order,
+          orphans.nextStep(task.get(), nextSteps.nextStep(task.get(), order, now)));
     }
   }
 
@@ -474,56 +484,60 @@ final class TaskRunner {
     orphans.drop(key);
     clocks.drop(key);
     nextSteps.transfers().remove(key);
-    if (due.drop(key)) {
+    if (dueTasks.drop(key)) {
       node.out.due(key, false);
     }
     // Keep the lease while the task's action is still running.
-    if (!runs(key)) {
+    if (!isRunning(key)) {
       claims.drop(key);
     }
   }
 
   /** Carries out a task's next step. */
-  private void follow(TaskKey key, TaskView task, boolean order, NextStep look) {
-    if (look instanceof NextStep.Waits waits) {
-      waiting.put(key, waits.reason());
-      due.wake(key, clocks.timeoutMono(key));
-    } else if (look instanceof NextStep.Asks asks) {
-      waiting.put(key, asks.reason());
-      if (!RepairNote.asked(task).equals(Optional.of(asks.action().text()))) {
+  private void applyStep(TaskKey key, TaskView task, boolean order, NextStep step) {
+    if (step instanceof NextStep.Waits waits) {
+      waitingTasks.put(key, waits.reason());
+      dueTasks.wakeAt(key, clocks.timeoutMono(key));
+    } else if (step instanceof NextStep.WaitsForApproval asks) {
+      waitingTasks.put(key, asks.reason());
+      if (!RepairNote.lastApprovalRequest(task).equals(Optional.of(asks.action().text()))) {
         // Write the approval request to the ledger, so that every node can display it.
-        steps.write(task, new Body.Note(RepairNote.asks(asks.action())));
+        stepWriter.write(task, new Body.Note(RepairNote.approvalRequestNote(asks.action())));
       }
-    } else if (look instanceof NextStep.WaitsUntil waits) {
-      waiting.put(key, waits.reason());
-      due.wake(key, waits.mono());
-    } else if (look instanceof NextStep.Behind behind) {
-      waiting.put(key, behind.reason());
-      due.behind(key, behind.earlier());
-    } else if (look instanceof NextStep.WaitsForOtherAction needs) {
-      due.await(key, order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
-      due.wake(key, needs.mono());
-    } else if (look instanceof NextStep.WaitsForClaimLimit needs) {
-      waiting.put(key, needs.reason());
-      due.await(key, order && !running.isFree(true) ? DueTasks.For.ORDER : DueTasks.For.ROOM);
-    } else if (look instanceof NextStep.Writes writes) {
-      steps.write(task, writes.life());
-    } else if (look instanceof NextStep.Starts starts) {
+    } else if (step instanceof NextStep.WaitsUntil waits) {
+      waitingTasks.put(key, waits.reason());
+      dueTasks.wakeAt(key, waits.mono());
+    } else if (step instanceof NextStep.WaitsForPrerequisite behind) {
+      waitingTasks.put(key, behind.reason());
+      dueTasks.addDependency(key, behind.prerequisite());
+    } else if (step instanceof NextStep.WaitsForOtherAction needs) {
+      dueTasks.await(key, order ? DueTasks.WaitReason.ORDER_SLOT : DueTasks.WaitReason.ACTION_SLOT);
+      dueTasks.wakeAt(key, needs.mono());
+    } else if (step instanceof NextStep.WaitsForClaimLimit needs) {
+      waitingTasks.put(key, needs.reason());
+      dueTasks.await(
+          key,
+          order && !runningActions.isSlotFree(true)
+              ? DueTasks.WaitReason.ORDER_SLOT
+              : DueTasks.WaitReason.CLAIM_SLOT);
+    } else if (step instanceof NextStep.Writes writes) {
+      stepWriter.write(task, writes.life());
+    } else if (step instanceof NextStep.Starts starts) {
       begin(task, starts);
     }
-    kind(key, task, look).ifPresent(kind -> due.awaitChange(key, kind));
+    waitGroupKind(key, task, step).ifPresent(kind -> dueTasks.awaitChange(key, kind));
   }
 
   /**
    * Returns the key of a task's wait group, shared by tasks that would be unblocked together; empty
    * if an event or a timer will wake the task. Each repair task has its own group.
    */
-  private Optional<String> kind(TaskKey key, TaskView task, NextStep look) {
-    String code = waiting.waitingFor(key).map(reason -> reason.code().name()).orElse("");
-    if (look instanceof NextStep.Rests || repairs.episode(task).isPresent()) {
+  private Optional<String> waitGroupKind(TaskKey key, TaskView task, NextStep step) {
+    String code = waitingTasks.waitReason(key).map(reason -> reason.code().name()).orElse("");
+    if (step instanceof NextStep.Idle || repairs.episode(task).isPresent()) {
       return Optional.of(code + " " + key);
     }
-    return look instanceof NextStep.Waits || look instanceof NextStep.Asks
+    return step instanceof NextStep.Waits || step instanceof NextStep.WaitsForApproval
         ? Optional.of(code + " " + task.body().action() + " " + task.creator())
         : Optional.empty();
   }
@@ -531,17 +545,20 @@ final class TaskRunner {
   private void begin(TaskView task, NextStep.Starts starts) {
     Body.Life life = starts.life();
     boolean order = starts.run().order();
-    boolean parallel = order && (RemoteCommands.is(task) || node.parts.gate().isEndless(task));
-    if (!parallel && !running.isFree(order)) {
+    boolean parallel =
+        order && (RemoteCommands.isRemoteCommand(task) || node.parts.gate().isEndless(task));
+    if (!parallel && !runningActions.isSlotFree(order)) {
       // The task's script was added or removed between two calls to the gate.
-      due.await(task.id().key(), order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
+      dueTasks.await(
+          task.id().key(),
+          order ? DueTasks.WaitReason.ORDER_SLOT : DueTasks.WaitReason.ACTION_SLOT);
       return;
     }
 
     leases.started(task.id().key());
-    steps.write(task, life);
-    running.start(
-        new Job.RunRemedy(
+    stepWriter.write(task, life);
+    runningActions.start(
+        new Job.RunAction(
             task.id(),
             life.gen(),
             life.term(),
@@ -554,17 +571,18 @@ final class TaskRunner {
   }
 
   /**
-   * Starts a run without a task if {@link NextSteps#judgeOwn} allows it; returns whether it did.
+   * Starts a run without a task if {@link NextSteps#judgeWithoutTask} allows it; returns whether it
+   * did.
    */
-  boolean startOwn(Command.StartRun start) {
-    if (!(nextSteps.judgeOwn(start.action(), start.parameters(), start.parallel())
+  boolean startWithoutTask(Command.StartRun start) {
+    if (!(nextSteps.judgeWithoutTask(start.action(), start.parameters(), start.parallel())
         instanceof ExecutionGate.Run run)) {
       return false;
     }
-    int term = Job.RunRemedy.NO_TASK;
+    int term = Job.RunAction.NO_TASK_TERM;
 
-    running.start(
-        new Job.RunRemedy(
+    runningActions.start(
+        new Job.RunAction(
             start.id(),
             0,
             term,
@@ -578,22 +596,23 @@ final class TaskRunner {
   }
 
   /** Releases the claims that were not started, because the node shuts down. */
-  void leave() {
-    for (TaskKey key : leases.notStarted()) {
+  void releaseUnstartedClaims() {
+    for (TaskKey key : leases.unstartedTasks()) {
       leases.drop(key);
       node.ledger
           .task(key)
           .ifPresent(
               task ->
-                  TaskSteps.release(task, node.self).ifPresent(life -> steps.write(task, life)));
+                  TaskSteps.release(task, node.self)
+                      .ifPresent(life -> stepWriter.write(task, life)));
     }
   }
 
-  private boolean runs(TaskKey key) {
-    return running.runs(key);
+  private boolean isRunning(TaskKey key) {
+    return runningActions.isRunning(key);
   }
 
-  private boolean concerns(TaskView task) {
-    return nextSteps.takesPart(task) || orphans.watches(task);
+  private boolean isRelevant(TaskView task) {
+    return nextSteps.involvesThisNode(task) || orphans.shouldWatch(task);
   }
 }

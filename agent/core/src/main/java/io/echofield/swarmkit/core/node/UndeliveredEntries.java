@@ -52,8 +52,11 @@ final class UndeliveredEntries {
     boolean stays = create.filter(each -> !floor.forgets(each.entry())).isPresent();
     List<StoredEntry> lost =
         own.stream()
-            .filter(each -> floor.forgets(each.entry()) && (stays || isDoubted(each, stored)))
-            .filter(each -> !each.entry().body().isSkind() || node.ledger.proven(each))
+            .filter(
+                each -> floor.forgets(each.entry()) && (stays || mayBeUndelivered(each, stored)))
+            .filter(
+                each ->
+                    !each.entry().body().requiresSignature() || node.ledger.hasValidSignature(each))
             .toList();
     boolean reopened =
         own.stream()
@@ -64,12 +67,12 @@ final class UndeliveredEntries {
       return () -> {};
     }
     boolean created = create.filter(lost::contains).isPresent();
-    Optional<TaskView> gone =
+    Optional<TaskView> prunedTask =
         node.ledger
             .taskOf(history)
-            .filter(task -> !stays && (created || (reopened && !task.settled())));
+            .filter(task -> !stays && (created || (reopened && !task.isSettled())));
     return () -> {
-      gone.ifPresent(this::record);
+      prunedTask.ifPresent(this::record);
       if (!created) {
         lost.forEach(each -> writer.writeOwn(each.entry().task(), each.entry().body()));
       }
@@ -81,10 +84,10 @@ final class UndeliveredEntries {
    * or by missing confirmations. Either suffices, because a clock may be wrong and a confirming
    * peer may be equally out of date.
    */
-  private boolean isDoubted(StoredEntry own, StoredFloor stored) {
+  private boolean mayBeUndelivered(StoredEntry own, StoredFloor stored) {
     Entry entry = own.entry();
     return entry.hlc().compareTo(stored.floor().mark(entry.log()).time()) > 0
-        || (own.arrival() > stored.doubtedAfter()
+        || (own.arrival() > stored.unconfirmedAfter()
             && own.arrival() <= stored.arrivals()
             && own.arrival() < endArrival(entry.log()));
   }
@@ -112,14 +115,14 @@ final class UndeliveredEntries {
   private void record(TaskView task) {
     ActionName action = task.body().action();
 
-    SortedMap<String, String> facts = new TreeMap<>();
-    facts.put("action", action.text());
-    facts.put("status", task.status().word());
-    facts.put("task", task.id().toString());
+    SortedMap<String, String> fields = new TreeMap<>();
+    fields.put("action", action.text());
+    fields.put("status", task.status().word());
+    fields.put("task", task.id().toString());
     task.target()
         .ifPresent(
             target ->
-                facts.put(
+                fields.put(
                     "on",
                     node.roster
                         .member(target)
@@ -134,12 +137,12 @@ final class UndeliveredEntries {
             .map(Body.Result::text)
             .reduce((earlier, later) -> later)
             .orElse(task.reason());
-    boolean done = task.settled() && !InternalTasks.isOrder(task);
+    boolean done = task.isSettled() && !InternalTasks.isOrder(task);
     TaskId unused =
         writer.recordRun(
             new Command.RecordRun(
                 ACTION,
-                facts,
+                fields,
                 Utf8.clip(action + parameters, Body.TEXT_BYTES_MAX),
                 done,
                 done

@@ -14,18 +14,18 @@ import java.util.TreeMap;
 /** Remembers why due tasks wait, and decides which of them are examined again. Not thread-safe. */
 final class WaitingTasks {
   /** The wait group and previous wait reason of a sampled task. */
-  private record Sampled(String kind, Optional<Reason> reason) {}
+  private record Sample(String kind, Optional<Reason> reason) {}
 
   private final NodeContext node;
-  private final DueTasks due;
-  private final SortedMap<TaskKey, Reason> waiting = new TreeMap<>();
-  private final SortedMap<TaskKey, Sampled> sample = new TreeMap<>();
+  private final DueTasks dueTasks;
+  private final SortedMap<TaskKey, Reason> reasonByTask = new TreeMap<>();
+  private final SortedMap<TaskKey, Sample> sampleByTask = new TreeMap<>();
   private Reason lastReason = WaitCode.WAIT_BUSY.reason();
-  private long lookAgainMono = Long.MIN_VALUE;
+  private long nextRecheckMono = Long.MIN_VALUE;
 
-  WaitingTasks(NodeContext node, DueTasks due) {
+  WaitingTasks(NodeContext node, DueTasks dueTasks) {
     this.node = node;
-    this.due = due;
+    this.dueTasks = dueTasks;
   }
 
   /**
@@ -33,14 +33,14 @@ final class WaitingTasks {
    * group.
    */
   void examine(TaskKey key, Runnable examination) {
-    waiting.remove(key);
+    reasonByTask.remove(key);
     examination.run();
     // The gate is not consulted while another action is running, so there is no new reason to
     // compare.
-    if (sample.containsKey(key) && !due.awaitsHands(key)) {
-      Sampled before = sample.remove(key);
-      if (!before.reason().equals(waitingFor(key))) {
-        due.lookAtAll(before.kind());
+    if (sampleByTask.containsKey(key) && !dueTasks.awaitsRunningAction(key)) {
+      Sample before = sampleByTask.remove(key);
+      if (!before.reason().equals(waitReason(key))) {
+        dueTasks.enqueueAll(before.kind());
       }
     }
   }
@@ -50,46 +50,51 @@ final class WaitingTasks {
    * new key verifies more entries. New keys appear only in an open swarm, where no tasks of others
    * run, so settled tasks are not affected.
    */
-  void lookAgain() {
-    if (hasMany()) {
-      lookAtSample();
+  void recheckAll() {
+    if (usesSampling()) {
+      recheckSample();
     } else {
-      due.lookAtAll();
+      dueTasks.enqueueAll();
     }
   }
 
-  private void lookAtSample() {
-    due.lookAtSample().forEach((key, kind) -> sample.put(key, new Sampled(kind, waitingFor(key))));
+  private void recheckSample() {
+    dueTasks
+        .enqueueSample()
+        .forEach((key, kind) -> sampleByTask.put(key, new Sample(kind, waitReason(key))));
   }
 
   /** Examines the waiting tasks again from time to time; returns whether it did. */
-  boolean timePassed(Now now) {
-    if (now.monoMillis() < lookAgainMono) {
+  boolean recheckIfDue(Now now) {
+    if (now.monoMillis() < nextRecheckMono) {
       return false;
     }
-    lookAgainMono =
+    nextRecheckMono =
         now.monoMillis()
-            + TaskRunner.LOOK_AGAIN_MILLIS * (1 + due.kinds() / TaskRunner.LOOKED_AT_MAX);
-    if (hasMany()) {
-      lookAtSample();
+            + TaskRunner.RECHECK_INTERVAL_MILLIS
+                * (1 + dueTasks.waitGroupCount() / TaskRunner.TASKS_PER_EVENT_MAX);
+    if (usesSampling()) {
+      recheckSample();
     } else {
-      waiting.keySet().forEach(due::look);
+      reasonByTask.keySet().forEach(dueTasks::enqueue);
     }
     return true;
   }
 
   /** Returns why a due task does not run; empty if it is not waiting. */
-  Optional<Reason> waitingFor(TaskKey key) {
-    return node.limits.isFull(Resource.HEAP) && due.restored(key)
+  Optional<Reason> waitReason(TaskKey key) {
+    return node.limits.isFull(Resource.HEAP) && dueTasks.isUnloaded(key)
         ? Optional.of(WaitCode.WAIT_AT_LIMIT.reason())
-        : Optional.ofNullable(waiting.get(key));
+        : Optional.ofNullable(reasonByTask.get(key));
   }
 
-  /** Returns tasks that wait for this reason, at most {@value TaskRunner#LOOKED_AT_MAX}. */
-  List<TaskKey> because(WaitCode code) {
-    return (hasMany() ? due.ofKinds(code.name() + " ") : waiting.keySet().stream())
-        .filter(key -> waitingFor(key).filter(reason -> reason.is(code)).isPresent())
-        .limit(TaskRunner.LOOKED_AT_MAX)
+  /** Returns tasks that wait for this reason, at most {@value TaskRunner#TASKS_PER_EVENT_MAX}. */
+  List<TaskKey> tasksWaitingFor(WaitCode code) {
+    return (usesSampling()
+            ? dueTasks.tasksInGroups(code.name() + " ")
+            : reasonByTask.keySet().stream())
+        .filter(key -> waitReason(key).filter(reason -> reason.is(code)).isPresent())
+        .limit(TaskRunner.TASKS_PER_EVENT_MAX)
         .toList();
   }
 
@@ -101,10 +106,10 @@ final class WaitingTasks {
     if (!reason.equals(lastReason)) {
       lastReason = reason;
     }
-    waiting.put(key, lastReason);
+    reasonByTask.put(key, lastReason);
   }
 
-  boolean hasMany() {
-    return due.size() > TaskRunner.LOOKED_AT_MAX;
+  boolean usesSampling() {
+    return dueTasks.size() > TaskRunner.TASKS_PER_EVENT_MAX;
   }
 }

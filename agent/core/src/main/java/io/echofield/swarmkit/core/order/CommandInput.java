@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  * ledger.
  *
  * @param file the ID of the content, as in a file transfer
- * @param paid whether the operator has accepted the cost of metered links
+ * @param meteredAccepted whether the operator has accepted the cost of metered links
  */
-public record CommandInput(Bytes file, int size, boolean paid) {
+public record CommandInput(Bytes file, int size, boolean meteredAccepted) {
   public static final String PARAMETER = "stdin";
 
   /** The parameter's default value, which means no input. */
@@ -22,7 +22,8 @@ public record CommandInput(Bytes file, int size, boolean paid) {
 
   public static final int BYTES_MAX = 1_000_000;
 
-  private static final Pattern FORM = Pattern.compile("([0-9a-f]{64}):([0-9]{1,7})(:paid)?");
+  private static final Pattern VALUE_PATTERN =
+      Pattern.compile("([0-9a-f]{64}):([0-9]{1,7})(:paid)?");
 
   /** Whether a command with these parameters must not start without input. */
   public static boolean isRequired(Map<String, String> parameters) {
@@ -31,12 +32,12 @@ public record CommandInput(Bytes file, int size, boolean paid) {
 
   /** Returns the input of a task; empty unless it is a command with valid input. */
   public static Optional<CommandInput> of(TaskView task) {
-    return RemoteCommands.is(task) ? of(task.spec().parameters()) : Optional.empty();
+    return RemoteCommands.isRemoteCommand(task) ? of(task.spec().parameters()) : Optional.empty();
   }
 
   /** Parses the input reference in a command's parameters; empty if it is absent or invalid. */
   public static Optional<CommandInput> of(Map<String, String> parameters) {
-    return Optional.of(FORM.matcher(parameters.getOrDefault(PARAMETER, NONE)))
+    return Optional.of(VALUE_PATTERN.matcher(parameters.getOrDefault(PARAMETER, NONE)))
         .filter(Matcher::matches)
         .map(
             form ->
@@ -49,6 +50,6 @@ public record CommandInput(Bytes file, int size, boolean paid) {
 
   /** Returns the value of the parameter. */
   public String text() {
-    return file.hex() + ":" + size + (paid ? ":paid" : "");
+    return file.hex() + ":" + size + (meteredAccepted ? ":paid" : "");
   }
 }

@@ -23,12 +23,12 @@ public final class RemoteCommands {
    * Whether a task runs a remote command. A script may have the same action name, but takes no
    * parameters.
    */
-  public static boolean is(TaskView task) {
-    return is(task.body().action(), task.spec().parameters());
+  public static boolean isRemoteCommand(TaskView task) {
+    return isRemoteCommand(task.body().action(), task.spec().parameters());
   }
 
   /** Whether a task with this action and these parameters would run a remote command. */
-  public static boolean is(ActionName action, Map<String, String> parameters) {
+  public static boolean isRemoteCommand(ActionName action, Map<String, String> parameters) {
     return action.equals(ACTION) && parameters.containsKey(COMMAND);
   }
 }

@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
  */
 public record RollStop(int number, String cause) {
   /** Prefix of the notes that resume a stopped rollout. */
-  public static final String CONTINUED = "continued ";
+  public static final String CONTINUED_PREFIX = "continued ";
 
-  private static final Pattern NOTE = Pattern.compile("stopped ([0-9]{1,9}): (.*)", Pattern.DOTALL);
+  private static final Pattern NOTE_PATTERN =
+      Pattern.compile("stopped ([0-9]{1,9}): (.*)", Pattern.DOTALL);
 
   /** A cause that names one machine. */
   public enum Cause {
@@ -26,20 +27,20 @@ public record RollStop(int number, String cause) {
     SILENT("", " fell silent"),
     UNTRIED("", " would run an untried text of the script");
 
-    private final String before;
-    private final String after;
+    private final String prefix;
+    private final String suffix;
 
-    Cause(String before, String after) {
-      this.before = before;
-      this.after = after;
+    Cause(String prefix, String suffix) {
+      this.prefix = prefix;
+      this.suffix = suffix;
     }
 
     public String of(String machine) {
-      return before + machine + after;
+      return prefix + machine + suffix;
     }
 
-    public boolean is(String cause) {
-      return cause.startsWith(before) && cause.endsWith(after);
+    public boolean matches(String cause) {
+      return cause.startsWith(prefix) && cause.endsWith(suffix);
     }
   }
 
@@ -49,19 +50,19 @@ public record RollStop(int number, String cause) {
 
   /** Parses a stop note; empty for any other note. */
   public static Optional<RollStop> of(String note) {
-    return Optional.of(NOTE.matcher(note))
+    return Optional.of(NOTE_PATTERN.matcher(note))
         .filter(Matcher::matches)
         .map(found -> new RollStop(Integer.parseInt(found.group(1)), found.group(2)));
   }
 
   /** Whether a group's rollout was stopped by a failed task and has not been resumed. */
-  public static boolean isByFailure(TaskView head) {
+  public static boolean isStoppedByFailure(TaskView head) {
     return head.remarks().stream()
         .map(Entry::noteText)
-        .filter(text -> of(text).isPresent() || text.startsWith(CONTINUED))
+        .filter(text -> of(text).isPresent() || text.startsWith(CONTINUED_PREFIX))
         .reduce((earlier, later) -> later)
         .flatMap(RollStop::of)
-        .filter(stop -> Cause.FAILED.is(stop.cause()))
+        .filter(stop -> Cause.FAILED.matches(stop.cause()))
         .isPresent();
   }
 }

@@ -30,10 +30,10 @@ public record Distance(Reach reach, long delayMillis) implements Comparable<Dist
   }
 
   /** Returns the total distance to a node that lies {@code further} beyond this peer. */
-  public Distance then(Distance further) {
-    Reach whole =
+  public Distance plus(Distance further) {
+    Reach combined =
         further.reach == Reach.LOCAL && reach != Reach.LOCAL ? Reach.OTHER_SITE : further.reach;
-    return new Distance(whole, delayMillis + further.delayMillis);
+    return new Distance(combined, delayMillis + further.delayMillis);
   }
 
   /**

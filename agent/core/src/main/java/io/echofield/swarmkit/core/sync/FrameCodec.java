@@ -29,7 +29,7 @@ public interface FrameCodec {
    * Reason to refuse a retained frame that this node wrote itself under an earlier key or
    * encryption setting.
    */
-  String OWN_PAST = "own, with an earlier key";
+  String OWN_EARLIER_KEY = "own, with an earlier key";
 
   /** Largest frame in bytes; longer ones are refused before they are parsed. */
   int FRAME_BYTES_MAX = 65_536;
@@ -63,7 +63,7 @@ public interface FrameCodec {
    *
    * @param run consecutive entries of one log, at least one
    */
-  default int deltaFits(List<Entry> run, int frameBytesMax) {
+  default int countFittingDelta(List<Entry> run, int frameBytesMax) {
     int count = 0;
     int bytes = overheadBytes();
     while (count < run.size() && (count == 0 || bytes <= frameBytesMax)) {

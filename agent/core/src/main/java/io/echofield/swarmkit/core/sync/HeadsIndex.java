@@ -30,10 +30,10 @@ public final class HeadsIndex {
 
   private final Author self;
   private final Ledger ledger;
-  private final Deque<Change> recent = new ArrayDeque<>();
+  private final Deque<Change> recentChanges = new ArrayDeque<>();
   private final FingerprintTree tree = new FingerprintTree(LogId.KEY_BYTES);
-  private final SortedSet<LogId> changed = new TreeSet<>();
-  private long changes;
+  private final SortedSet<LogId> dirtyLogs = new TreeSet<>();
+  private long changeCount;
 
   /** A log's latest change, numbered across all logs. */
   private record Change(LogId log, long number) {}
@@ -41,22 +41,22 @@ public final class HeadsIndex {
   public HeadsIndex(Author self, Ledger ledger) {
     this.self = self;
     this.ledger = ledger;
-    changed.addAll(ledger.logs().keySet());
+    dirtyLogs.addAll(ledger.logs().keySet());
   }
 
   /** Notes that a log changed. */
-  public void changed(LogId log) {
-    changed.add(log);
-    recent.removeIf(change -> change.log().equals(log));
-    recent.addFirst(new Change(log, ++changes));
-    if (recent.size() > RECENT_MAX) {
-      recent.removeLast();
+  public void markChanged(LogId log) {
+    dirtyLogs.add(log);
+    recentChanges.removeIf(change -> change.log().equals(log));
+    recentChanges.addFirst(new Change(log, ++changeCount));
+    if (recentChanges.size() > RECENT_MAX) {
+      recentChanges.removeLast();
     }
   }
 
   /** Returns the number of changes since this process started. */
-  public long changes() {
-    return changes;
+  public long changeCount() {
+    return changeCount;
   }
 
   /**
@@ -81,21 +81,21 @@ public final class HeadsIndex {
   }
 
   private List<LogId> recentLogs(long after) {
-    return recent.stream().filter(c -> c.number() > after).map(Change::log).toList();
+    return recentChanges.stream().filter(c -> c.number() > after).map(Change::log).toList();
   }
 
   /** Returns the newest log of this node. */
   private Set<LogId> newestOwnLog() {
     Set<LogId> own = new LinkedHashSet<>();
-    recentLogs(0).stream().filter(this::own).findFirst().ifPresent(own::add);
+    recentLogs(0).stream().filter(this::isOwn).findFirst().ifPresent(own::add);
     ledger.logs().keySet().stream()
-        .filter(log -> own.isEmpty() && own(log))
+        .filter(log -> own.isEmpty() && isOwn(log))
         .findFirst()
         .ifPresent(own::add);
     return own;
   }
 
-  private boolean own(LogId log) {
+  private boolean isOwn(LogId log) {
     return log.author().equals(self);
   }
 
@@ -110,12 +110,12 @@ public final class HeadsIndex {
 
   /** Returns the up-to-date tree; its records are a log's key and the hash of its item. */
   public FingerprintTree tree() {
-    for (LogId log : changed) {
+    for (LogId log : dirtyLogs) {
       Bytes key = log.key();
-      held(key).ifPresent(tree::remove);
+      findRecord(key).ifPresent(tree::remove);
       tree.add(key.concat(hash(item(ledger.log(log)))));
     }
-    changed.clear();
+    dirtyLogs.clear();
     return tree;
   }
 
@@ -129,7 +129,7 @@ public final class HeadsIndex {
   }
 
   /** Returns the record of a key; keys are unique. */
-  private Optional<Bytes> held(Bytes key) {
+  private Optional<Bytes> findRecord(Bytes key) {
     List<Bytes> from = tree.records(key, Bytes.EMPTY, 1);
     return from.stream().filter(record -> record.startsWith(key)).findFirst();
   }
@@ -156,10 +156,10 @@ public final class HeadsIndex {
     Bytes content =
         item.log()
             .key()
-            .concat(SwarmHash.number(item.maxSeq()))
-            .concat(SwarmHash.number(item.count()))
+            .concat(SwarmHash.encodeInt(item.maxSeq()))
+            .concat(SwarmHash.encodeInt(item.count()))
             .concat(item.sum().bytes())
-            .concat(SwarmHash.number(item.signedSeq()));
+            .concat(SwarmHash.encodeInt(item.signedSeq()));
     return Bytes.copyOf(SwarmHash.sha256().digest(content.toArray()));
   }
 }

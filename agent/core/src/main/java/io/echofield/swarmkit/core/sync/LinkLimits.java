@@ -140,13 +140,13 @@ public record LinkLimits(
 
   private static final int RADIO_BURST_FRAMES = 5;
   private static final int AIR_BURST_FRAMES = 12;
-  private static final int FAR_NODES_MAX = 32;
+  private static final int RELAYED_REPORTS_MAX = 32;
 
   /** Maximum size of the sender's own part of a beacon, with all leases and readings. */
   private static final int OWN_BEACON_BYTES = 3_000;
 
   /** Maximum size of one relayed report in bytes. */
-  private static final int FAR_NODE_BYTES = 300;
+  private static final int RELAYED_REPORT_BYTES = 300;
 
   public boolean radio() {
     return medium == Medium.RADIO;
@@ -171,7 +171,7 @@ public record LinkLimits(
    * is 0 on a radio, where airtime is too scarce.
    */
   public int farNodes() {
-    int room = (frameBytesMax - OWN_BEACON_BYTES) / FAR_NODE_BYTES;
-    return radio() ? 0 : Math.max(0, Math.min(FAR_NODES_MAX, room));
+    int room = (frameBytesMax - OWN_BEACON_BYTES) / RELAYED_REPORT_BYTES;
+    return radio() ? 0 : Math.max(0, Math.min(RELAYED_REPORTS_MAX, room));
   }
 }

@@ -61,8 +61,8 @@ public sealed interface Message {
    * @param publicKey the sender's key; empty if the roster has it
    * @param goodbye whether the sender is stopping
    * @param version the sender's software version (see {@link #isVersion}); empty on a radio link
-   * @param far relayed reports of nodes that some receivers may not reach directly
-   * @param manner how the sender uses this link
+   * @param relayedReports relayed reports of nodes that some receivers may not reach directly
+   * @param linkUsage how the sender uses this link
    */
   record Beacon(
       Stamp stamp,
@@ -76,15 +76,15 @@ public sealed interface Message {
       Bytes publicKey,
       boolean goodbye,
       String version,
-      List<Far> far,
+      List<RelayedReport> relayedReports,
       Optional<NodeProfile> profile,
-      Manner manner)
+      LinkUsage linkUsage)
       implements Message {
     public static final int VERSION_CHARACTERS_MAX = 32;
 
     public Beacon {
       leases = List.copyOf(leases);
-      far = List.copyOf(far);
+      relayedReports = List.copyOf(relayedReports);
     }
 
     /** Returns this beacon without its profile. */
@@ -93,7 +93,7 @@ public sealed interface Message {
     }
 
     /** Returns a copy of this beacon with the given link usage. */
-    public Beacon with(Manner newManner) {
+    public Beacon with(LinkUsage newLinkUsage) {
       return new Beacon(
           stamp,
           digests,
@@ -106,9 +106,9 @@ public sealed interface Message {
           publicKey,
           goodbye,
           version,
-          far,
+          relayedReports,
           profile,
-          newManner);
+          newLinkUsage);
     }
 
     /** Returns this beacon without its profile and with another health, name and version. */
@@ -125,9 +125,9 @@ public sealed interface Message {
           publicKey,
           goodbye,
           newVersion,
-          far,
+          relayedReports,
           Optional.empty(),
-          manner);
+          linkUsage);
     }
 
     /** Returns whether a string is empty or a valid version: printable ASCII without spaces. */
@@ -139,12 +139,12 @@ public sealed interface Message {
     /**
      * How a node uses a link; {@link #NONE} in earlier releases. By radio it has only traits.
      *
-     * @param nextSeconds the maximum time until the sender's next beacon; 0 if unspecified
+     * @param nextBeaconSeconds the maximum time until the sender's next beacon; 0 if unspecified
      */
-    public record Manner(int nextSeconds, Feeding feeding, List<Trait> traits) {
-      public static final Manner NONE = new Manner(0, Feeding.NONE, List.of());
+    public record LinkUsage(int nextBeaconSeconds, FeedRole feedRole, List<Trait> traits) {
+      public static final LinkUsage NONE = new LinkUsage(0, FeedRole.NONE, List.of());
 
-      public Manner {
+      public LinkUsage {
         traits = traits.stream().sorted().distinct().toList();
       }
 
@@ -185,7 +185,7 @@ public sealed interface Message {
     }
 
     /** A node's role in the feed of a link. */
-    public enum Feeding {
+    public enum FeedRole {
       NONE,
       /** The node is able to send the feed. */
       CAN,
@@ -197,7 +197,7 @@ public sealed interface Message {
       BEGINS;
 
       /** Whether the sender reads only the feed. */
-      public boolean reads() {
+      public boolean readsFeed() {
         return this == NEEDS || this == BEGINS;
       }
     }
@@ -212,7 +212,7 @@ public sealed interface Message {
      * @param ageSeconds the estimated age of the relayed beacon
      * @param suspect a broker reported that the node's connection broke, and nothing came since
      */
-    public record Far(
+    public record RelayedReport(
         Author author,
         Stamp stamp,
         long ageSeconds,
@@ -223,8 +223,9 @@ public sealed interface Message {
         boolean suspect,
         Distance distance) {
       /** Returns this report with the node's distance from the sender. */
-      public Far at(Distance from) {
-        return new Far(author, stamp, ageSeconds, name, health, version, goodbye, suspect, from);
+      public RelayedReport withDistance(Distance from) {
+        return new RelayedReport(
+            author, stamp, ageSeconds, name, health, version, goodbye, suspect, from);
       }
     }
 
@@ -329,7 +330,7 @@ public sealed interface Message {
         }
       }
       int idBytes = idBytes(ranges);
-      if (!ranges.stream().allMatch(range -> range.content().hasIdsOf(idBytes))) {
+      if (!ranges.stream().allMatch(range -> range.content().hasIdLength(idBytes))) {
         throw new IllegalArgumentException("the IDs of one message must have one length");
       }
     }
@@ -374,7 +375,7 @@ public sealed interface Message {
     /** What the sender holds in a range. */
     public sealed interface Content {
       /** Returns whether every listed ID has this length; true if none is listed. */
-      default boolean hasIdsOf(int bytes) {
+      default boolean hasIdLength(int bytes) {
         return true;
       }
 
@@ -394,7 +395,7 @@ public sealed interface Message {
         }
 
         @Override
-        public boolean hasIdsOf(int bytes) {
+        public boolean hasIdLength(int bytes) {
           return ids.stream().allMatch(id -> id.size() == bytes);
         }
       }

@@ -14,17 +14,17 @@ import java.util.TreeMap;
  * @param bytes the total canonical size of the counted entries
  * @param complete whether all entries were examined; if not, there may be more
  * @param oldest the oldest pending entries
- * @param lacking for each reachable peer, how many of the examined entries it has not confirmed,
- *     including those that another peer has
+ * @param unconfirmedByPeer for each reachable peer, how many of the examined entries it has not
+ *     confirmed, including those that another peer has
  */
 public record PendingEntries(
     long count,
     long bytes,
     boolean complete,
     List<StoredEntry> oldest,
-    SortedMap<Author, Long> lacking) {
+    SortedMap<Author, Long> unconfirmedByPeer) {
   public PendingEntries {
     oldest = List.copyOf(oldest);
-    lacking = Collections.unmodifiableSortedMap(new TreeMap<>(lacking));
+    unconfirmedByPeer = Collections.unmodifiableSortedMap(new TreeMap<>(unconfirmedByPeer));
   }
 }

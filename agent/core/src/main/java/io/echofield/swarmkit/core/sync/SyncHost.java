@@ -23,7 +23,7 @@ public interface SyncHost {
   int send(LinkName link, Channel channel, int slot, Message message, boolean signed);
 
   /** Returns whether the node knows its own health yet. */
-  boolean knowsHealth();
+  boolean hasHealthReport();
 
   /** Returns whether the node holds a lease, which its beacons renew. */
   boolean holdsLeases();
@@ -34,7 +34,7 @@ public interface SyncHost {
   }
 
   /** Returns whether nothing suggests that a reachable peer is gone. */
-  boolean isSound(Author peer);
+  boolean isPresumedAlive(Author peer);
 
   /** Sets what a metered link receives. */
   void listen(LinkName link, Listening listening);
@@ -43,17 +43,17 @@ public interface SyncHost {
   default void readTails(LinkName link, List<TailFilter> filters) {}
 
   /** Stores the number of a new session. */
-  void session(long session);
+  void saveSession(long session);
 
   /** Stores the cursor of a link. */
-  void cursor(LinkName link, long arrival);
+  void saveCursor(LinkName link, long arrival);
 
   /** The level of detail of a beacon. */
   enum BeaconForm {
     /** A full beacon including the rarely changing profile, for a LAN. */
     WITH_PROFILE,
     /** A full beacon without the profile, for a LAN. */
-    WHOLE,
+    FULL,
     /** A feed beacon, with reports on the peers and only a summary of this node. */
     FEED,
     /** Only digests: for a radio, and where the transport retains the rest. */
@@ -62,8 +62,8 @@ public interface SyncHost {
     STATUS;
 
     /** Returns whether this is a full beacon, as sent on a LAN. */
-    public boolean whole() {
-      return this == WHOLE || this == WITH_PROFILE;
+    public boolean isFull() {
+      return this == FULL || this == WITH_PROFILE;
     }
   }
 }

@@ -10,24 +10,24 @@ import java.util.List;
  * @param healthMaxAgeMillis silence after which a peer is no longer reachable
  * @param liveOnly whether this node stores only the live set: it neither compares nor answers
  *     HEADS, and is in sync if LIVE is equal
- * @param everyDocument whether links that are not metered get the health document after each health
- *     check, even if nothing changed
- * @param withoutDocuments the links that are configured to carry no readable documents
+ * @param publishEveryCheck whether links that are not metered get the health document after each
+ *     health check, even if nothing changed
+ * @param linksWithoutDocuments the links that are configured to carry no readable documents
  */
 public record SyncSettings(
     long beaconMillis,
     long healthMaxAgeMillis,
     boolean liveOnly,
-    boolean everyDocument,
-    List<LinkName> withoutDocuments) {
+    boolean publishEveryCheck,
+    List<LinkName> linksWithoutDocuments) {
   /** Creates the settings of a node that allows documents on all links. */
   public SyncSettings(
-      long beaconMillis, long healthMaxAgeMillis, boolean liveOnly, boolean everyDocument) {
-    this(beaconMillis, healthMaxAgeMillis, liveOnly, everyDocument, List.of());
+      long beaconMillis, long healthMaxAgeMillis, boolean liveOnly, boolean publishEveryCheck) {
+    this(beaconMillis, healthMaxAgeMillis, liveOnly, publishEveryCheck, List.of());
   }
 
   public SyncSettings {
-    withoutDocuments = List.copyOf(withoutDocuments);
+    linksWithoutDocuments = List.copyOf(linksWithoutDocuments);
     if (beaconMillis < 100 || healthMaxAgeMillis < 1_000) {
       throw new IllegalArgumentException("beacon interval must be >= 0.1 s and max age >= 1 s");
     }
@@ -35,6 +35,6 @@ public record SyncSettings(
 
   /** Whether other nodes must not publish the health of this one. */
   public boolean confidential() {
-    return !withoutDocuments.isEmpty();
+    return !linksWithoutDocuments.isEmpty();
   }
 }

@@ -10,12 +10,13 @@ import java.util.regex.Pattern;
  */
 public final class PastedText {
   /** Spaces, invisible characters, dashes, quotes, the ellipsis, minus and full-width forms. */
-  private static final Pattern ODD =
+  private static final Pattern TYPOGRAPHIC =
       Pattern.compile(
           "[\\p{Z}\\p{Cf}\\p{Pd}\\p{Pi}\\p{Pf}\\x{201A}\\x{201E}\\x{2026}\\x{2032}\\x{2033}\\x{2212}\\x{2217}\\x{FF01}-\\x{FF5E}&&[^\\x00-\\x7F]]");
 
-  private static final String UNSEEN = "[\\p{Z}\\p{Cf}&&[^ ]]";
-  private static final Pattern AT_EDGE = Pattern.compile("(^|/)" + UNSEEN + "|" + UNSEEN + "(/|$)");
+  private static final String INVISIBLE = "[\\p{Z}\\p{Cf}&&[^ ]]";
+  private static final Pattern INVISIBLE_AT_EDGE =
+      Pattern.compile("(^|/)" + INVISIBLE + "|" + INVISIBLE + "(/|$)");
 
   private PastedText() {}
 
@@ -24,11 +25,11 @@ public final class PastedText {
    * be intentional.
    */
   public static Optional<String> invisibleInPath(String path) {
-    return AT_EDGE
+    return INVISIBLE_AT_EDGE
         .matcher(path)
         .results()
         .findFirst()
-        .flatMap(found -> oddCharacter(found.group()));
+        .flatMap(found -> describeTypographic(found.group()));
   }
 
   /** Replaces all kinds of spaces by the ordinary one, and removes invisible characters. */
@@ -37,8 +38,9 @@ public final class PastedText {
   }
 
   /** Describes the first typographic or invisible character, such as {@code U+2013 (en dash)}. */
-  public static Optional<String> oddCharacter(String text) {
-    return ODD.matcher(text)
+  public static Optional<String> describeTypographic(String text) {
+    return TYPOGRAPHIC
+        .matcher(text)
         .results()
         .map(found -> found.group().codePointAt(0))
         .findFirst()

@@ -20,7 +20,7 @@ public final class Texts {
   }
 
   /** Lists at least one name as in a sentence: a, b and c. */
-  public static String joined(List<String> names) {
+  public static String joinWithAnd(List<String> names) {
     int last = names.size() - 1;
     return last == 0
         ? names.get(0)
@@ -43,10 +43,10 @@ public final class Texts {
    * @throws IllegalArgumentException if it does not match; the message shows the pattern and the
    *     value
    */
-  public static void requireMatch(String what, Pattern legal, String text) {
-    if (!legal.matcher(text).matches()) {
+  public static void requireMatch(String what, Pattern pattern, String text) {
+    if (!pattern.matcher(text).matches()) {
       throw new IllegalArgumentException(
-          what + " must match " + legal + " but was \"" + text + "\"");
+          what + " must match " + pattern + " but was \"" + text + "\"");
     }
   }
 

@@ -26,10 +26,10 @@ public final class Backoff {
    * Returns the backoff delay, reduced by a jitter of up to half so that nodes do not all retry at
    * once.
    *
-   * @param chance a uniform random number from 0 (inclusive) to 1 (exclusive)
+   * @param random a uniform random number from 0 (inclusive) to 1 (exclusive)
    */
-  public static long delayMillis(int failures, long baseMillis, long capMillis, double chance) {
-    long whole = delayMillis(failures, baseMillis, capMillis);
-    return whole - (long) (chance * (whole / 2.0));
+  public static long delayMillis(int failures, long baseMillis, long capMillis, double random) {
+    long fullDelay = delayMillis(failures, baseMillis, capMillis);
+    return fullDelay - (long) (random * (fullDelay / 2.0));
   }
 }

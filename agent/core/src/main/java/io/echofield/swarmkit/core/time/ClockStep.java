@@ -12,7 +12,7 @@ public record ClockStep(long fromWallMillis, long untilWallMillis, long stepMill
   public static final long STEP_MILLIS_MIN = 60_000;
 
   /** Moves a time that was read before the step; times from other clocks stay unchanged. */
-  public long moved(long wallMillis) {
+  public long adjust(long wallMillis) {
     return wallMillis >= fromWallMillis && wallMillis <= untilWallMillis
         ? wallMillis + stepMillis
         : wallMillis;

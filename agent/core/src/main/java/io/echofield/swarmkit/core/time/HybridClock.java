@@ -37,7 +37,7 @@ public final class HybridClock {
   }
 
   /** Advances this clock to a received entry's time, unless that is too far ahead. */
-  public Admission witness(HybridTime seen, long wallMillis) {
+  public Admission observe(HybridTime seen, long wallMillis) {
     if (seen.wallMillis() > HybridTime.ofWall(wallMillis).wallMillis() + AHEAD_MAX_MILLIS) {
       return Admission.SUSPECT;
     }

@@ -41,7 +41,7 @@ public final class Spans {
   /**
    * Rounds down to the largest unit that gives 2 or more: {@code 42 s}, {@code 5 min}, {@code 3 h}.
    */
-  public static String about(long millis) {
+  public static String approximate(long millis) {
     if (millis < 2 * MINUTE) {
       return Math.max(0, millis) / SECOND + " s";
     } else if (millis < 2 * HOUR) {

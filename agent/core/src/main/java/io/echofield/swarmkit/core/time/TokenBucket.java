@@ -2,25 +2,26 @@ package io.echofield.swarmkit.core.time;
 
 /** A token bucket that rate-limits the work that other machines can cause. Not thread-safe. */
 public final class TokenBucket {
-  private final double max;
-  private final double perMilli;
-  private double left;
-  private long filledMono;
+  private final double capacity;
+  private final double tokensPerMilli;
+  private double availableTokens;
+  private long lastRefillMono;
 
-  public TokenBucket(int max, int perSecond) {
-    this.max = max;
-    this.perMilli = perSecond / 1_000.0;
-    this.left = max;
+  public TokenBucket(int capacity, int perSecond) {
+    this.capacity = capacity;
+    this.tokensPerMilli = perSecond / 1_000.0;
+    this.availableTokens = capacity;
   }
 
   /** Takes this many tokens; returns false and takes none if there are fewer. */
-  public boolean take(int tokens, long nowMono) {
-    left = Math.min(max, left + (nowMono - filledMono) * perMilli);
-    filledMono = nowMono;
-    if (left < tokens) {
+  public boolean tryAcquire(int tokens, long nowMono) {
+    availableTokens =
+        Math.min(capacity, availableTokens + (nowMono - lastRefillMono) * tokensPerMilli);
+    lastRefillMono = nowMono;
+    if (availableTokens < tokens) {
       return false;
     }
-    left -= tokens;
+    availableTokens -= tokens;
     return true;
   }
 }

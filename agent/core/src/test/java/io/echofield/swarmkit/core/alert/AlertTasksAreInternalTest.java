@@ -13,8 +13,8 @@ class AlertTasksAreInternalTest {
   void eachActionIsInternalUnlessItsTaskFailed() {
     assertThat(AlertTasks.ACTIONS)
         .isNotEmpty()
-        .allMatch(action -> InternalTasks.has(action, TaskStatus.DONE))
-        .noneMatch(action -> InternalTasks.has(action, TaskStatus.FAILED));
-    assertThat(InternalTasks.has(RuleNotification.ACTION, TaskStatus.DONE)).isTrue();
+        .allMatch(action -> InternalTasks.isInternal(action, TaskStatus.DONE))
+        .noneMatch(action -> InternalTasks.isInternal(action, TaskStatus.FAILED));
+    assertThat(InternalTasks.isInternal(RuleNotification.ACTION, TaskStatus.DONE)).isTrue();
   }
 }

@@ -22,7 +22,7 @@ class ReleasedAlertsTest {
   void recordsKeepTheirBytes() {
     assertThat(
             Stream.of(
-                    AlertTasks.notices(true),
+                    AlertTasks.senderDeclaration(true),
                     AlertTasks.presence(VAN, Announcement.State.OFF, MILLIS, 7),
                     AlertTasks.pause(VAN, Announcement.State.PAUSED, 0, "at work"),
                     AlertTasks.incident(
@@ -41,9 +41,9 @@ class ReleasedAlertsTest {
   void notesKeepTheirBytes() {
     assertThat(
             Stream.of(
-                    AlertTasks.joined(KEY, List.of(VAN)),
-                    AlertTasks.back(KEY, BOTH, List.of(VAN), "back"),
-                    AlertTasks.lasts(KEY, "still"))
+                    AlertTasks.joinNote(KEY, List.of(VAN)),
+                    AlertTasks.allClearNote(KEY, BOTH, List.of(VAN), "back"),
+                    AlertTasks.reminderNote(KEY, "still"))
                 .map(note -> ((Command.AddNote) note).text()))
         .containsExactly(
             "joined 0a0b0c0d0e00",

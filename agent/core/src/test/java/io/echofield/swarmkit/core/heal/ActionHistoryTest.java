@@ -16,7 +16,7 @@ class ActionHistoryTest {
   private static final Precautions RARE =
       new Precautions(true, true, Optional.empty(), true, List.of(new Allowance(2, 24 * HOUR)));
 
-  private ActionHistory actionRuns = new ActionHistory(List.of(), ActionHistory.NODE);
+  private ActionHistory actionRuns = new ActionHistory(List.of(), ActionHistory.DEFAULT_NODE_LIMIT);
 
   private void done(String rule, String action, long run, boolean helped) {
     actionRuns.add(new ActionRun(rule, new ActionName(action), run, helped));
@@ -24,8 +24,8 @@ class ActionHistoryTest {
 
   private Optional<String> held(String rule, String action, Precautions precautions, long run) {
     return actionRuns
-        .held(rule, new ActionName(action), precautions, false, run)
-        .map(ActionHistory.Held::what);
+        .blockingLimit(rule, new ActionName(action), precautions, false, run)
+        .map(ActionHistory.ReachedLimit::label);
   }
 
   @Test
@@ -62,10 +62,10 @@ class ActionHistoryTest {
   void aRareActionKeepsItsLimitHoweverOftenOthersRun() {
     done("wan", "reboot", 0, false);
     done("wan", "reboot", 1, false);
-    for (int i = 0; i < 2 * ActionHistory.KEPT_MAX; i++) {
+    for (int i = 0; i < 2 * ActionHistory.RUNS_MAX; i++) {
       done("web", "restart-web", 2 + i, false);
     }
-    assertThat(actionRuns.all()).hasSize(ActionHistory.KEPT_MAX);
+    assertThat(actionRuns.all()).hasSize(ActionHistory.RUNS_MAX);
     assertThat(held("wan", "reboot", RARE, HOUR)).contains("reboot");
   }
 }

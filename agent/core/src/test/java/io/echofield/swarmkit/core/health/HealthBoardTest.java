@@ -48,12 +48,12 @@ class HealthBoardTest {
     offer(1, 1, 1, T, HealthState.OK);
     offer(2, 1, 1, T, HealthState.OK);
     Peer far = peer(3, 1, 1, T, Optional.of(report(HealthState.OK)));
-    board.offerFar(far, author(1), false, true, T);
+    board.offerRelayed(far, author(1), false, true, T);
 
-    board.offerFar(far, author(2), true, false, T + 1);
+    board.offerRelayed(far, author(2), true, false, T + 1);
     assertThat(view(3, T + 2).state()).isEqualTo(PeerState.OK);
 
-    board.offerFar(far, author(1), true, true, T + 3);
+    board.offerRelayed(far, author(1), true, true, T + 3);
     assertThat(view(3, T + 4).state()).isEqualTo(PeerState.SUSPECT);
   }
 
@@ -63,10 +63,10 @@ class HealthBoardTest {
     offer(1, 1, 1, T, HealthState.OK);
     offer(2, 1, 1, T, HealthState.OK);
     Peer far = peer(3, 1, 1, T, Optional.of(report(HealthState.OK)));
-    board.offerFar(far, author(2), true, false, T);
+    board.offerRelayed(far, author(2), true, false, T);
     assertThat(view(3, T + 1).state()).isEqualTo(PeerState.SUSPECT);
 
-    board.offerFar(far, author(1), false, true, T + 2);
+    board.offerRelayed(far, author(1), false, true, T + 2);
 
     assertThat(view(3, T + 3).state()).isEqualTo(PeerState.OK);
   }
@@ -78,8 +78,8 @@ class HealthBoardTest {
     Peer retained = board.offer(peer(1, 2, 1, 0, Optional.empty())).orElseThrow();
     Peer live = board.offer(peer(1, 2, 2, T + 9, Optional.empty())).orElseThrow();
 
-    assertThat(retained.heardWallMillis()).isEqualTo(T);
-    assertThat(live.hasLeft()).isFalse();
+    assertThat(retained.lastSeenWallMillis()).isEqualTo(T);
+    assertThat(live.isShutDown()).isFalse();
     assertThat(view(1, T + 10).reason()).contains("has not reported its health yet");
   }
 
@@ -125,7 +125,7 @@ class HealthBoardTest {
     assertThat(after.publicKey()).isEqualTo(before.publicKey());
     assertThat(after.report()).isEqualTo(before.report());
     assertThat(after.counter()).isEqualTo(2);
-    assertThat(after.heardWallMillis()).isEqualTo(T + 50);
+    assertThat(after.lastSeenWallMillis()).isEqualTo(T + 50);
   }
 
   @Test
@@ -154,7 +154,7 @@ class HealthBoardTest {
     assertThat(view(1, T + MAX_AGE).sinceWallMillis()).isEqualTo(T);
     offer(1, 5, 3, T + 3 * MAX_AGE, HealthState.OK);
     assertThat(view(1, T + 3 * MAX_AGE).sinceWallMillis()).isEqualTo(T + 3 * MAX_AGE);
-    board.hint("node-1", 5, T + 3 * MAX_AGE + 1);
+    board.onDisconnectNotice("node-1", 5, T + 3 * MAX_AGE + 1);
     offer(1, 5, 4, T + 3 * MAX_AGE + 2, HealthState.OK);
     assertThat(view(1, T + 3 * MAX_AGE + 2).sinceWallMillis()).isEqualTo(T + 3 * MAX_AGE + 2);
   }
@@ -174,7 +174,7 @@ class HealthBoardTest {
     offer(1, 1, 2, T, reported);
     long now = T + quietSeconds * 1_000;
     assertThat(view(1, now).state()).isEqualTo(seen);
-    assertThat(board.present(now)).hasSize(reported == HealthState.OFFLINE ? 0 : 1);
+    assertThat(board.presentPeers(now)).hasSize(reported == HealthState.OFFLINE ? 0 : 1);
   }
 
   @Test
@@ -188,7 +188,7 @@ class HealthBoardTest {
   @Test
   void aSilentPeerBehindARadioIsNotSuspect() {
     board.offer(peer(1, 1, 1, T, Optional.of(report(HealthState.OK))));
-    board.heardLive(author(1), true, 0);
+    board.onLiveMessage(author(1), true, 0);
     assertThat(view(1, T + MAX_AGE).state()).isEqualTo(PeerState.OK);
   }
 
@@ -205,8 +205,8 @@ class HealthBoardTest {
   @Shows("T-5")
   void aWillMakesAPeerSuspectThenOfflineUntilItsNextBeacon() {
     offer(1, 5, 1, T, HealthState.OK);
-    assertThat(board.hint("node-1", 5, T + 100)).isTrue();
-    assertThat(board.hint("node-1", 5, T + 200)).isFalse();
+    assertThat(board.onDisconnectNotice("node-1", 5, T + 100)).isTrue();
+    assertThat(board.onDisconnectNotice("node-1", 5, T + 200)).isFalse();
     assertThat(view(1, T + 100).state()).isEqualTo(PeerState.SUSPECT);
     assertThat(view(1, T + 100).sinceWallMillis()).isEqualTo(T + 100);
     assertThat(view(1, T + 99 + 3 * KEEP_ALIVE).state()).isEqualTo(PeerState.SUSPECT);
@@ -221,7 +221,7 @@ class HealthBoardTest {
   void aWillFromBeforeThisNodeStartedIsDatedByTheLastBeacon() {
     board.offer(peer(1, 5, 1, T, Optional.of(report(HealthState.OK))));
     long restarted = T + 100 * KEEP_ALIVE;
-    assertThat(board.hint("node-1", 5, restarted)).isTrue();
+    assertThat(board.onDisconnectNotice("node-1", 5, restarted)).isTrue();
     assertThat(view(1, restarted).state()).isEqualTo(PeerState.OFFLINE);
     assertThat(view(1, restarted).sinceWallMillis()).isEqualTo(T + 4 * KEEP_ALIVE);
   }
@@ -230,9 +230,9 @@ class HealthBoardTest {
   @Shows("T-5")
   void aWillAffectsNoOtherSessionOrName() {
     offer(1, 5, 1, T, HealthState.OK);
-    assertThat(board.hint("node-1", 4, T)).isFalse();
-    assertThat(board.hint("node-1", 6, T)).isFalse();
-    assertThat(board.hint("node-2", 5, T)).isFalse();
+    assertThat(board.onDisconnectNotice("node-1", 4, T)).isFalse();
+    assertThat(board.onDisconnectNotice("node-1", 6, T)).isFalse();
+    assertThat(board.onDisconnectNotice("node-2", 5, T)).isFalse();
     assertThat(view(1, T).state()).isEqualTo(PeerState.OK);
   }
 
@@ -260,8 +260,8 @@ class HealthBoardTest {
     offer(7, 1, 1, T, HealthState.OK);
     board.offer(new Peer(author(7), "node-7", key(7), 1, 2, Optional.empty(), T, true));
     offer(8, 1, 1, T, HealthState.OK);
-    assertThat(board.hint("node-8", 1, T)).isTrue();
-    assertThat(board.present(T + MAX_AGE)).containsExactly(author(1), author(2), author(3));
+    assertThat(board.onDisconnectNotice("node-8", 1, T)).isTrue();
+    assertThat(board.presentPeers(T + MAX_AGE)).containsExactly(author(1), author(2), author(3));
   }
 
   @Test
@@ -271,7 +271,7 @@ class HealthBoardTest {
     assertThat(view(1, T + 6 * KEEP_ALIVE + 1))
         .extracting(PeerView::state, PeerView::reason)
         .containsExactly(PeerState.SILENT, "nothing received from it since this node started");
-    board.heardLive(author(1), false, 0);
+    board.onLiveMessage(author(1), false, 0);
     assertThat(view(1, T + 6 * KEEP_ALIVE + 1).reason()).startsWith("nothing received for 60 s");
   }
 
@@ -298,7 +298,7 @@ class HealthBoardTest {
     SortedMap<Author, EnrolledMember> members = new TreeMap<>();
     members.put(author(1), new EnrolledMember("node-1", T - 50));
     members.put(author(2), new EnrolledMember("node-2", T + 50));
-    board.members(members, author(2)::equals);
+    board.setMembers(members, author(2)::equals);
     board.expect(List.of(new NodeId("node-1"), new NodeId("node-3")), T);
     assertThat(board.views(T))
         .extracting(PeerView::label, PeerView::author, PeerView::sinceWallMillis)
@@ -310,7 +310,7 @@ class HealthBoardTest {
     assertThat(view(1, T).reason()).isEqualTo("a member, but nothing was ever received from it");
     assertThat(view(2, T).reason())
         .isEqualTo("a member whose entries arrive, but no health report");
-    assertThat(board.present(T)).isEmpty();
+    assertThat(board.presentPeers(T)).isEmpty();
     offer(1, 1, 1, T, HealthState.OK);
     assertThat(view(1, T).state()).isEqualTo(PeerState.OK);
     assertThat(board.views(T)).hasSize(3);
@@ -320,7 +320,7 @@ class HealthBoardTest {
   void aMemberThatWasNeverReachableCanBeForgotten() {
     SortedMap<Author, EnrolledMember> members = new TreeMap<>();
     members.put(author(1), new EnrolledMember("node-1", T));
-    board.members(members, any -> false);
+    board.setMembers(members, any -> false);
     Optional<Peer> tombstone = board.forget(author(1));
     assertThat(tombstone.orElseThrow().isTombstone()).isTrue();
     assertThat(board.forget(author(1))).isEmpty();
@@ -359,7 +359,7 @@ class HealthBoardTest {
     assertThat(board.remove(removed, names)).isEmpty();
     assertThat(offer(1, 1, 2, T, HealthState.OK)).isEmpty();
     assertThat(board.views(T)).extracting(PeerView::label).containsExactly("node-2");
-    assertThat(board.present(T)).isEmpty();
+    assertThat(board.presentPeers(T)).isEmpty();
     board.remove(new TreeSet<>(), new TreeSet<>());
     assertThat(offer(1, 1, 3, T, HealthState.OK)).isPresent();
   }
@@ -396,9 +396,11 @@ class HealthBoardTest {
     board.offer(goodbye);
     long now = T + 60_000;
 
-    assertThat(board.correct(running(T, 5), () -> true, now)).as("a replay").isEmpty();
-    assertThat(board.correct(running(now, 5), () -> false, now)).as("unsigned").isEmpty();
-    assertThat(board.correct(running(now, 5), () -> true, now)).isPresent();
+    assertThat(board.offerIgnoringStamp(running(T, 5), () -> true, now)).as("a replay").isEmpty();
+    assertThat(board.offerIgnoringStamp(running(now, 5), () -> false, now))
+        .as("unsigned")
+        .isEmpty();
+    assertThat(board.offerIgnoringStamp(running(now, 5), () -> true, now)).isPresent();
 
     assertThat(board.offer(goodbye)).as("retained on another link").isEmpty();
     assertThat(view(1, now).state()).isEqualTo(PeerState.OK);
@@ -409,8 +411,8 @@ class HealthBoardTest {
     offer(1, 7, 90, T, HealthState.OK);
     long now = T + 60_000;
 
-    assertThat(board.correct(running(now, 60), () -> true, now)).isEmpty();
-    assertThat(board.correct(running(now, 5), () -> true, now)).isPresent();
+    assertThat(board.offerIgnoringStamp(running(now, 60), () -> true, now)).isEmpty();
+    assertThat(board.offerIgnoringStamp(running(now, 5), () -> true, now)).isPresent();
   }
 
   private static Peer running(long now, long uptimeSeconds) {
@@ -422,7 +424,7 @@ class HealthBoardTest {
 
   private Optional<Peer> offer(int node, long session, long counter, long at, HealthState state) {
     Optional<Peer> peer = board.offer(peer(node, session, counter, at, Optional.of(report(state))));
-    board.heardLive(author(node), false, 0);
+    board.onLiveMessage(author(node), false, 0);
     return peer;
   }
 

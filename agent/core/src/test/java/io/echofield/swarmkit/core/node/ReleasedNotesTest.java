@@ -67,27 +67,28 @@ class ReleasedNotesTest {
             List.of(Term.down("web", Hold.cycles(3)), Term.up("lan", Hold.NOW)),
             List.of(RESTART, new ActionName("reboot")));
 
-    assertThat(RepairNote.fired(rule, "web_up 0"))
+    assertThat(RepairNote.firedNote(rule, "web_up 0"))
         .isEqualTo("rule web down for 3 cycles and lan up -> restart-web, reboot: web_up 0")
-        .matches(RepairNote::isFired);
-    assertThat(RepairNote.asks(RESTART))
+        .matches(RepairNote::isFiredNote);
+    assertThat(RepairNote.approvalRequestNote(RESTART))
         .isEqualTo("waits for approval of restart-web")
         .matches(RepairNote::isAsking);
-    assertThat(RepairNote.of(RESTART, RepairNote.useless("web_up 0")))
+    assertThat(RepairNote.of(RESTART, RepairNote.ineffectiveReason("web_up 0")))
         .isEqualTo("restart-web: it did not help: web_up 0");
-    assertThat(RepairNote.ranBefore(RESTART)).isEqualTo("already ran for this fault: restart-web");
+    assertThat(RepairNote.alreadyRanNote(RESTART))
+        .isEqualTo("already ran for this fault: restart-web");
     assertThat(RepairNote.unread("temp_c")).isEqualTo("temp_c was not read");
-    assertThat(RepairNote.plainSeen("temp_c was not read")).doesNotContain("temp_c");
-    assertThat(RepairNote.cured("web_up 1")).isEqualTo("cured: web_up 1");
-    assertThat(RepairNote.curedIn("cured: web_up 1")).contains("web_up 1");
-    assertThat(RepairNote.back("web_up 0")).isEqualTo("came back: web_up 0");
-    assertThat(RepairNote.backIn("came back: web_up 0")).contains("web_up 0");
+    assertThat(RepairNote.formatObservation("temp_c was not read")).doesNotContain("temp_c");
+    assertThat(RepairNote.cureText("web_up 1")).isEqualTo("cured: web_up 1");
+    assertThat(RepairNote.parseCure("cured: web_up 1")).contains("web_up 1");
+    assertThat(RepairNote.recurrenceText("web_up 0")).isEqualTo("came back: web_up 0");
+    assertThat(RepairNote.parseRecurrence("came back: web_up 0")).contains("web_up 0");
     assertThat(RepairNote.dryRunIn("dry run: would restart")).contains("would restart");
   }
 
   @Test
   void nodesAskForTheTimeAndAnswer() {
-    Body.Note question = ClockNotes.question(NONCE, 0);
+    Body.Note question = ClockNotes.request(NONCE, 0);
     Body.Note answer = ClockNotes.answer(NONCE, 17);
 
     assertThat(question.text())

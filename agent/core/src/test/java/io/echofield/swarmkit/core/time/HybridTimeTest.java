@@ -85,11 +85,11 @@ class HybridTimeTest {
   @Shows("H-2")
   void aTimeFarAheadIsSuspectAndDoesNotAdvanceTheClock() {
     HybridClock clock = new HybridClock(HybridTime.ZERO);
-    assertThat(clock.witness(HybridTime.ofWall(Y2099), NOW))
+    assertThat(clock.observe(HybridTime.ofWall(Y2099), NOW))
         .isEqualTo(HybridClock.Admission.SUSPECT);
     assertThat(clock.last()).isEqualTo(HybridTime.ZERO);
     HybridTime atTheBound = HybridTime.ofWall(NOW + HybridClock.AHEAD_MAX_MILLIS);
-    assertThat(clock.witness(atTheBound, NOW)).isEqualTo(HybridClock.Admission.ADMITTED);
+    assertThat(clock.observe(atTheBound, NOW)).isEqualTo(HybridClock.Admission.ADMITTED);
     assertThat(clock.stamp(NOW)).isEqualTo(atTheBound.next());
   }
 
@@ -98,9 +98,9 @@ class HybridTimeTest {
   void aNewStampIsLaterThanEveryWitnessedTime() {
     HybridClock clock = new HybridClock(HybridTime.ofWall(NOW));
     HybridTime seen = HybridTime.ofWall(NOW + 5_000).next().next();
-    assertThat(clock.witness(seen, NOW)).isEqualTo(HybridClock.Admission.ADMITTED);
+    assertThat(clock.observe(seen, NOW)).isEqualTo(HybridClock.Admission.ADMITTED);
     assertThat(clock.stamp(NOW)).isGreaterThan(seen);
-    assertThat(clock.witness(HybridTime.ZERO, NOW)).isEqualTo(HybridClock.Admission.ADMITTED);
+    assertThat(clock.observe(HybridTime.ZERO, NOW)).isEqualTo(HybridClock.Admission.ADMITTED);
     assertThat(clock.stamp(NOW)).isGreaterThan(seen);
   }
 }

@@ -39,7 +39,7 @@ final class AlertRecords {
               .withRetention(AlertRecords::needed),
           type(
               AlertTasks.NOTICES,
-              AlertTasks::notices,
+              AlertTasks::senderDeclaration,
               facts ->
                   facts.authorName()
                       + (facts.get("sends").equals("yes") ? " sends alerts" : " sends no alerts")),
@@ -70,13 +70,13 @@ final class AlertRecords {
   private static Set<TaskKey> needed(NodeClient client) {
     // A new index reads all records, and marks those that no longer apply.
     AlertIndex index = new AlertIndex();
-    client.repeatUntilDone(index::follow);
+    client.repeatUntilDone(index::catchUp);
     Set<TaskKey> needed =
         new HashSet<>(client.<Collection<TaskKey>>query(core -> AlertIndex.records(core.ledger())));
     if (!index.senders().isEmpty()) {
       RuleWatch rules = new RuleWatch(Set.of(RuleAlert.Cause.NOTIFY), index, 0);
       client.repeatUntilDone(rules::catchUp);
-      needed.addAll(rules.queued(System.currentTimeMillis()));
+      needed.addAll(rules.queuedTasks(System.currentTimeMillis()));
     }
     return needed;
   }

@@ -29,13 +29,13 @@ public final class AlertReport {
       long waiting = waiting(rows);
       String verb = waiting == 1 ? " waits" : " wait";
       return "notices go to "
-          + Texts.joined(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
+          + Texts.joinWithAnd(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
           + (waiting == 0 ? "" : ", " + waiting + verb);
     }
     String absent = senders.speakers().isEmpty() ? " (not reachable)" : "";
     return senders.preferReachable().isEmpty()
         ? "notices go to nobody"
-        : "notices are sent by " + Texts.joined(senders.preferReachable()) + absent;
+        : "notices are sent by " + Texts.joinWithAnd(senders.preferReachable()) + absent;
   }
 
   /** Returns the length of the longest queue of any destination. */

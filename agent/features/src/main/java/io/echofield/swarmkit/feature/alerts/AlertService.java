@@ -99,14 +99,14 @@ public final class AlertService implements AutoCloseable {
     this.dispatcher = dispatcher;
     this.file = new PendingIncidentsFile(AlertsModule.folder(context));
     this.watch = new AlertWatch(AlertsModule.incidentSettings(context), file.read());
-    watch.sendsStops(context.setting(AlertsModule.RULES));
+    watch.setReportsRollStops(context.setting(AlertsModule.RULES));
     this.rules = new RuleAlertService(context, dispatcher, watch.alertIndex());
   }
 
   static AlertService start(
       FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     AlertService service = new AlertService(context, options, dispatcher);
-    service.watch.recall(context.api().restoredLinks());
+    service.watch.restoreLinks(context.api().restoredLinks());
     ScheduledFuture<?> unused =
         service.thread.scheduleWithFixedDelay(
             service::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -133,7 +133,9 @@ public final class AlertService implements AutoCloseable {
       List<Command> missing =
           timed.askUntilReady(
               swarmNode ->
-                  declarations.get().missing(swarmNode, dispatcher.hasReceivers(), comesAndGoes));
+                  declarations
+                      .get()
+                      .findMissing(swarmNode, dispatcher.hasReceivers(), comesAndGoes));
       boolean done = true;
       for (Command each : missing) {
         done &= timed.write(each);
@@ -150,15 +152,15 @@ public final class AlertService implements AutoCloseable {
             swarmNode ->
                 watch.catchUp(swarmNode) ? Optional.of(look(swarmNode, open)) : Optional.empty());
     Instant now = Instant.now();
-    file.write(watch.waiting());
+    file.write(watch.pendingIncidents());
     for (var record : plan.records().entrySet()) {
       if (timed.write(record.getValue())) {
-        watch.recorded(record.getKey());
+        watch.markRecorded(record.getKey());
       }
     }
     if (!plan.alerts().isEmpty() && sending.isEmpty() && dispatcher.isReady()) {
       say(plan.alerts(), now);
-    } else if (plan.waits()) {
+    } else if (plan.hasWaitingAlerts()) {
       dispatcher.look();
     }
   }
@@ -173,7 +175,7 @@ public final class AlertService implements AutoCloseable {
         openNanos.isPresent()
             ? OptionalLong.of(mono - TimeUnit.NANOSECONDS.toMillis(nanos - openNanos.getAsLong()))
             : openNanos;
-    return watch.look(
+    return watch.poll(
         swarmNode,
         link -> isBroken(link, now.wallMillis()),
         waitsForBroker.getAsBoolean(),
@@ -255,10 +257,10 @@ public final class AlertService implements AutoCloseable {
 
   private void told(DueAlert alert, Alert outgoing) {
     LOG.warn("alarm incident={} text=\"{}\"", alert.number(), outgoing.text());
-    Command record = watch.sent(alert, outgoing.text());
-    file.write(watch.waiting());
+    Command record = watch.markSent(alert, outgoing.text());
+    file.write(watch.pendingIncidents());
     if (timed.write(record)) {
-      watch.recorded(alert.key());
+      watch.markRecorded(alert.key());
     }
   }
 
@@ -278,7 +280,7 @@ public final class AlertService implements AutoCloseable {
             .toList();
     return !episodes.isEmpty()
         && episodes.stream()
-            .allMatch(each -> each.phase() == Phase.CALM || !each.trouble().orElse(true));
+            .allMatch(each -> each.phase() == Phase.CALM || !each.problemPresent().orElse(true));
   }
 
   /** Whether a poll of the swarm succeeded recently. Thread-safe. */

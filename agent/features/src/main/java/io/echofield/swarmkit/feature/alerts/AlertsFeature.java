@@ -67,7 +67,7 @@ final class AlertsFeature implements Feature {
     } else if (answer instanceof LinkDetails details) {
       LinkName link = new LinkName(details.link().name());
       long usual = node.setting(AlertsModule.SILENT_AFTER);
-      long millis = node.driver().query(core -> core.patienceMillis(link, usual)).join();
+      long millis = node.driver().query(core -> core.silenceTimeoutMillis(link, usual)).join();
       return Optional.of(new AlertFields(Optional.empty(), Optional.of(millis / 1_000)));
     }
     return Optional.empty();

@@ -68,7 +68,7 @@ final class IncidentTexts {
     AlertedMachine first = alert.machines().get(0);
     String since = since(alert, now);
     String battery = one ? battery(first, "; its battery was at ") : "";
-    Optional<String> wish = first.stalled().map(IncidentTexts::wish);
+    Optional<String> wish = first.stalledTask().map(IncidentTexts::wish);
     String text =
         switch (alert.kind()) {
           case SILENT -> {
@@ -82,9 +82,9 @@ final class IncidentTexts {
               yield "The link " + alert.subject() + " is down: " + silent + battery;
             }
             String lastLink =
-                alert.over().isEmpty() || OwnLinks.has(alert.over())
+                alert.lastRoute().isEmpty() || OwnLinks.isBuiltIn(alert.lastRoute())
                     ? ""
-                    : ", last heard over " + alert.over();
+                    : ", last heard over " + alert.lastRoute();
             yield silent + lastLink + battery;
           }
           case OFF -> names + " switched itself off at " + since + battery(first, ", battery ");
@@ -97,14 +97,15 @@ final class IncidentTexts {
           case LATE ->
               names + " should be back since " + since + ", and nothing has been heard of it";
           case CRITICAL ->
-              critical(alert) + (first.flaps() ? ", on and off since " : ", since ") + since;
+              critical(alert) + (first.flapping() ? ", on and off since " : ", since ") + since;
           case STUCK -> names + ": " + wish.orElse("a task needs you");
         };
     String often =
-        alert.times() >= OFTEN && alert.kind() != Kind.STUCK
-            ? "; this happened " + alert.times() + " times within a day"
+        alert.occurrences() >= OFTEN && alert.kind() != Kind.STUCK
+            ? "; this happened " + alert.occurrences() + " times within a day"
             : "";
-    String others = alert.others().isEmpty() ? "" : "; back: " + names(alert.others());
+    String others =
+        alert.otherMachines().isEmpty() ? "" : "; back: " + names(alert.otherMachines());
     String next =
         alert.kind() == Kind.CRITICAL
             ? wish.or(() -> advice(alert)).map("; "::concat).orElse("")
@@ -155,7 +156,9 @@ final class IncidentTexts {
           "the task "
               + stalled.action()
               + " has failed"
-              + (stalled.reason().isEmpty() ? "" : ", " + RepairNote.plain(stalled.reason()))
+              + (stalled.reason().isEmpty()
+                  ? ""
+                  : ", " + RepairNote.toDisplayText(stalled.reason()))
               + stalled
                   .group()
                   .map(head -> ": echofield task show " + head.brief())
@@ -186,8 +189,8 @@ final class IncidentTexts {
    * report.
    */
   private static List<Reading> faults(AlertedMachine machine, List<String> names) {
-    return !machine.faults().isEmpty()
-        ? machine.faults()
+    return !machine.criticalReadings().isEmpty()
+        ? machine.criticalReadings()
         : machine.report().stream()
             .flatMap(report -> report.readings().stream())
             .filter(reading -> reading.state() == HealthState.CRITICAL)
@@ -203,13 +206,13 @@ final class IncidentTexts {
   }
 
   private static String checks(List<String> readings) {
-    return Texts.joined(readings.stream().map(ReadingText::subject).distinct().toList());
+    return Texts.joinWithAnd(readings.stream().map(ReadingText::subject).distinct().toList());
   }
 
   private String over(DueAlert alert, Instant now) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
-    String span = Spans.about(alert.untilMillis() - alert.sinceMillis());
+    String span = Spans.approximate(alert.untilMillis() - alert.sinceMillis());
     String until = times.of(Instant.ofEpochMilli(alert.untilMillis()), now);
     return names
         + (one ? " was " : " were ")
@@ -246,10 +249,10 @@ final class IncidentTexts {
   private static String back(DueAlert alert) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
-    String span = Spans.about(alert.untilMillis() - alert.sinceMillis());
+    String span = Spans.approximate(alert.untilMillis() - alert.sinceMillis());
     String are = one ? " is" : " are";
     String others = others(alert);
-    if (alert.machines().stream().allMatch(AlertedMachine::hasLeft)) {
+    if (alert.machines().stream().allMatch(AlertedMachine::isShutDown)) {
       return names + (one ? " was" : " were") + " shut down properly after " + span + others;
     } else if (alert.kind() == Kind.LATE) {
       return names + are + " back, " + span + " later than expected" + others;
@@ -259,7 +262,7 @@ final class IncidentTexts {
     List<String> critical =
         alert.machines().stream()
             .flatMap(machine -> machine.report().stream())
-            .flatMap(report -> report.critical().stream())
+            .flatMap(report -> report.criticalNames().stream())
             .toList();
     return critical.isEmpty() || alert.subject().isEmpty()
         ? names + are + " well again after " + span + checks(alert) + others
@@ -268,7 +271,7 @@ final class IncidentTexts {
 
   private static String others(DueAlert alert) {
     String still = alert.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
-    return alert.others().isEmpty() ? "" : still + names(alert.others());
+    return alert.otherMachines().isEmpty() ? "" : still + names(alert.otherMachines());
   }
 
   /** Describes a partial recovery. A recovered and a critical reading may have the same subject. */
@@ -341,7 +344,7 @@ final class IncidentTexts {
     List<String> names =
         machines.stream().map(AlertedMachine::name).sorted(NaturalOrder.NAMES).toList();
     if (names.size() <= NAMED_MAX) {
-      return Texts.joined(names);
+      return Texts.joinWithAnd(names);
     }
     List<String> first = names.subList(0, NAMED_MAX - 1);
     return String.join(", ", first) + " and " + (names.size() - first.size()) + " others";

@@ -77,8 +77,8 @@ final class RuleAlertService {
       OptionalLong open = dispatcher.openSinceNanos();
       due = timed.ask(node -> look(node, open));
     }
-    dispatcher.rulesWait(watch.unsent());
-    if (watch.waits()) {
+    dispatcher.rulesWait(watch.unsentCount());
+    if (watch.hasWaitingAlerts()) {
       dispatcher.look();
     }
     for (Message message : sending.isEmpty() ? due.get() : List.<Message>of()) {
@@ -98,7 +98,7 @@ final class RuleAlertService {
     Now now = new Now(node.now().wallMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     Instant wall = Instant.ofEpochMilli(now.wallMillis());
     return Optional.of(
-        RuleWatch.messages(watch.due(node, open, now), now.wallMillis()).stream()
+        RuleWatch.groupIntoMessages(watch.dueAlerts(node, open, now), now.wallMillis()).stream()
             .limit(MESSAGES_MAX)
             .map(alerts -> message(alerts, node, wall))
             .toList());
@@ -128,13 +128,13 @@ final class RuleAlertService {
       sending = Optional.empty();
       if (accepted) {
         LOG.info("alert of=rule text=\"{}\"", message.alert().text());
-        watch.sent(message.alerts());
-        dispatcher.rulesWait(watch.unsent());
+        watch.markSent(message.alerts());
+        dispatcher.rulesWait(watch.unsentCount());
       }
     }
     for (Command record : watch.records()) {
       if (timed.write(record)) {
-        watch.recorded(record);
+        watch.markRecorded(record);
       }
     }
     return accepted;

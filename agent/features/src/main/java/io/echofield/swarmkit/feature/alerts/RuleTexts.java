@@ -33,7 +33,7 @@ final class RuleTexts {
    * @param alerts the alerts, oldest first
    */
   Alert of(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
-    Instant at = Instant.ofEpochMilli(alerts.get(0).at().wallMillis());
+    Instant at = Instant.ofEpochMilli(alerts.get(0).time().wallMillis());
     String text;
     if (alerts.size() > 1) {
       text = summary(alerts, names, times.of(at, now));

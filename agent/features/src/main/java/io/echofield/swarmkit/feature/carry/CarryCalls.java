@@ -103,7 +103,7 @@ public final class CarryCalls implements AgentCalls {
               Documents.of("sync.maker")
                   .with("node", node.nameOf(author))
                   .with("readable", readable);
-          boolean open = node.roster().open();
+          boolean open = node.roster().isOpen();
           document.put("state", membershipState(node, author));
           if (!open) {
             node.roster().publicKey(author).ifPresent(key -> document.put("key", key.hex()));
@@ -113,7 +113,7 @@ public final class CarryCalls implements AgentCalls {
   }
 
   private static String membershipState(SwarmNode node, Author author) {
-    if (node.roster().open()) {
+    if (node.roster().isOpen()) {
       return "open";
     }
     if (node.roster().member(author).isPresent()) {
@@ -150,7 +150,7 @@ public final class CarryCalls implements AgentCalls {
     boolean known = fresh == 0 && piece.proof().isEmpty() && piece.heads().isEmpty();
     if (!known && !(rosterOnly && entries.isEmpty())) {
       Command command =
-          new Command.TakeCarried(
+          new Command.ImportBundle(
               link,
               new Author(Bytes.ofHex(arguments.text("maker"))),
               arguments.optionalText("maker_name").filter(NodeId::isLegal).orElse(""),
@@ -177,7 +177,9 @@ public final class CarryCalls implements AgentCalls {
         entries.stream().filter(entry -> entry.body() instanceof Body.RosterItem).toList();
     return items.isEmpty()
         ? items
-        : client.query(node -> items.stream().filter(entry -> node.roster().valid(entry)).toList());
+        : client.query(
+            node ->
+                items.stream().filter(entry -> node.roster().hasValidSignature(entry)).toList());
   }
 
   private static long fresh(SwarmNode node, List<Entry> entries) {
@@ -217,7 +219,7 @@ public final class CarryCalls implements AgentCalls {
       client.run(
           node ->
               entries.stream()
-                  .filter(entry -> !node.holds(peer, entry))
+                  .filter(entry -> !node.hasConfirmed(peer, entry))
                   .forEach(entry -> lacking.add(entry.arrival())));
       next = entries.get(entries.size() - 1).arrival();
     }

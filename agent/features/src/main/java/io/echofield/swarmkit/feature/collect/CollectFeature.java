@@ -76,7 +76,7 @@ final class CollectFeature implements Feature {
               .map(Member::author)
               .toList();
     }
-    openSwarm = core.roster().open();
+    openSwarm = core.roster().isOpen();
     SettingValues values = settings.current();
     if (!values.get(CollectModule.SOURCES).isEmpty()) {
       activate();

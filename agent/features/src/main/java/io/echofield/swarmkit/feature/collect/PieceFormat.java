@@ -25,7 +25,8 @@ final class PieceFormat {
 
   /** Returns the bytes of a piece that precede its segments. */
   static Bytes prefix(PieceHeader header) {
-    return SwarmHash.number(header.getSerializedSize()).concat(Bytes.copyOf(header.toByteArray()));
+    return SwarmHash.encodeInt(header.getSerializedSize())
+        .concat(Bytes.copyOf(header.toByteArray()));
   }
 
   static long contentBytes(PieceHeader header) {

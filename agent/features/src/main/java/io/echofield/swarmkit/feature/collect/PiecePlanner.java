@@ -127,7 +127,7 @@ final class PiecePlanner {
     boolean extendsDelivered;
     try (FileTree.Handle content = folder.openToRead(file.path())) {
       ByteRanges.digest(content, 0, common, digest);
-      extendsDelivered = delivered.hash().equals(Bytes.copyOf(SwarmHash.soFar(digest)));
+      extendsDelivered = delivered.hash().equals(Bytes.copyOf(SwarmHash.peekDigest(digest)));
       ByteRanges.digest(content, common, stat.size(), digest);
     } catch (EOFException e) {
       tracker.requeue(file.path(), false);

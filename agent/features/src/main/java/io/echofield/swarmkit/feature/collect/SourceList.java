@@ -52,7 +52,7 @@ final class SourceList {
       problems.put(key, new TreeSet<>(status.problemsOf(source).keySet()));
     }
     for (PeerView station : stations) {
-      if (station.state().isThere()) {
+      if (station.state().isReachable()) {
         present.add(station.label());
       }
       for (Reading reading : station.readings()) {

@@ -41,6 +41,6 @@ final class ButtonRequests {
             && !Map.of().equals(arguments.getOrDefault("params", Map.of()));
     return !forOperators
         && !arguments.containsKey("unchecked")
-        && !InternalTasks.has(action, TaskStatus.DONE);
+        && !InternalTasks.isInternal(action, TaskStatus.DONE);
   }
 }

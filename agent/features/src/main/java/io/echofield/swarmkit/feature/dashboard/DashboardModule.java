@@ -45,7 +45,7 @@ public final class DashboardModule extends FeatureModule {
     ContinuityView start =
         new NodeClient(http.driver().get()).query(node -> node.continuity(node.now().wallMillis()));
     epoch = start.epoch();
-    boolean restored = start.shown().isPresent();
+    boolean restored = start.currentBreak().isPresent();
     Dashboard opened =
         Dashboard.open(
             http, new BrowserLogins(http.dataDir(), InstantSource.system(), () -> epoch, restored));

@@ -26,7 +26,7 @@ public final class EncryptionPoll {
 
   /** Reads the poll once the recent tasks are computed. Must not be called on the driver thread. */
   static <T> T ask(NodeClient client, Function<MemberPoll, T> question) {
-    client.repeatUntilDone(core -> core.ledger().index().recentNext());
+    client.repeatUntilDone(core -> core.ledger().index().advanceRecent());
     return client.query(core -> question.apply(of(core)));
   }
 

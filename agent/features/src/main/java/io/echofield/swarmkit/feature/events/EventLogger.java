@@ -149,7 +149,7 @@ final class EventLogger {
   static boolean staysAsItIs(HealthBoard board, long wallMillis) {
     List<PeerState> later =
         board.views(wallMillis + STILL_MILLIS).stream().map(PeerView::state).toList();
-    return later.stream().allMatch(PeerState::isThere)
+    return later.stream().allMatch(PeerState::isReachable)
         || later.equals(board.views(wallMillis).stream().map(PeerView::state).toList());
   }
 

@@ -78,7 +78,7 @@ final class OverviewDiff {
   }
 
   private static Optional<FleetEvent> well(String name, Seen before, long now) {
-    String span = Spans.about(now - before.sinceMillis());
+    String span = Spans.approximate(now - before.sinceMillis());
     if (UNWELL.contains(before.state())) {
       String text = "%s is well again after %s.".formatted(name, span);
       return Optional.of(FleetEvent.of(now, "ok", List.of(name), text, true));
@@ -142,7 +142,7 @@ final class OverviewDiff {
     String text =
         isUp
             ? "The link %s is up again after %s."
-                .formatted(name, Spans.about(now - before.sinceMillis()))
+                .formatted(name, Spans.approximate(now - before.sinceMillis()))
             : "The link %s went down: %s.".formatted(name, row.reason());
     return Optional.of(FleetEvent.of(now, isUp ? "up" : "down", List.of(), text, isUp));
   }

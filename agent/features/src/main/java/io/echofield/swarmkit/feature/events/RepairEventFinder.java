@@ -56,7 +56,7 @@ final class RepairEventFinder {
   private static Optional<FleetEvent> happening(Entry entry, SwarmNode node) {
     Optional<TaskView> task = entry.key().flatMap((TaskKey key) -> node.ledger().task(key));
     Optional<RepairNote> rule =
-        task.filter(TaskView::counts)
+        task.filter(TaskView::accepted)
             .filter(view -> view.creator().equals(entry.author()))
             .flatMap(RepairNote::of);
     return rule.flatMap(
@@ -90,9 +90,9 @@ final class RepairEventFinder {
     // Derive the event from this note, not from the task's state: several notes may arrive
     // together.
     String noted = entry.noteText();
-    Optional<String> cured = RepairNote.curedIn(noted).map(RepairNote::plainSeen);
-    Optional<String> back = RepairNote.backIn(noted).map(RepairNote::plainSeen);
-    if (cured.isEmpty() && back.isEmpty() && !RepairNote.isFired(noted)) {
+    Optional<String> cured = RepairNote.parseCure(noted).map(RepairNote::formatObservation);
+    Optional<String> back = RepairNote.parseRecurrence(noted).map(RepairNote::formatObservation);
+    if (cured.isEmpty() && back.isEmpty() && !RepairNote.isFiredNote(noted)) {
       return Optional.empty();
     }
     // A rule's mode may differ from its machine's, so only later entries show whether the action
@@ -108,7 +108,7 @@ final class RepairEventFinder {
                     "%s has a problem: %s. %s %s."
                         .formatted(
                             name,
-                            RepairNote.plainSeen(rule.seen()),
+                            RepairNote.formatObservation(rule.observation()),
                             unsure ? "Its rule calls for" : "It tries",
                             action));
     String state;

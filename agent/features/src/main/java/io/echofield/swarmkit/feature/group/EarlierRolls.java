@@ -70,7 +70,7 @@ final class EarlierRolls {
   /** Whether the roll has expired without any other failure. */
   private static boolean ranOutOfTime(GroupReader group, Roll roll) {
     return roll.failure().filter(one -> !one.hasTask()).isPresent()
-        && group.notes().stop().stream().allMatch(RollStop.Cause.EXPIRED::is)
+        && group.notes().stop().stream().allMatch(RollStop.Cause.EXPIRED::matches)
         && !roll.isHeld();
   }
 

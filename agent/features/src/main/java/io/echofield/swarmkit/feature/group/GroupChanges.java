@@ -23,7 +23,7 @@ final class GroupChanges {
     this.group = group;
     this.writer = new GroupWriter(client);
     this.roll = group.read();
-    if (!client.query(node -> node.ledger().governs(node.self(), group.head()))) {
+    if (!client.query(node -> node.ledger().mayManage(node.self(), group.head()))) {
       String creator = client.query(node -> node.nameOf(group.head().creator()));
       throw new CallRefusal(
           Exit.DENIED,

@@ -112,11 +112,11 @@ final class GroupCreation {
   }
 
   private Optional<GroupReader> find(String request) {
-    client.repeatUntilDone(node -> node.ledger().index().recentNext());
+    client.repeatUntilDone(node -> node.ledger().index().advanceRecent());
     return client
         .query(
             node -> {
-              TaskFilter own = TaskFilter.of(GroupPlan.TYPE.action()).on(node.self());
+              TaskFilter own = TaskFilter.of(GroupPlan.TYPE.action()).withNode(node.self());
               return node.ledger().index().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
                   .flatMap(place -> node.ledger().task(place.task()).stream())
                   .filter(
@@ -349,7 +349,7 @@ final class GroupCreation {
    */
   private static boolean mayConfirm(SwarmNode node, Author machine, long nowMillis) {
     return new PeerAbilities(node, machine)
-        .takes(new ActionName(Orders.REBOOT), Orders.CONFIRM)
+        .acceptsParameter(new ActionName(Orders.REBOOT), Orders.CONFIRM)
         .orElseGet(() -> Contact.of(node, machine, nowMillis) != Contact.INDIRECT);
   }
 }

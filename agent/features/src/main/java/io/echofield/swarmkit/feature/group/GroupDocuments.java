@@ -74,7 +74,7 @@ final class GroupDocuments {
                     one ->
                         group
                             .task(node, one.index())
-                            .filter(task -> Cancelling.is(task, node.roster(), nowMillis))
+                            .filter(task -> Cancelling.isInProgress(task, node.roster(), nowMillis))
                             .isPresent())
                 .forEach(cancelling::add));
     boolean stops = roll.failure().isPresent() || group.notes().stop().isPresent();
@@ -125,7 +125,7 @@ final class GroupDocuments {
             node ->
                 gone.stream()
                     .flatMap(one -> node.board().peer(one.machine()).stream())
-                    .anyMatch(peer -> nowMillis - peer.heardWallMillis() < RESTART_MILLIS));
+                    .anyMatch(peer -> nowMillis - peer.lastSeenWallMillis() < RESTART_MILLIS));
   }
 
   /** {@code forPeople}: counts machines that are still cancelling separately. */
@@ -426,8 +426,8 @@ final class GroupDocuments {
   private String since(SwarmNode node, GroupMember one) {
     return node.board()
         .peer(one.machine())
-        .map(Peer::heardWallMillis)
-        .filter(WallTime::isPossible)
+        .map(Peer::lastSeenWallMillis)
+        .filter(WallTime::isPlausible)
         .map(
             heard ->
                 " since "

@@ -58,7 +58,7 @@ final class GroupFeature implements Feature, TaskGroups {
 
   @Override
   public Optional<Group> find(TaskView head) {
-    if (!isHead(head) || !head.counts()) {
+    if (!isHead(head) || !head.accepted()) {
       return Optional.empty();
     }
     Optional<GroupReader> group = GroupReader.of(client, hooks, head.id().key());

@@ -68,7 +68,7 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
         return REACHABLE;
       }
       Optional<PeerView> view = node.board().view(machine, nowMillis);
-      if (view.filter(peer -> peer.state().isThere()).isPresent()) {
+      if (view.filter(peer -> peer.state().isReachable()).isPresent()) {
         return REACHABLE;
       }
       return view.filter(node::needsNoReport).isPresent() ? INDIRECT : AWAY;

@@ -96,12 +96,12 @@ sealed interface GroupNote {
   /** A person has ended the stops up to this number, and lets the roll pass these machines. */
   record Continued(int stop, List<Integer> skipped) implements GroupNote {
     private static final Pattern TEXT =
-        Pattern.compile(RollStop.CONTINUED + "([0-9]{1,9})(?: without ([0-9 ]+))?");
+        Pattern.compile(RollStop.CONTINUED_PREFIX + "([0-9]{1,9})(?: without ([0-9 ]+))?");
 
     @Override
     public String text() {
       String indexes = skipped.stream().map(String::valueOf).collect(Collectors.joining(" "));
-      return RollStop.CONTINUED + stop + (skipped.isEmpty() ? "" : " without " + indexes);
+      return RollStop.CONTINUED_PREFIX + stop + (skipped.isEmpty() ? "" : " without " + indexes);
     }
 
     private static Optional<GroupNote> read(String text) {

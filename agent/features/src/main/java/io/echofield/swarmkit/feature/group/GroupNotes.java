@@ -109,8 +109,8 @@ final class GroupNotes {
       arrival = stored.arrival();
       Entry entry = stored.entry();
       if (entry.body() instanceof Body.Note note
-          && ledger.counts(entry)
-          && (isOfCreator(entry) || ledger.operator(entry.author()))) {
+          && ledger.isAccepted(entry)
+          && (isOfCreator(entry) || ledger.isOperator(entry.author()))) {
         take(stored, note.text());
       }
     }

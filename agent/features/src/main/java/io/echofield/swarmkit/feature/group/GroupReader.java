@@ -147,7 +147,7 @@ final class GroupReader {
     return notes
         .task(index)
         .flatMap(key -> entries.task(node, key))
-        .filter(task -> task.counts() && task.creator().equals(head.creator()))
+        .filter(task -> task.accepted() && task.creator().equals(head.creator()))
         .filter(task -> task.body().salt().equals(GroupTasks.salt(key(), index)));
   }
 
@@ -171,7 +171,7 @@ final class GroupReader {
    */
   Optional<TaskId> after(SwarmNode node, int index) {
     return task(node, index)
-        .map(TaskView::after)
+        .map(TaskView::prerequisite)
         .orElseGet(
             () ->
                 earlier.isEmpty()
@@ -207,7 +207,7 @@ final class GroupReader {
       case DONE -> isConfirmed(node, task) ? checked(node, index) : State.UNCONFIRMED;
       case CANCELLED -> cancelled(task.reason());
       case RUNNING -> State.RUNNING;
-      case FAILED -> task.settled() ? State.FAILED : waiting(node, index);
+      case FAILED -> task.isSettled() ? State.FAILED : waiting(node, index);
       case OPEN, CLAIMED -> waiting(node, index);
     };
   }
@@ -300,7 +300,7 @@ final class GroupReader {
     }
     return node.ledger()
         .task(after.get().key())
-        .filter(first -> first.settled() && first.status() != TaskStatus.DONE)
+        .filter(first -> first.isSettled() && first.status() != TaskStatus.DONE)
         // A failed input stops the roll, which only a task can do.
         .filter(first -> notes.task(index).isPresent() || !isInput(first, index))
         .map(first -> State.BLOCKED)
@@ -309,7 +309,7 @@ final class GroupReader {
 
   /** Returns how long to wait if the roll stopped at a silent machine that may be rolling back. */
   Optional<String> rollbackWait() {
-    return notes.stop().filter(RollStop.Cause.SILENT::is).isPresent()
+    return notes.stop().filter(RollStop.Cause.SILENT::matches).isPresent()
         ? hook.rollbackTime().map(time -> time.toMinutes() + " minutes")
         : Optional.empty();
   }

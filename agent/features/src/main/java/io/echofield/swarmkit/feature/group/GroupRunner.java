@@ -122,7 +122,7 @@ final class GroupRunner implements AutoCloseable {
       return;
     }
     List<TaskKey> own = new ArrayList<>();
-    client.repeatUntilIndexed(node -> node.ledger().index().listNext());
+    client.repeatUntilIndexed(node -> node.ledger().index().advanceAll());
     client.forEachRecord(
         GroupPlan.TYPE.action(),
         (node, head) -> head.creator().equals(node.self()) && own.add(head.id().key()));
@@ -142,8 +142,8 @@ final class GroupRunner implements AutoCloseable {
     client.run(
         node -> {
           // Update the index first, or the group's latest note would list it as a record again.
-          boolean unused = node.ledger().index().recentNext();
-          node.ledger().index().outdate(key);
+          boolean unused = node.ledger().index().advanceRecent();
+          node.ledger().index().markOutdated(key);
         });
   }
 
@@ -243,7 +243,7 @@ final class GroupRunner implements AutoCloseable {
    */
   private static boolean stands(String stop, Roll roll) {
     return !roll.isDone()
-        && (!RollStop.Cause.SILENT.is(stop) || roll.in(GroupMember.State.FAILED).isEmpty());
+        && (!RollStop.Cause.SILENT.matches(stop) || roll.in(GroupMember.State.FAILED).isEmpty());
   }
 
   /** Returns why the group must stop now; empty if it need not. */
@@ -290,7 +290,7 @@ final class GroupRunner implements AutoCloseable {
       return silentAfterMillis;
     }
     return node.links().stream()
-        .mapToLong(link -> node.patienceMillis(link.name(), silentAfterMillis))
+        .mapToLong(link -> node.silenceTimeoutMillis(link.name(), silentAfterMillis))
         .max()
         .orElse(silentAfterMillis);
   }
@@ -344,7 +344,7 @@ final class GroupRunner implements AutoCloseable {
               + cause
               + ". See: echofield task show "
               + id;
-      client.write(new RuleNotification(text, "roll").record());
+      client.write(new RuleNotification(text, "roll").toCommand());
     }
     writer.stop(group, cause);
   }

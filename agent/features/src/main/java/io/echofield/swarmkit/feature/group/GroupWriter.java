@@ -119,8 +119,8 @@ final class GroupWriter {
           (node, task) -> {
             if (task.target().filter(group::includes).isEmpty()
                 && salts.contains(task.body().salt())
-                && node.ledger().operator(task.creator())
-                && node.ledger().governs(node.self(), task)) {
+                && node.ledger().isOperator(task.creator())
+                && node.ledger().mayManage(node.self(), task)) {
               moved.add(task);
             }
           });

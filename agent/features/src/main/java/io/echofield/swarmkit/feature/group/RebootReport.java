@@ -74,7 +74,7 @@ final class RebootReport implements ExecutionHook {
 
   private void remember(ActionName action) throws RemedyException {
     NodeClient client = context.client();
-    client.repeatUntilDone(node -> node.ledger().index().recentNext());
+    client.repeatUntilDone(node -> node.ledger().index().advanceRecent());
     TaskView task =
         client
             .query(node -> running(node, action))
@@ -87,7 +87,7 @@ final class RebootReport implements ExecutionHook {
   }
 
   private static Optional<TaskView> running(SwarmNode node, ActionName action) {
-    TaskFilter own = TaskFilter.of(action).with(TaskStatus.RUNNING).on(node.self());
+    TaskFilter own = TaskFilter.of(action).withStatus(TaskStatus.RUNNING).withNode(node.self());
     return node.ledger().index().page(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .findFirst();

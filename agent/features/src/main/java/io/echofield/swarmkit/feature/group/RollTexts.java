@@ -53,7 +53,7 @@ final class RollTexts implements ExecutionHook {
    * failed machines, and other new versions only if the stop reason told the operator about them.
    */
   GroupNote retried(GroupReader group, Roll roll) {
-    boolean wasTold = group.notes().stop().filter(RollStop.Cause.UNTRIED::is).isPresent();
+    boolean wasTold = group.notes().stop().filter(RollStop.Cause.UNTRIED::matches).isPresent();
     return GroupNote.Scripts.of(
         Stream.concat(
             texts(group, roll.in(GroupMember.State.FAILED)),
@@ -71,8 +71,8 @@ final class RollTexts implements ExecutionHook {
   }
 
   @Override
-  public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler handler) {
-    if (!SharedScript.is(action) || job.term() == Job.RunRemedy.NO_TASK) {
+  public RemediationHandler handler(Action action, Job.RunAction job, RemediationHandler handler) {
+    if (!SharedScript.is(action) || job.term() == Job.RunAction.NO_TASK_TERM) {
       return handler;
     }
     return (parameters, dryRun, deadlineNanos) -> {

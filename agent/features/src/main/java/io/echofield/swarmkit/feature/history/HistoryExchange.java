@@ -112,7 +112,7 @@ public final class HistoryExchange implements AutoCloseable {
   private void heard(Author peer, Window silence) {
     boolean returned =
         silence.until() - silence.from() >= AWAY_AGES * maxAgeMillis
-            && WallTime.isPossible(silence.from());
+            && WallTime.isPlausible(silence.from());
     if (returned || wanted.contains(peer)) {
       submit(
           () -> {
@@ -152,7 +152,7 @@ public final class HistoryExchange implements AutoCloseable {
    */
   public CompletableFuture<HistoryGap> fetch(Author of, long spanMillis, boolean paid) {
     long now = System.currentTimeMillis();
-    if (driver.isEmpty() || !WallTime.isPossible(now)) {
+    if (driver.isEmpty() || !WallTime.isPlausible(now)) {
       return CompletableFuture.completedFuture(
           driver.isEmpty() ? HistoryGap.STOPPED : HistoryGap.NO_CLOCK);
     }

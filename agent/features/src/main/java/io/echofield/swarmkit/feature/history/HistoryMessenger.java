@@ -141,11 +141,11 @@ final class HistoryMessenger {
   private boolean isOfMember(Signed signed, long nowMono) throws IOException {
     Author author = signed.author();
     return !author.equals(self)
-        && checks.take(1, nowMono)
+        && checks.tryAcquire(1, nowMono)
         && wire.isValid(signed)
         && query(
             node ->
-                node.roster().open()
+                node.roster().isOpen()
                     || node.roster()
                         .member(author)
                         .filter(member -> member.publicKey().equals(signed.publicKey()))
@@ -170,7 +170,7 @@ final class HistoryMessenger {
     if (answered.containsKey(hop.link()) && serves(answered.get(hop.link()).answer(), request)) {
       return Optional.empty();
     }
-    if (free.take(READ_BYTES, nowMono)) {
+    if (free.tryAcquire(READ_BYTES, nowMono)) {
       HistorySlice excerpt =
           HistorySlice.of(
               history,
@@ -228,7 +228,7 @@ final class HistoryMessenger {
 
   private boolean send(Bytes message, Hop hop, int hops, TokenBucket budget, long nowMono) {
     List<Bytes> frames = wire.frames(message, hop.next(), hops, hop.frameBytesMax());
-    boolean allowed = budget.take(frames.stream().mapToInt(Bytes::size).sum(), nowMono);
+    boolean allowed = budget.tryAcquire(frames.stream().mapToInt(Bytes::size).sum(), nowMono);
     if (allowed) {
       driver.post(hop.link(), hop.channel(), frames);
     }

@@ -73,7 +73,7 @@ record HistorySlice(Window window, Bytes summaries) {
         Math.abs(ahead) < CLOCK_MILLIS
             ? 0
             : Math.round(ahead / (double) MINUTE_MILLIS) * MINUTE_MILLIS;
-    boolean set = WallTime.isPossible(nowMillis);
+    boolean set = WallTime.isPlausible(nowMillis);
     SampleTimes times = new SampleTimes();
     history.forEachSummary(times::learn);
     List<Sample> found = new ArrayList<>();

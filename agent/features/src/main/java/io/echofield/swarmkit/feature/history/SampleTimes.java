@@ -16,13 +16,13 @@ final class SampleTimes {
 
   /** Records a sample's clock offset. Call for all samples before the first query. */
   void learn(Sample sample) {
-    if (WallTime.isPossible(sample.toMillis())) {
+    if (WallTime.isPlausible(sample.toMillis())) {
       starts.putIfAbsent(sample.run(), sample.toMillis() - sample.monoMillis());
     }
   }
 
   long to(Sample sample) {
-    if (WallTime.isPossible(sample.toMillis())) {
+    if (WallTime.isPlausible(sample.toMillis())) {
       return sample.toMillis();
     }
     Long start = starts.get(sample.run());
@@ -30,11 +30,11 @@ final class SampleTimes {
   }
 
   long from(Sample sample) {
-    if (WallTime.isPossible(sample.fromMillis())) {
+    if (WallTime.isPlausible(sample.fromMillis())) {
       return sample.fromMillis();
     }
     long to = to(sample);
-    return to == UNKNOWN || WallTime.isPossible(sample.toMillis())
+    return to == UNKNOWN || WallTime.isPlausible(sample.toMillis())
         ? to
         : to - (sample.toMillis() - sample.fromMillis());
   }

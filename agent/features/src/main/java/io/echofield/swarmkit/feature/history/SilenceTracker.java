@@ -30,16 +30,19 @@ final class SilenceTracker {
     }
     nextMono = now.monoMillis() + LOOK_MILLIS;
     boolean operator =
-        node.roster().member(node.self()).filter(self -> self.may(Capability.OPERATOR)).isPresent();
-    if (operator || node.roster().open()) {
+        node.roster()
+            .member(node.self())
+            .filter(self -> self.hasCapability(Capability.OPERATOR))
+            .isPresent();
+    if (operator || node.roster().isOpen()) {
       List<Peer> peers = node.board().peers();
       if (heard.size() > peers.size()) {
         heard.keySet().removeIf(author -> node.board().peer(author).isEmpty());
       }
       for (Peer peer : peers) {
-        Long last = heard.put(peer.author(), peer.heardWallMillis());
-        if (last != null && peer.heardWallMillis() > last && !peer.hasLeft()) {
-          silence.accept(peer.author(), new Window(last, peer.heardWallMillis()));
+        Long last = heard.put(peer.author(), peer.lastSeenWallMillis());
+        if (last != null && peer.lastSeenWallMillis() > last && !peer.isShutDown()) {
+          silence.accept(peer.author(), new Window(last, peer.lastSeenWallMillis()));
         }
       }
     }

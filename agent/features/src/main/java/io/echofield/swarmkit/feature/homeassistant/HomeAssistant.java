@@ -200,7 +200,8 @@ final class HomeAssistant implements AutoCloseable {
   private record Swarm(Map<String, Member> known, Set<String> gone) {}
 
   private static Member member(SwarmNode node, Author author) {
-    return new Member(author.toString(), node.profile(author).map(NodeProfile::page).orElse(""));
+    return new Member(
+        author.toString(), node.profile(author).map(NodeProfile::dashboardUrl).orElse(""));
   }
 
   private static boolean isGone(SwarmNode node, String key) {

@@ -86,7 +86,7 @@ final class PauseCalls {
   }
 
   private boolean isPaused() {
-    return node.driver().query(n -> n.roster().paused()).join();
+    return node.driver().query(n -> n.roster().isPaused()).join();
   }
 
   /**

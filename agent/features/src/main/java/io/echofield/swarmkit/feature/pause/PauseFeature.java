@@ -94,7 +94,7 @@ final class PauseFeature implements Feature {
       return;
     }
     try {
-      if (node.driver().query(core -> core.roster().paused()).join()) {
+      if (node.driver().query(core -> core.roster().isPaused()).join()) {
         targets.pauseSwarm(false);
       }
       pauses.endOfSwarm();

@@ -43,7 +43,7 @@ final class PauseReceiver implements AutoCloseable {
 
   private void follow() throws IOException {
     NodeClient client = node.client();
-    client.repeatUntilDone(core -> core.ledger().index().recentNext());
+    client.repeatUntilDone(core -> core.ledger().index().advanceRecent());
     List<StoredRecord<PauseRequest>> due = new ArrayList<>();
     client.forEachRecord(
         PauseRequest.TYPE.action(),

@@ -46,7 +46,7 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
 
   Command.RecordTask record() {
     SortedMap<String, String> facts = new TreeMap<>();
-    facts.put("machines", AlertTasks.text(machines));
+    facts.put("machines", AlertTasks.formatMachines(machines));
     facts.put("paused", pause.isPresent() ? "yes" : "no");
     facts.put("service", Utf8.clip(service.orElse(""), SERVICE_BYTES_MAX));
     facts.put(
@@ -65,7 +65,7 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
             .filter(text -> text.matches("[0-9]{1,11}"))
             .map(text -> Instant.ofEpochSecond(Long.parseLong(text)));
     return new PauseRequest(
-        AlertTasks.machines(facts.getOrDefault("machines", "")),
+        AlertTasks.parseMachines(facts.getOrDefault("machines", "")),
         Optional.ofNullable(facts.get("service")),
         "yes".equals(facts.get("paused"))
             ? Optional.of(

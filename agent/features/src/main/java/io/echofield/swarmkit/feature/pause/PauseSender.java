@@ -55,12 +55,12 @@ final class PauseSender {
   }
 
   private void requireOperator(SwarmNode core) {
-    if (core.roster().open()) {
+    if (core.roster().isOpen()) {
       throw new CallRefusal(
           Exit.DENIED,
           "the swarm is open, so nobody can pause other nodes",
           "run it on each node, without --on");
-    } else if (!core.ledger().operator(core.self())) {
+    } else if (!core.ledger().isOperator(core.self())) {
       throw new CallRefusal(
           Exit.DENIED,
           "only operators can pause and resume other machines; "
@@ -88,7 +88,7 @@ final class PauseSender {
   private static Row row(SwarmNode core, Author machine, Optional<MemberAnswer> answer) {
     boolean isThere =
         machine.equals(core.self())
-            || core.board().viewIfThere(machine, System.currentTimeMillis()).isPresent();
+            || core.board().viewIfReachable(machine, System.currentTimeMillis()).isPresent();
 
     return new Row()
         .with("node", core.nameOf(machine))

@@ -148,7 +148,9 @@ final class ArchivedTasks implements Feature, TaskArchive {
   private static List<StoredEntry> withLate(SwarmNode core, TaskKey key, List<Entry> archived) {
     Set<Entry> all = new LinkedHashSet<>(archived);
     core.ledger().reader().history(key, 0, LATE_MAX).stream()
-        .filter(late -> !late.entry().body().isSkind() || core.ledger().proven(late))
+        .filter(
+            late ->
+                !late.entry().body().requiresSignature() || core.ledger().hasValidSignature(late))
         .forEach(late -> all.add(late.entry()));
     return stored(all);
   }

@@ -55,7 +55,7 @@ final class DeadTasks {
    * are found.
    */
   void look(SwarmNode node, TaskView task) {
-    if (task.settled() || !task.counts()) {
+    if (task.isSettled() || !task.accepted()) {
       return;
     }
     if (task.target().filter(target -> node.roster().revoked().containsKey(target)).isPresent()) {
@@ -72,12 +72,12 @@ final class DeadTasks {
 
   private boolean blocks(TaskView earlier) {
     return reasons.containsKey(earlier.id().key())
-        || (earlier.settled() && earlier.status() != TaskStatus.DONE);
+        || (earlier.isSettled() && earlier.status() != TaskStatus.DONE);
   }
 
   /** Returns the task that must be done before this one. */
   static Optional<TaskKey> earlier(TaskView task) {
-    return task.after().map(TaskId::key);
+    return task.prerequisite().map(TaskId::key);
   }
 
   void add(TaskKey task, String reason) {

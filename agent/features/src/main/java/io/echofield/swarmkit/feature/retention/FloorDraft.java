@@ -120,17 +120,18 @@ final class FloorDraft {
    */
   private void raise(SwarmNode node, LogState log, long wanted) {
     Floor.Mark before = from.mark(log.log());
-    long end = log.held().runAfter(before.seq(), Math.min(wanted, log.provenSeq()));
+    long end = log.held().contiguousEndAfter(before.seq(), Math.min(wanted, log.verifiedSeq()));
     if (end > before.seq()) {
-      Optional<Bytes> chain = log.forked() ? node.verifiedChain(log.log(), end) : Optional.empty();
-      if (chain.isPresent() || !log.forked()) {
+      Optional<Bytes> chain =
+          log.isForked() ? node.verifiedChain(log.log(), end) : Optional.empty();
+      if (chain.isPresent() || !log.isForked()) {
         marks.put(log.log(), new Growing(before, end, chain));
       }
     }
   }
 
   boolean isOver() {
-    return walk.isOver() || listsTooMany();
+    return walk.isFinished() || listsTooMany();
   }
 
   boolean listsTooMany() {
@@ -166,7 +167,10 @@ final class FloorDraft {
     }
     // Omit unverified entries, because readers of the archive do not check signatures.
     return gone.stream()
-        .filter(stored -> !stored.entry().body().isSkind() || node.ledger().proven(stored))
+        .filter(
+            stored ->
+                !stored.entry().body().requiresSignature()
+                    || node.ledger().hasValidSignature(stored))
         .map(StoredEntry::entry)
         .toList();
   }
@@ -188,9 +192,9 @@ final class FloorDraft {
   }
 
   private static boolean isOver(SwarmNode node, TaskView task) {
-    return !task.counts()
-        || (task.settled()
-            && !Cancelling.is(task, node.roster(), node.now().wallMillis())
+    return !task.accepted()
+        || (task.isSettled()
+            && !Cancelling.isInProgress(task, node.roster(), node.now().wallMillis())
             && !(task.status() == TaskStatus.FAILED && ScheduleNote.isFailing(node, task)));
   }
 
@@ -209,12 +213,12 @@ final class FloorDraft {
     // Drop a removed author's rejected entries: below a floor, nodes can no longer tell which side
     // of a fork is accepted.
     boolean refused =
-        node.roster().revoked().containsKey(entry.author()) && !node.ledger().counts(entry);
+        node.roster().revoked().containsKey(entry.author()) && !node.ledger().isAccepted(entry);
     if (refused && !ofTask) {
       gone.add(stored);
     }
     // The notes of earlier floors are dropped too, because this floor supersedes them.
-    if (ofTask || refused || (FloorNotes.isOne(entry) && isCovered(stored))) {
+    if (ofTask || refused || (FloorNotes.isFloorNote(entry) && isCovered(stored))) {
       mark.kept.remove(entry.id());
     } else {
       mark.kept.put(entry.id(), entry.seq());

@@ -77,7 +77,7 @@ final class FloorService implements AutoCloseable {
   }
 
   private void run() {
-    client.repeatUntilDone(core -> core.ledger().index().recentNext());
+    client.repeatUntilDone(core -> core.ledger().index().advanceRecent());
     if (client.query(core -> core.ledger().index().unreadEntries() > 0)) {
       timer.plan(INDEX_MILLIS); // The poll may be among the tasks that are not indexed yet.
       return;
@@ -106,7 +106,7 @@ final class FloorService implements AutoCloseable {
         .base()
         .map(Member::author)
         .filter(base -> !base.equals(core.self()))
-        .flatMap(base -> core.board().viewIfThere(base, core.now().wallMillis()))
+        .flatMap(base -> core.board().viewIfReachable(base, core.now().wallMillis()))
         .isPresent();
   }
 
@@ -153,7 +153,8 @@ final class FloorService implements AutoCloseable {
   private void watchMembers() {
     List<Author> now =
         client.query(
-            core -> core.ledger().floor().exists() ? core.withoutFloor() : List.<Author>of());
+            core ->
+                core.ledger().floor().exists() ? core.membersWithoutFloor() : List.<Author>of());
     withoutFloor.keySet().retainAll(now);
     now.forEach(member -> withoutFloor.putIfAbsent(member, System.nanoTime()));
   }

@@ -101,7 +101,7 @@ final class FloorSurvey {
       ends.merge(entry.log(), entry.seq(), Math::max);
       entry
           .key()
-          .filter(key -> !key.equals(TaskKey.ROSTER) && !FloorNotes.isOne(entry))
+          .filter(key -> !key.equals(TaskKey.ROSTER) && !FloorNotes.isFloorNote(entry))
           .ifPresent(key -> keys.merge(key, isCreate, Boolean::logicalOr));
     }
     if (isCreate) {
@@ -117,7 +117,7 @@ final class FloorSurvey {
     if (oldLeft-- > 0) {
       dead.look(node, task);
     }
-    if (finishedLeft > 0 && (task.settled() || !task.counts())) {
+    if (finishedLeft > 0 && (task.isSettled() || !task.accepted())) {
       endArrivals.add(
           node.ledger().reader().live(key).stream()
               .mapToLong(StoredEntry::arrival)
@@ -129,10 +129,10 @@ final class FloorSurvey {
   /** Reads the next page of unsettled tasks. Returns true when finished. */
   boolean nextUnsettled(SwarmNode node) {
     Ledger ledger = node.ledger();
-    List<TaskKey> page = ledger.index().mayBeUnsettled(readUnsettled, PAGE_TASKS);
+    List<TaskKey> page = ledger.index().unsettledCandidates(readUnsettled, PAGE_TASKS);
     for (TaskKey key : page) {
       readUnsettled = Optional.of(key);
-      Optional<TaskView> task = ledger.task(key).filter(one -> !one.settled() && one.counts());
+      Optional<TaskView> task = ledger.task(key).filter(one -> !one.isSettled() && one.accepted());
       Optional<TaskKey> earlier = task.flatMap(DeadTasks::earlier);
       earlier.ifPresent(awaited::add);
       task.flatMap(TransferKind::outputOf).ifPresent(awaited::add);

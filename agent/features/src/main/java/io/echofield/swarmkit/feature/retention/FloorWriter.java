@@ -94,7 +94,7 @@ public final class FloorWriter {
     // A restored base may lack its own later floors, and would forget more than was asked.
     if (base.ask(
         node ->
-            node.awaitsLostEntries() || node.isForgetting() || !node.ledger().index().listNext())) {
+            node.awaitsLostEntries() || node.isPruning() || !node.ledger().index().advanceAll())) {
       return Result.UNFINISHED;
     }
     Start start =
@@ -143,7 +143,7 @@ public final class FloorWriter {
     FloorSurvey survey = ask(start, node -> new FloorSurvey(node, start.keep(), tasksMax));
     untilTrue(start, survey::nextOld);
     Set<TaskKey> needed = new HashSet<>(base.neededTasks());
-    untilTrue(start, node -> node.ledger().index().listNext() && survey.nextUnsettled(node));
+    untilTrue(start, node -> node.ledger().index().advanceAll() && survey.nextUnsettled(node));
     needed.addAll(survey.awaited);
     needed.addAll(ask(start, node -> KeepPoll.of(node).questions()));
     needed.addAll(ask(start, FloorWriter::shownFailures));
@@ -231,8 +231,8 @@ public final class FloorWriter {
     return base.ask(
         node -> {
           if (!node.ledger().equals(start.ledger())
-              || node.isForgetting()
-              || node.ledger().index().lacksRoom()
+              || node.isPruning()
+              || node.ledger().index().isOutOfSpace()
               || !node.ledger().floor().equals(start.floor())) {
             throw new LedgerChanged();
           }

@@ -72,7 +72,7 @@ final class RetentionFeature implements Feature {
           "an open swarm keeps all tasks",
           "echofield swarm create TITLE --keep 100000");
     }
-    client.repeatUntilIndexed(core -> core.ledger().index().listNext());
+    client.repeatUntilIndexed(core -> core.ledger().index().advanceAll());
     long tasks = KeepPoll.tasks(arguments, "tasks").orElse(-1);
     if (tasks >= 0 && port.authority().isEmpty()) {
       throw new CallRefusal(
@@ -84,7 +84,7 @@ final class RetentionFeature implements Feature {
         && tasks != client.<Long>query(KeepPoll::tasks)) {
       client.command(client.query(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
       // Update the index, because the response reads the new limit from it.
-      client.repeatUntilIndexed(core -> core.ledger().index().listNext());
+      client.repeatUntilIndexed(core -> core.ledger().index().advanceAll());
     }
     return state();
   }
@@ -173,7 +173,7 @@ final class RetentionFeature implements Feature {
         client.query(
             core ->
                 core.ledger().floor().exists()
-                    && core.continuity(core.now().wallMillis()).shown().isPresent());
+                    && core.continuity(core.now().wallMillis()).currentBreak().isPresent());
     try {
       List<String> missing =
           restored && port.authority().isPresent() ? missingVolumes() : List.of();

@@ -52,7 +52,8 @@ final class NodeScheduleRuns implements ScheduleRuns {
         node.client()
             .query(
                 core ->
-                    core.judgeOwn(schedule.action(), schedule.parameters(), schedule.parallel()));
+                    core.judgeWithoutTask(
+                        schedule.action(), schedule.parameters(), schedule.parallel()));
     return verdict.equals(new ExecutionGate.Refuse(ActionCatalog.UNSUPPORTED))
         ? new ExecutionGate.Refuse("this machine has no script or action " + schedule.action())
         : verdict;
@@ -82,12 +83,12 @@ final class NodeScheduleRuns implements ScheduleRuns {
 
   @Override
   public boolean isRunning(TaskId run) {
-    return node.client().query(core -> core.runs(run));
+    return node.client().query(core -> core.isRunning(run));
   }
 
   @Override
   public Optional<TaskId> show(TaskId run, String note) {
-    return added(new Command.ShowRun(run, note));
+    return added(new Command.PublishRun(run, note));
   }
 
   @Override
@@ -108,7 +109,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
 
   @Override
   public boolean isOpen(TaskId task) {
-    return is(task, view -> !view.settled());
+    return is(task, view -> !view.isSettled());
   }
 
   private boolean is(TaskId task, Predicate<TaskView> test) {

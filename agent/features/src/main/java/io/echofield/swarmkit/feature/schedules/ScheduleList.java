@@ -75,7 +75,7 @@ final class ScheduleList {
           "no node " + only.orElseThrow() + " has reported here",
           "list the nodes: echofield node list");
     }
-    List<Author> present = core.board().present(System.currentTimeMillis());
+    List<Author> present = core.board().presentPeers(System.currentTimeMillis());
     for (Peer peer : peers) {
       String name = names.forJson(peer.author());
       peer.report().stream()
@@ -95,12 +95,12 @@ final class ScheduleList {
 
   /** Adds the task of a long-running run to the row. */
   private static Row withRun(Row row, Author machine, BlockingJobs jobs) {
-    return jobs.runOf(machine, row.get("schedule").toString())
+    return jobs.findScheduledRun(machine, row.get("schedule").toString())
         .map(
             task ->
                 row.with("state", "running")
                     .with("task", task.id().toString())
-                    .with("cancelling", task.settled()))
+                    .with("cancelling", task.isSettled()))
         .orElse(row);
   }
 
@@ -153,7 +153,7 @@ final class ScheduleList {
           rows.add(
               row(machine, name, ended(last >= 0, failures), last, next, failures)
                   .with("present", present)
-                  .with("dropped", values.getOrDefault(ScheduleReading.LEFT_OUT, 0L) / 1_000)
+                  .with("dropped", values.getOrDefault(ScheduleReading.SKIPPED, 0L) / 1_000)
                   .with("reported", time(reportedMillis)));
         });
     return rows;
@@ -185,7 +185,7 @@ final class ScheduleList {
 
   /** Formats a time; empty if it comes from a clock that was not set. */
   private static Optional<String> time(long millis) {
-    return WallTime.isPossible(millis)
+    return WallTime.isPlausible(millis)
         ? Optional.of(Documents.time(millis - millis % 1_000))
         : Optional.empty();
   }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param lastMillis the start time of the last finished run; -1 if there is none
  * @param nextMillis the time of the next run; 0 while the clock is not set
  * @param failures the number of consecutive failed runs
- * @param leftOut the number of skipped runs; see {@link ScheduleReading#LEFT_OUT}
+ * @param leftOut the number of skipped runs; see {@link ScheduleReading#SKIPPED}
  * @param waits why a run that is due has not started
  */
 record ScheduleStatus(
@@ -46,7 +46,7 @@ record ScheduleStatus(
       readings.add(failed);
       reasons.put(failed.name(), result.lines().findFirst().orElse(""));
     }
-    leftOut.ifPresent(count -> readings.add(ScheduleReading.LEFT_OUT.of(name, count)));
+    leftOut.ifPresent(count -> readings.add(ScheduleReading.SKIPPED.of(name, count)));
     return new Findings(readings, List.of(), reasons);
   }
 }

@@ -171,7 +171,7 @@ final class Scheduler {
   }
 
   private void follow(List<ScheduledAction> schedules, Now time) {
-    if (WallTime.isPossible(time.wallMillis())) {
+    if (WallTime.isPlausible(time.wallMillis())) {
       clockMillis = time.wallMillis();
     } else {
       clockMillis += time.monoMillis() - now.monoMillis();
@@ -193,7 +193,7 @@ final class Scheduler {
   }
 
   private boolean hasClock(KeptSchedule one) {
-    return !one.schedule.when().needsClock() || WallTime.isPossible(now.wallMillis());
+    return !one.schedule.when().needsClock() || WallTime.isPlausible(now.wallMillis());
   }
 
   private void configure(List<ScheduledAction> schedules) {
@@ -482,7 +482,7 @@ final class Scheduler {
     return new ScheduleStatus(
         one.schedule,
         log.lastMillis,
-        WallTime.isPossible(now.wallMillis()) ? one.times.nextRunMillis() : 0,
+        WallTime.isPlausible(now.wallMillis()) ? one.times.nextRunMillis() : 0,
         log.failures,
         log.result,
         leftOut(one),
@@ -491,7 +491,7 @@ final class Scheduler {
   }
 
   /**
-   * Returns the value of {@link ScheduleReading#LEFT_OUT}. A wait for the typical duration of other
+   * Returns the value of {@link ScheduleReading#SKIPPED}. A wait for the typical duration of other
    * schedules is not reported.
    */
   private OptionalLong leftOut(KeptSchedule one) {

@@ -120,8 +120,8 @@ final class SchedulesFeature implements Feature, ExecutionHook {
             result -> {
               Function<Now, Event> event = result.andThen(SchedulesFeature::failedByStrays);
               // Report the result here, because a stopping node no longer applies the event.
-              if (job instanceof Job.RunRemedy remedy
-                  && event.apply(now()) instanceof Event.RemedyFinished end) {
+              if (job instanceof Job.RunAction remedy
+                  && event.apply(now()) instanceof Event.ActionFinished end) {
                 finished(remedy, end);
               }
               ended.accept(time -> withReadings(event.apply(time)));
@@ -140,13 +140,13 @@ final class SchedulesFeature implements Feature, ExecutionHook {
    * nobody reads the output of a successful run.
    */
   private static Event failedByStrays(Event event) {
-    if (event instanceof Event.RemedyFinished end
+    if (event instanceof Event.ActionFinished end
         && end.done()
-        && end.term() == Job.RunRemedy.NO_TASK) {
+        && end.term() == Job.RunAction.NO_TASK_TERM) {
       return ScriptEnd.straysIn(end.text())
           .map(
               why ->
-                  new Event.RemedyFinished(
+                  new Event.ActionFinished(
                       end.now(),
                       end.task(),
                       end.gen(),
@@ -159,7 +159,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     return event;
   }
 
-  private void finished(Job.RunRemedy job, Event.RemedyFinished end) {
+  private void finished(Job.RunAction job, Event.ActionFinished end) {
     // Ignore failures during shutdown: it only ends the wait for the root helper, and the next
     // start learns the real result.
     if (end.done() || !stopping) {

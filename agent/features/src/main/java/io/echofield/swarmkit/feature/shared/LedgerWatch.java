@@ -142,10 +142,10 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   }
 
   private static List<Entry> requests(Ledger ledger, TaskKey key) {
-    return ledger.task(key).filter(task -> !task.settled()).stream()
+    return ledger.task(key).filter(task -> !task.isSettled()).stream()
         .flatMap(task -> ledger.reader().live(key).stream())
         .map(StoredEntry::entry)
-        .filter(entry -> entry.body().isSkind())
+        .filter(entry -> entry.body().requiresSignature())
         .toList();
   }
 
@@ -168,7 +168,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
    */
   private static boolean matters(Entry entry, SwarmNode node) {
     return entry.body() instanceof Body.RosterItem
-        || (entry.body() instanceof Body.Create create && SettingsTasks.has(create))
+        || (entry.body() instanceof Body.Create create && SettingsTasks.isSettingsTask(create))
         || node.roster().revoked().containsKey(entry.author());
   }
 

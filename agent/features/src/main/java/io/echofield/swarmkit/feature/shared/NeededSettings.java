@@ -31,7 +31,7 @@ final class NeededSettings {
     client.forEachTask(
         SettingsTasks.PART,
         (node, part) -> {
-          if (SettingsTasks.has(part.body())) {
+          if (SettingsTasks.isSettingsTask(part.body())) {
             needed.add(part.id().key());
           }
         });

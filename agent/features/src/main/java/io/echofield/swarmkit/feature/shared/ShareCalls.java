@@ -319,7 +319,7 @@ final class ShareCalls {
 
   private void requireOperator() {
     if (!client.query(
-        node -> node.ledger().mayWrite(node.self()) && node.ledger().operator(node.self()))) {
+        node -> node.ledger().mayWrite(node.self()) && node.ledger().isOperator(node.self()))) {
       throw new CallRefusal(
           Exit.DENIED,
           "only operators can share settings; this machine is not an operator",

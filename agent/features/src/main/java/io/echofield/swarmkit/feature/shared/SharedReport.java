@@ -192,7 +192,7 @@ final class SharedReport {
   private String silence(Optional<PeerView> view, Member member, Rollout share) {
     if (member.author().equals(node.self())) {
       return live ? "sent" : "away";
-    } else if (view.filter(peer -> peer.state().isThere()).isEmpty()) {
+    } else if (view.filter(peer -> peer.state().isReachable()).isEmpty()) {
       return "away";
     }
     // No release advertises support for shared settings, so infer it from whether the machine
@@ -202,7 +202,7 @@ final class SharedReport {
         report.map(HealthReport::ledgerPrefix).equals(node.report().map(HealthReport::ledgerPrefix))
             || node.ledger().reader().live(share.key()).stream()
                 .filter(stored -> stored.entry().body() instanceof Body.Create)
-                .allMatch(stored -> node.holds(member.author(), stored));
+                .allMatch(stored -> node.hasConfirmed(member.author(), stored));
     long startedMillis =
         report
             .map(last -> last.time().wallMillis() - last.uptimeSeconds() * 1_000)

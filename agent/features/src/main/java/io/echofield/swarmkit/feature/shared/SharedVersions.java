@@ -39,7 +39,7 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
         Rollout.TYPE.action(),
         (node, task) -> {
           Rollout.TYPE.read(node, task).ifPresent(share -> shares.add(share.value()));
-          if (task.counts()
+          if (task.accepted()
               && !Rollout.TYPE.isWriter(node, task.creator())
               && node.roster().member(task.creator()).isPresent()) {
             Rollout.of(task).ifPresent(share -> ignored.putIfAbsent(share.author(), share));
@@ -52,7 +52,7 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   static SharedVersions recent(SwarmNode node) {
     // Update the index first, because it lacks very recent tasks.
     int steps = 0;
-    while (steps < RECENT_STEPS_MAX && !node.ledger().index().recentNext()) {
+    while (steps < RECENT_STEPS_MAX && !node.ledger().index().advanceRecent()) {
       steps++;
     }
     return new SharedVersions(

@@ -129,13 +129,13 @@ final class LinkUsage {
    */
   long correct(Now now) {
     LocalDate today = day(now.wallMillis());
-    if (begun.wallMillis() > now.wallMillis() || !WallTime.isPossible(begun.wallMillis())) {
+    if (begun.wallMillis() > now.wallMillis() || !WallTime.isPlausible(begun.wallMillis())) {
       begun = new Now(now.wallMillis() - FRESH_MILLIS, LONG_AGO_MILLIS);
     }
     TrafficAmount lost = TrafficAmount.NONE;
     for (LocalDate day : days.keySet().toArray(LocalDate[]::new)) {
       long begin = day.atStartOfDay(zone).toInstant().toEpochMilli();
-      if (day.isAfter(today) || !WallTime.isPossible(begin + FRESH_MILLIS)) {
+      if (day.isAfter(today) || !WallTime.isPlausible(begin + FRESH_MILLIS)) {
         lost = lost.plus(days.remove(day));
       }
     }

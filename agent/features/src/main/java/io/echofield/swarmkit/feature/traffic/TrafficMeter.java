@@ -132,7 +132,7 @@ final class TrafficMeter {
       steadySinceMono = now.monoMillis();
     }
     last = now;
-    if (WallTime.isPossible(now.wallMillis())
+    if (WallTime.isPlausible(now.wallMillis())
         && now.monoMillis() - steadySinceMono > LinkUsage.FRESH_MILLIS) {
       steadySinceMono = now.monoMillis();
       lines.forEach(
@@ -169,7 +169,7 @@ final class TrafficMeter {
 
   private void adapt(Now now, LinkName link, Line line, long budget) {
     long used = line.account.monthBytes(now);
-    if (!WallTime.isPossible(now.wallMillis())) {
+    if (!WallTime.isPlausible(now.wallMillis())) {
       return; // the month is unknown
     }
     double usualPerMilli =

@@ -148,7 +148,12 @@ public final class FileAccess {
         ? runs
         : Texts.format(
             "; %s lost %s: it is now %s:%s, mode %03o%s",
-            Texts.joined(losers), what, now.owner().getName(), now.group().getName(), after, runs);
+            Texts.joinWithAnd(losers),
+            what,
+            now.owner().getName(),
+            now.group().getName(),
+            after,
+            runs);
   }
 
   /**

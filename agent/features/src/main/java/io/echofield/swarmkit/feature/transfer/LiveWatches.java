@@ -48,7 +48,7 @@ final class LiveWatches {
     return watcher.equals(runner)
         || node.client()
             .query(core -> core.roster().member(watcher))
-            .filter(member -> member.may(Capability.OPERATOR))
+            .filter(member -> member.hasCapability(Capability.OPERATOR))
             .isPresent();
   }
 

@@ -62,10 +62,10 @@ final class MovedPuts implements Feature {
   private void run() {
     NodeClient client = node.client();
     List<TaskView> puts =
-        tasks(client, TaskFilter.of(TransferKind.PUT.action()).with(TaskStatus.OPEN));
+        tasks(client, TaskFilter.of(TransferKind.PUT.action()).withStatus(TaskStatus.OPEN));
     Set<String> names = new TreeSet<>();
     for (TaskView put : puts) {
-      NodeSettings.namedBy(put.body().labels()).ifPresent(names::add);
+      NodeSettings.nodeNamedBy(put.body().labels()).ifPresent(names::add);
       new Transfer(put, TransferKind.PUT).file().ifPresent(new Spool(node.dataDir())::touch);
     }
     client.query(core -> core.roster().members()).stream()
@@ -93,16 +93,16 @@ final class MovedPuts implements Feature {
     // Only the last put to a path is sent: added again, an earlier one could count as later (Y-7).
     Map<String, TaskView> lastPuts = new LinkedHashMap<>();
     tasks.stream().filter(MovedPuts::isWaitingPut).forEach(put -> lastPuts.put(pathOf(put), put));
-    lastPuts.values().removeIf(put -> put.after().isPresent());
+    lastPuts.values().removeIf(put -> put.prerequisite().isPresent());
     Map<TaskId, TaskId> moved = new LinkedHashMap<>();
     List<Command> cancels = new ArrayList<>();
     for (TaskView task : tasks) {
-      Optional<TaskId> earlier = task.after();
+      Optional<TaskId> earlier = task.prerequisite();
       boolean isPut = isWaitingPut(task);
       if (isPut || (isWaiting(task) && earlier.filter(moved::containsKey).isPresent())) {
         TaskView sent = isPut ? lastPuts.getOrDefault(pathOf(task), task) : task;
         Command.AddTask again =
-            Command.AddTask.again(
+            Command.AddTask.copyOf(
                 sent,
                 Optional.of(machine.author()),
                 List.of(),
@@ -121,7 +121,7 @@ final class MovedPuts implements Feature {
   }
 
   private static boolean isWaiting(TaskView task) {
-    return task.target().isEmpty() && !task.settled();
+    return task.target().isEmpty() && !task.isSettled();
   }
 
   private static boolean isWaitingPut(TaskView task) {

@@ -151,7 +151,7 @@ final class OutputTexts {
    * nothing.
    */
   boolean isFinal(TaskView task, String stored) {
-    return task.settled()
+    return task.isSettled()
         && !TransferTexts.hasLeftOut(stored)
         && outputs.writtenMillis(TaskOutputs.ofLatestAttempt(task)) >= task.updated().wallMillis();
   }

@@ -34,8 +34,8 @@ public final class RunningOutputs {
   }
 
   /** Returns where a job records its output until {@link #close}; empty if it has no task. */
-  public Optional<LiveOutput> open(Job.RunRemedy job) {
-    if (job.term() == Job.RunRemedy.NO_TASK) {
+  public Optional<LiveOutput> open(Job.RunAction job) {
+    if (job.term() == Job.RunAction.NO_TASK_TERM) {
       return Optional.empty();
     }
     LiveOutput output = new LiveOutput();
@@ -44,7 +44,7 @@ public final class RunningOutputs {
     return Optional.of(output);
   }
 
-  public void close(Job.RunRemedy job) {
+  public void close(Job.RunAction job) {
     outputs.remove(Attempt.of(job.task(), job.gen(), job.term()));
   }
 

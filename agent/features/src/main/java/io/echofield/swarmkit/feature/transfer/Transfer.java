@@ -145,7 +145,13 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return CommandInput.of(task)
         .map(
             input ->
-                Map.of(FILE, input.file().hex(), SIZE, "" + input.size(), PAID, "" + input.paid()))
+                Map.of(
+                    FILE,
+                    input.file().hex(),
+                    SIZE,
+                    "" + input.size(),
+                    PAID,
+                    "" + input.meteredAccepted()))
         .orElse(task.spec().parameters())
         .getOrDefault(name, "");
   }

@@ -53,7 +53,10 @@ final class TransferCheck {
       machines.remove(core.self());
     }
     boolean operator =
-        core.roster().member(core.self()).filter(self -> self.may(Capability.OPERATOR)).isPresent();
+        core.roster()
+            .member(core.self())
+            .filter(self -> self.hasCapability(Capability.OPERATOR))
+            .isPresent();
     if (!operator && !machines.equals(List.of(core.self()))) {
       throw new CallRefusal(
           Exit.DENIED,

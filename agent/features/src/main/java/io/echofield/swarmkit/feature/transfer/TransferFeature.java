@@ -90,10 +90,11 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     List<TaskView> open = core.transfers();
     List<Link> links = driver.links();
     // A gateway and a node that sends a feed pass on the packets of others.
-    boolean passesOn = links.size() > 1 || (links.size() == 1 && core.feeds(links.get(0).name()));
+    boolean passesOn =
+        links.size() > 1 || (links.size() == 1 && core.publishesFeed(links.get(0).name()));
     synchronized (this) {
       knownLinks = links;
-      expectsFiles = !open.isEmpty() || (passesOn && !core.roster().open());
+      expectsFiles = !open.isEmpty() || (passesOn && !core.roster().isOpen());
       subscribe();
     }
     if (!open.equals(seen)) {

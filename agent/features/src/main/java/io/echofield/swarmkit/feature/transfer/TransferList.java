@@ -44,7 +44,7 @@ final class TransferList {
           (core, slice) ->
               slice.stream()
                   .flatMap(place -> core.ledger().task(place.task()).flatMap(Transfer::of).stream())
-                  .filter(transfer -> transfer.task().counts())
+                  .filter(transfer -> transfer.task().accepted())
                   .forEach(transfer -> rows.add(row(transfer, core))));
     }
     rows.sort(Comparator.comparing(TransferRow::created).reversed());
@@ -59,8 +59,8 @@ final class TransferList {
   /** Describes a transfer, with its percentage rounded down to a multiple of {@code step}. */
   private TransferRow row(Transfer transfer, SwarmNode core, int step) {
     TaskView task = transfer.task();
-    boolean expired = !task.settled() && core.isExpired(task, System.currentTimeMillis());
-    boolean open = !task.settled() && !expired;
+    boolean expired = !task.isSettled() && core.isExpired(task, System.currentTimeMillis());
+    boolean open = !task.isSettled() && !expired;
     Optional<ProgressBoard.Progress> progress =
         parts.board().of(transfer.key()).filter(known -> open && known.size() > 0);
     Optional<Long> size =
@@ -146,7 +146,7 @@ final class TransferList {
       return status == ReportedStatus.OPEN ? "waiting" : status.word();
     }
     return secondsLeft
-        .map(seconds -> percent + " (" + Spans.about(1_000 * Math.max(1, seconds)) + " left)")
+        .map(seconds -> percent + " (" + Spans.approximate(1_000 * Math.max(1, seconds)) + " left)")
         .orElse(percent);
   }
 

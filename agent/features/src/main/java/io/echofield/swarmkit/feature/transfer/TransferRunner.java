@@ -251,7 +251,7 @@ final class TransferRunner implements AutoCloseable {
   /** Whether the gate would let a command start here if it had its input. */
   private boolean isAwaited(Transfer input) {
     return node.client()
-        .query(core -> core.waitingFor(input.key()))
+        .query(core -> core.waitReason(input.key()))
         .filter(why -> why.is(WaitCode.WAIT_INPUT))
         .isPresent();
   }
@@ -496,7 +496,7 @@ final class TransferRunner implements AutoCloseable {
           node.client()
               .query(core -> core.ledger().task(id.key()))
               .flatMap(one -> Transfer.orInputOf(one, self));
-      if (task.filter(one -> one.task().counts() && !one.task().settled())
+      if (task.filter(one -> one.task().accepted() && !one.task().isSettled())
           .filter(one -> !isExpired(one, wallMillis))
           .isEmpty()) {
         drop(id, task);

@@ -103,7 +103,7 @@ public final class Installations {
    */
   public Predicate<TaskView> onTrial() {
     // Reading all records would make a leader wait that has just restarted for its own upgrade.
-    node.client().repeatUntilDone(core -> core.ledger().index().recentNext());
+    node.client().repeatUntilDone(core -> core.ledger().index().advanceRecent());
     List<StoredRecord<Installation>> recent =
         node.client().query(core -> TYPE.recent(core, RECENT_MAX));
     return task -> {

@@ -46,7 +46,7 @@ final class UpgradeFeature implements Feature, OrderCommands {
     }
   }
 
-  private void beginTrial(Job.RunRemedy job) {
+  private void beginTrial(Job.RunAction job) {
     trial = Optional.of(Installations.trial(job.task().key(), job.gen(), job.term()));
     publisher.plan(0);
   }

@@ -11,7 +11,7 @@ import java.util.List;
 /** Port: the parts of an agent that must work after an upgrade. */
 public interface UpgradeHost {
   /** Returns the latest script of each lane. */
-  List<Job.RunRemedy> scripts();
+  List<Job.RunAction> scripts();
 
   /** Returns the orders that the node offers now. */
   List<Action> orders();

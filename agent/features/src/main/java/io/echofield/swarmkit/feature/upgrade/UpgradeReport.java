@@ -39,7 +39,7 @@ final class UpgradeReport {
 
   // Set at construction.
   private final UpgradeHost host;
-  private final Consumer<Job.RunRemedy> onTrial;
+  private final Consumer<Job.RunAction> onTrial;
   private final NodeDriver driver;
   private final NodeClient client;
   private final UpgradeGuard guard;
@@ -53,7 +53,7 @@ final class UpgradeReport {
 
   /** Creates a report that calls {@code onTrial} when a trial begins; that must not block. */
   UpgradeReport(
-      FeatureContext node, UpgradeHost host, UpgradeGuard guard, Consumer<Job.RunRemedy> onTrial) {
+      FeatureContext node, UpgradeHost host, UpgradeGuard guard, Consumer<Job.RunAction> onTrial) {
     this.host = host;
     this.guard = guard;
     this.onTrial = onTrial;
@@ -69,14 +69,14 @@ final class UpgradeReport {
         });
   }
 
-  private Optional<Job.RunRemedy> upgrade(SwarmNode node) {
+  private Optional<Job.RunAction> upgrade(SwarmNode node) {
     return host.scripts().stream()
-        .filter(job -> job.action().equals(UpgradeConsent.ACTION) && node.runs(job.task()))
+        .filter(job -> job.action().equals(UpgradeConsent.ACTION) && node.isRunning(job.task()))
         .findFirst();
   }
 
   private void look() throws IOException {
-    Optional<Job.RunRemedy> job = client.query(this::upgrade);
+    Optional<Job.RunAction> job = client.query(this::upgrade);
     if (job.isEmpty()) {
       Files.deleteIfExists(FILE);
       return;
@@ -108,7 +108,7 @@ final class UpgradeReport {
    * Runs the trial checks: writes an entry, checks that a peer has confirmed it (X-2), and calls
    * the root process.
    */
-  private void prove(Job.RunRemedy job) {
+  private void prove(Job.RunAction job) {
     TaskKey task = job.task().key();
     String text = UpgradeTexts.trialNote(client.query(SwarmNode::version));
     if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
@@ -144,7 +144,7 @@ final class UpgradeReport {
   private boolean isConfirmed(SwarmNode node) {
     return node.links().stream()
         .flatMap(link -> link.peers().stream())
-        .anyMatch(peer -> host.hears(node, peer) && node.holds(peer, note.orElseThrow()));
+        .anyMatch(peer -> host.hears(node, peer) && node.hasConfirmed(peer, note.orElseThrow()));
   }
 
   private static String fact(String name, boolean holds) {

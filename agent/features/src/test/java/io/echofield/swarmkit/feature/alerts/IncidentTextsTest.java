@@ -156,7 +156,7 @@ class IncidentTextsTest {
   }
 
   private static AlertedMachine waiting(
-      StalledTask.For kind, HealthState state, Reading... readings) {
+      StalledTask.Kind kind, HealthState state, Reading... readings) {
     AlertedMachine van = machine("van-2", state, readings);
     StalledTask plea =
         new StalledTask(
@@ -177,24 +177,24 @@ class IncidentTextsTest {
   @Tag("words")
   void aMachineThatWaitsForPeopleSaysWhatToType() {
     Reading low = new Reading("disk_free_pct", 2_000, HealthState.CRITICAL);
-    AlertedMachine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, low);
+    AlertedMachine ill = waiting(StalledTask.Kind.APPROVAL, HealthState.CRITICAL, low);
     assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(ill), List.of(), 0, 1))
         .isEqualTo(
             "van-2 has 2 % of its disk left, since 02:10; clean-video waits for your approval:"
                 + " echofield task approve 2eea1f53");
-    assertThat(begun(StalledTask.For.APPROVAL))
+    assertThat(begun(StalledTask.Kind.APPROVAL))
         .isEqualTo("van-2: clean-video waits for your approval: echofield task approve 2eea1f53");
-    assertThat(begun(StalledTask.For.REPAIR))
+    assertThat(begun(StalledTask.Kind.REPAIR))
         .isEqualTo("van-2: the repair of the disk does not help: echofield why task 2eea1f53");
-    assertThat(begun(StalledTask.For.FAILED))
+    assertThat(begun(StalledTask.Kind.FAILED))
         .isEqualTo(
             "van-2: the task clean-video has failed, no such folder: echofield why task 2eea1f53");
-    AlertedMachine well = waiting(StalledTask.For.APPROVAL, HealthState.OK);
+    AlertedMachine well = waiting(StalledTask.Kind.APPROVAL, HealthState.OK);
     assertThat(text(Stage.LASTS, Kind.STUCK, "", List.of(well), List.of(), 0, 1))
         .isEqualTo("van-2 is still waiting for you, since 02:10");
   }
 
-  private String begun(StalledTask.For kind) {
+  private String begun(StalledTask.Kind kind) {
     AlertedMachine machine = waiting(kind, HealthState.OK);
     return text(Stage.BEGUN, Kind.STUCK, "", List.of(machine), List.of(), 0, 1);
   }
@@ -243,7 +243,7 @@ class IncidentTextsTest {
                 i ->
                     new Reading("irrigation_controller_zone_" + i + "_up", 0, HealthState.CRITICAL))
             .toArray(Reading[]::new);
-    AlertedMachine ill = waiting(StalledTask.For.APPROVAL, HealthState.CRITICAL, faults);
+    AlertedMachine ill = waiting(StalledTask.Kind.APPROVAL, HealthState.CRITICAL, faults);
 
     assertThat(text(Stage.BEGUN, Kind.CRITICAL, "", List.of(ill), List.of(), 0, 1))
         .hasSizeLessThanOrEqualTo(194)

@@ -42,7 +42,7 @@ class RepairEventFinderTest {
           }
 
           @Override
-          public boolean carriesOut(Job.RunRemedy job) {
+          public boolean carriesOut(Job.RunAction job) {
             up = true;
             return true;
           }

@@ -104,8 +104,8 @@ class ReleasedGroupsTest {
         .isEqualTo("added 0:1122334455667788 2:1122334455667788");
     assertThat(RollStop.of("stopped 2: van fell silent"))
         .contains(new RollStop(2, "van fell silent"));
-    assertThat(RollStop.Cause.EXPIRED.is("it expired before the turn of van")).isTrue();
-    assertThat(RollStop.Cause.UNTRIED.is("van fell silent")).isFalse();
+    assertThat(RollStop.Cause.EXPIRED.matches("it expired before the turn of van")).isTrue();
+    assertThat(RollStop.Cause.UNTRIED.matches("van fell silent")).isFalse();
     assertThat(new GroupNote.Cancelled("late").text()).isEqualTo("cancelled: late");
     assertThat(notes.stopping(RollStop.Cause.FAILED.of("van")))
         .isEqualTo("stopped 1: it failed on van");

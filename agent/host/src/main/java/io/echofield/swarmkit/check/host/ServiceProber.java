@@ -131,7 +131,8 @@ final class ServiceProber {
         silence
             .flatMap(
                 seen ->
-                    seen.newest().map(name -> name + " silent for " + Spans.about(seen.millis())))
+                    seen.newest()
+                        .map(name -> name + " silent for " + Spans.approximate(seen.millis())))
             .orElse("no file " + file);
     return new Seen(fault, tooEarly, false);
   }

@@ -125,7 +125,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     if (!dryRun && rehearsal.isPresent()) {
       throw OneLine.failure("refused: " + rehearsal.get());
     }
-    if (olderThan > 0 && !WallTime.isPossible(clock.millis())) {
+    if (olderThan > 0 && !WallTime.isPlausible(clock.millis())) {
       throw OneLine.failure(
           "deleted nothing in " + folder + ": the clock is not set, so no age is known");
     }

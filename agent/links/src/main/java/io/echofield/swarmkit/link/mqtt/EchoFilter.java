@@ -16,7 +16,7 @@ final class EchoFilter {
   static final int PAYLOADS_MAX = 1_024;
 
   // Guarded by this. Holds only hash codes: a rare collision drops one frame, which peers resend.
-  private final Set<Integer> sent = BoundedMap.recent(PAYLOADS_MAX);
+  private final Set<Integer> sent = BoundedMap.recentSet(PAYLOADS_MAX);
 
   synchronized void sent(Bytes payload) {
     sent.add(payload.hashCode());

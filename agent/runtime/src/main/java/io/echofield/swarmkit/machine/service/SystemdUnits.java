@@ -165,7 +165,7 @@ final class SystemdUnits implements ServiceManager {
   private static String starting(Service service, UnitReport unit) {
     String fault = unit.isWell() ? "" : ": " + unit.fault();
     return service.ageMillis() > YOUNG_MILLIS
-        ? unit.state() + " for " + Spans.about(service.ageMillis())
+        ? unit.state() + " for " + Spans.approximate(service.ageMillis())
         : unit.state() + fault;
   }
 

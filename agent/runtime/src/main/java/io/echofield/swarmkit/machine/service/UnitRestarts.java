@@ -79,7 +79,7 @@ final class UnitRestarts {
       return Optional.empty();
     }
     long sinceNanos = nowNanos - first.orElseThrow().nanos();
-    String span = Spans.about(TimeUnit.NANOSECONDS.toMillis(sinceNanos));
+    String span = Spans.approximate(TimeUnit.NANOSECONDS.toMillis(sinceNanos));
     return Optional.of("restarted " + recent + " times in " + span + Texts.afterColon(fault));
   }
 }

@@ -41,8 +41,8 @@ class AbsenceAlertsTest extends WatchedSwarm {
     swarm.run(3 * MINUTE);
     hut.crash();
     base.start();
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
-    watch.recall(Map.of(hut.author(), far.name()));
+    watch = new AlertWatch(IncidentSettings.DEFAULT, List.of());
+    watch.restoreLinks(Map.of(hut.author(), far.name()));
     run(15);
 
     assertThat(base.core().board().view(hut.author(), base.wallMillis()).orElseThrow().via())
@@ -71,7 +71,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     LongSupplier quietMillis =
         () ->
             base.wallMillis()
-                - base.core().board().peer(hut.author()).orElseThrow().heardWallMillis();
+                - base.core().board().peer(hut.author()).orElseThrow().lastSeenWallMillis();
     assertThat(swarm.runUntil(() -> quietMillis.getAsLong() > 150_000, 20 * MINUTE))
         .isNotNegative();
 
@@ -100,7 +100,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     joins("hut-4", 2);
     run(5);
     joins("hut-5", 3);
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    watch = new AlertWatch(IncidentSettings.DEFAULT, List.of());
     run(30);
     assertThat(told).containsExactly("BEGUN SILENT  [hut-4, hut-5] []");
   }
@@ -135,7 +135,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     VirtualNode hut = distant.get(0);
     List<Author> left = List.of(hut.author());
     TaskKey incident = watch.alertIndex().incidents().iterator().next().task();
-    record("", AlertTasks.back(incident, left, left, ""));
+    record("", AlertTasks.allClearNote(incident, left, left, ""));
     hut.crash();
     run(15);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []", "BEGUN SILENT  [hut-1] []");
@@ -210,7 +210,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     run(1);
     record(
         "",
-        AlertTasks.known(
+        AlertTasks.acknowledgement(
             distant.get(2).author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     run(60);
 
@@ -245,7 +245,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     distant.get(0).crash();
     swarm.run(15_000);
     base.start();
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    watch = new AlertWatch(IncidentSettings.DEFAULT, List.of());
     run(11);
 
     assertThat(told)
@@ -297,11 +297,11 @@ class AbsenceAlertsTest extends WatchedSwarm {
     }
 
     AlertIndex alertIndex = new AlertIndex();
-    while (!alertIndex.follow(base.core())) {
+    while (!alertIndex.catchUp(base.core())) {
       assertThat(alertIndex.senders()).as("a part of the book").isEmpty();
     }
 
-    assertThat(alertIndex.comesAndGoes(mast.author())).isTrue();
+    assertThat(alertIndex.isIntermittent(mast.author())).isTrue();
   }
 
   @Test
@@ -340,14 +340,15 @@ class AbsenceAlertsTest extends WatchedSwarm {
     long until = base.clock.now().wallMillis() + 30 * 60 * MINUTE;
     record(
         "",
-        AlertTasks.known(mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
+        AlertTasks.acknowledgement(
+            mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     run(29 * 60);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
     run(2 * 60);
     assertThat(told).hasSize(2).last().isEqualTo("LASTS SILENT  [mast] []");
     record(
         "",
-        AlertTasks.known(
+        AlertTasks.acknowledgement(
             mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, 2 * until, ""));
     mast.start();
     run(5);
@@ -365,7 +366,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
     distant
         .get(0)
         .command(
-            AlertTasks.known(
+            AlertTasks.acknowledgement(
                 mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     run(15);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
@@ -379,9 +380,14 @@ class AbsenceAlertsTest extends WatchedSwarm {
       mast.start();
       run(5);
     }
-    assertThat(told).filteredOn(text -> text.startsWith("BEGUN")).hasSize(OpenIncidents.OFTEN);
+    assertThat(told)
+        .filteredOn(text -> text.startsWith("BEGUN"))
+        .hasSize(OpenIncidents.FLAPPING_THRESHOLD);
     run(70);
-    assertThat(told).hasSize(2 * OpenIncidents.OFTEN).last().isEqualTo("BACK SILENT  [mast] []");
+    assertThat(told)
+        .hasSize(2 * OpenIncidents.FLAPPING_THRESHOLD)
+        .last()
+        .isEqualTo("BACK SILENT  [mast] []");
   }
 
   @Test
@@ -424,7 +430,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
   void onlyOperatorsAndTheMachineItselfAnnounceThatItIsAway() {
     long until = base.clock.now().wallMillis() + 24 * 60 * MINUTE;
     VirtualNode stranger = distant.get(0);
-    assertThat(base.core().ledger().operator(stranger.author())).isFalse();
+    assertThat(base.core().ledger().isOperator(stranger.author())).isFalse();
     stranger.command(AlertTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
     run(1);
     mast.crash();
@@ -502,11 +508,11 @@ class AbsenceAlertsTest extends WatchedSwarm {
   @Shows("A-2")
   void twoNodesThatCanSendTakeTurns() {
     VirtualNode hut = distant.get(0);
-    hut.command(AlertTasks.notices(true));
+    hut.command(AlertTasks.senderDeclaration(true));
     run(1);
     LastLinks links = new LastLinks();
     AlertIndex alertIndex = new AlertIndex();
-    assertThat(alertIndex.follow(base.core())).isTrue();
+    assertThat(alertIndex.catchUp(base.core())).isTrue();
     assertThat(alertIndex.senders()).containsExactlyInAnyOrder(base.author(), hut.author());
     SenderOrder order = new SenderOrder(alertIndex, links);
     AlertedMachine silent = new AlertedMachine(mast.author(), 1, "mast", Optional.empty());

@@ -31,8 +31,8 @@ class OutdatedRecordsTest {
     index();
     assertThat(records()).isEqualTo(2);
     AlertIndex later = index();
-    assertThat(later.comesAndGoes(node.author())).isTrue();
-    assertThat(later.away(node.author())).isPresent();
+    assertThat(later.isIntermittent(node.author())).isTrue();
+    assertThat(later.announcedAbsence(node.author())).isPresent();
   }
 
   @Test
@@ -60,7 +60,7 @@ class OutdatedRecordsTest {
 
   private AlertIndex index() {
     AlertIndex index = new AlertIndex();
-    while (!index.follow(node.core())) {
+    while (!index.catchUp(node.core())) {
       // goes on
     }
     return index;

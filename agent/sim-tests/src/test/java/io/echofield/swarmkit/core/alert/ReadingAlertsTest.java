@@ -63,7 +63,7 @@ class ReadingAlertsTest extends WatchedSwarm {
       run(2);
     }
     assertThat(subjects()).containsExactly("BEGUN pump_up");
-    assertThat(alerts.get(0).machines().get(0).flaps()).isTrue();
+    assertThat(alerts.get(0).machines().get(0).flapping()).isTrue();
 
     run(10);
     assertThat(subjects()).containsExactly("BEGUN pump_up", "BACK pump_up");
@@ -83,7 +83,7 @@ class ReadingAlertsTest extends WatchedSwarm {
 
   @Test
   void aFaultThatKeepsReturningGetsItsLastAllClear() {
-    for (int i = 0; i < OpenIncidents.OFTEN; i++) {
+    for (int i = 0; i < OpenIncidents.FLAPPING_THRESHOLD; i++) {
       reads("pump_up");
       run(15);
       reads();
@@ -91,7 +91,10 @@ class ReadingAlertsTest extends WatchedSwarm {
     }
     run(60);
 
-    assertThat(subjects()).hasSize(2 * OpenIncidents.OFTEN).last().isEqualTo("BACK pump_up");
+    assertThat(subjects())
+        .hasSize(2 * OpenIncidents.FLAPPING_THRESHOLD)
+        .last()
+        .isEqualTo("BACK pump_up");
   }
 
   @Test
@@ -103,7 +106,7 @@ class ReadingAlertsTest extends WatchedSwarm {
         "",
         AlertTasks.incident("abcd", Kind.CRITICAL, "", "", base.wallMillis(), machines, false, ""));
     run(5);
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    watch = new AlertWatch(IncidentSettings.DEFAULT, List.of());
     run(30);
     assertThat(told).isEmpty();
 
@@ -131,7 +134,7 @@ class ReadingAlertsTest extends WatchedSwarm {
 
     assertThat(subjects()).containsExactly("BEGUN camera_up", "BEGUN pump_up");
     assertThat(alerts)
-        .extracting(each -> each.machines().get(0).stalled().map(StalledTask::action))
+        .extracting(each -> each.machines().get(0).stalledTask().map(StalledTask::action))
         .containsExactly(Optional.of("noop"), Optional.empty());
   }
 
@@ -139,7 +142,8 @@ class ReadingAlertsTest extends WatchedSwarm {
   void aKnownReadingIsReportedOnlyIfAnotherOneBecomesCritical() {
     Reading hot = new Reading("temp_c", 99_000, HealthState.CRITICAL);
     long until = base.clock.now().wallMillis() + 600 * MINUTE;
-    record("", AlertTasks.known(mast.author(), "temp_c", HealthState.CRITICAL, until, ""));
+    record(
+        "", AlertTasks.acknowledgement(mast.author(), "temp_c", HealthState.CRITICAL, until, ""));
     mast.machine = () -> Findings.of(List.of(hot));
     run(30);
     assertThat(told).isEmpty();
@@ -178,7 +182,7 @@ class ReadingAlertsTest extends WatchedSwarm {
   void aNodeThatStartsInACriticalStateSaysSinceWhenItKnows() {
     base.machine = () -> Findings.of(List.of(new Reading("temp_c", 99_000, HealthState.CRITICAL)));
     swarm.run(2 * MINUTE);
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    watch = new AlertWatch(IncidentSettings.DEFAULT, List.of());
     long started = base.clock.now().wallMillis();
     run(12);
     assertThat(told).containsExactly("BEGUN CRITICAL  [base] []");

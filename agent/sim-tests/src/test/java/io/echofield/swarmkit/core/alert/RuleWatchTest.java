@@ -64,7 +64,7 @@ class RuleWatchTest {
     Sender(VirtualNode node, Cause... causes) {
       this.node = node;
       this.causes = Set.of(causes);
-      node.command(AlertTasks.notices(true));
+      node.command(AlertTasks.senderDeclaration(true));
       begin();
       senders.add(this);
     }
@@ -80,18 +80,18 @@ class RuleWatchTest {
     }
 
     void look() {
-      alertIndex.follow(node.core());
-      List<RuleAlert> due = watch.due(node.core(), openSince, node.clock.now());
-      for (List<RuleAlert> message : RuleWatch.messages(due, node.wallMillis())) {
+      alertIndex.catchUp(node.core());
+      List<RuleAlert> due = watch.dueAlerts(node.core(), openSince, node.clock.now());
+      for (List<RuleAlert> message : RuleWatch.groupIntoMessages(due, node.wallMillis())) {
         if (openSince.isPresent()) {
           count++;
           messages.add(message.stream().map(RuleWatchTest::text).toList());
-          watch.sent(message);
+          watch.markSent(message);
         }
       }
       for (Command record : watch.records()) {
         if (node.command(record).filter(Reply.Accepted.class::isInstance).isPresent()) {
-          watch.recorded(record);
+          watch.markRecorded(record);
         }
       }
     }
@@ -110,13 +110,13 @@ class RuleWatchTest {
     van = swarm.node("van", cell);
     List<ActionName> actions = Stream.of(steps).map(ActionName::new).toList();
     van.rules = List.of(new Rule("web", List.of(Term.down("web", Hold.USUAL)), actions));
-    HealingSettings usual = HealingSettings.USUAL;
+    HealingSettings usual = HealingSettings.DEFAULT;
     van.healing =
         new HealingSettings(
             usual.verifyMillis(),
-            usual.boot(),
-            usual.outward(),
-            usual.all(),
+            usual.bootId(),
+            usual.connectivityReadings(),
+            usual.totalAllowance(),
             new TreeMap<>(Map.of(new ActionName("notify"), "the web is down")));
     van.machine =
         new VirtualMachine() {
@@ -128,7 +128,7 @@ class RuleWatchTest {
           }
 
           @Override
-          public boolean carriesOut(Job.RunRemedy job) {
+          public boolean carriesOut(Job.RunAction job) {
             reliefLeft = job.action().text().equals("noop") ? relief : 0;
             return VirtualMachine.super.carriesOut(job);
           }
@@ -195,8 +195,8 @@ class RuleWatchTest {
   @Test
   void sendersThatDoNotKnowTextsOfRulesOnlyDelayThem() {
     start("notify");
-    van.command(AlertTasks.notices(true));
-    hut.command(AlertTasks.notices(true));
+    van.command(AlertTasks.senderDeclaration(true));
+    hut.command(AlertTasks.senderDeclaration(true));
     Sender sender = new Sender(base, Cause.NOTIFY);
     fault();
     assertThat(messages).containsExactly(List.of(TEXT));
@@ -257,7 +257,7 @@ class RuleWatchTest {
     own.openSince = OptionalLong.empty();
     fault();
     assertThat(messages).isEmpty();
-    assertThat(List.of(own.watch.unsent(), other.watch.unsent())).containsExactly(1, 0);
+    assertThat(List.of(own.watch.unsentCount(), other.watch.unsentCount())).containsExactly(1, 0);
     own.open();
     run(1);
     assertThat(List.of(own.count, other.count)).containsExactly(1, 0);

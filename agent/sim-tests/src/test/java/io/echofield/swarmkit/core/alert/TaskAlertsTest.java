@@ -71,19 +71,20 @@ class TaskAlertsTest extends WatchedSwarm {
     TaskKey later = fails(group, distant.get(2));
     run(10);
     assertThat(alerts).hasSize(2);
-    assertThat(alerts.get(1).machines().get(0).stalled().map(StalledTask::task)).contains(later);
+    assertThat(alerts.get(1).machines().get(0).stalledTask().map(StalledTask::task))
+        .contains(later);
   }
 
   @Test
   void theAlertOfAStoppedRollStandsForItsFailedTasksIfItIsSent() {
-    watch.sendsStops(true);
+    watch.setReportsRollStops(true);
     TaskKey group = group();
     TaskKey unused = fails(group, mast);
     record("", new Command.AddNote(group, "stopped 1: it failed on mast"));
     run(10);
     assertThat(told).isEmpty();
 
-    watch.sendsStops(false);
+    watch.setReportsRollStops(false);
     run(5);
     assertThat(told).containsExactly("BEGUN STUCK  [mast] []");
   }
@@ -111,7 +112,7 @@ class TaskAlertsTest extends WatchedSwarm {
     assertThat(told)
         .containsExactly(
             "BEGUN STUCK  [mast] []", "BEGUN STUCK  [mast] []", "BEGUN CRITICAL  [mast] []");
-    assertThat(alerts.get(2).machines().get(0).stalled()).isEmpty();
+    assertThat(alerts.get(2).machines().get(0).stalledTask()).isEmpty();
   }
 
   @Test

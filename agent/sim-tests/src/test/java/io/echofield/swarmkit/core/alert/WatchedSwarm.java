@@ -62,7 +62,7 @@ abstract class WatchedSwarm {
     }
     swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
     swarm.startAll();
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    watch = new AlertWatch(IncidentSettings.DEFAULT, List.of());
     run(12);
     assertThat(told).isEmpty();
   }
@@ -72,7 +72,7 @@ abstract class WatchedSwarm {
     for (long passed = 0; passed < minutes * MINUTE; passed += SLICE_MILLIS) {
       swarm.run(SLICE_MILLIS);
       AlertPlan plan =
-          watch.look(
+          watch.poll(
               base.core(),
               link ->
                   base.core().links().stream()
@@ -92,8 +92,8 @@ abstract class WatchedSwarm {
                 each.kind().name(),
                 each.kind().isAbsence() ? each.subject() : "",
                 names(each.machines()),
-                names(each.others())));
-        record(each.key(), watch.sent(each, "text"));
+                names(each.otherMachines())));
+        record(each.key(), watch.markSent(each, "text"));
       }
     }
   }
@@ -111,7 +111,7 @@ abstract class WatchedSwarm {
   void record(String key, Command command) {
     Optional<Reply.Result> reply = base.command(command);
     assertThat(reply).containsInstanceOf(Reply.Accepted.class);
-    watch.recorded(key);
+    watch.markRecorded(key);
   }
 
   /** Makes these readings of the mast critical, and no others. */

@@ -33,7 +33,7 @@ final class DumbTask {
       boolean names =
           stored.entry().task().size() != TaskId.BYTES
               || stored.entry().task().equals(TaskId.of(create.id()).bytes());
-      if (names && standing.counts(stored.entry())) {
+      if (names && standing.isAccepted(stored.entry())) {
         counted.add(stored);
       }
     }
@@ -87,19 +87,19 @@ final class DumbTask {
   }
 
   long attempts() {
-    return cells.stream().filter(cell -> life(cell).phase().started()).count();
+    return cells.stream().filter(cell -> life(cell).phase().isStarted()).count();
   }
 
   List<Author> starters() {
     TreeSet<Author> starters = new TreeSet<>();
     cells.stream()
-        .filter(cell -> life(cell).phase().started())
+        .filter(cell -> life(cell).phase().isStarted())
         .forEach(cell -> starters.add(cell.author()));
     return List.copyOf(starters);
   }
 
   boolean doubleRun() {
-    List<Entry> started = cells.stream().filter(cell -> life(cell).phase().started()).toList();
+    List<Entry> started = cells.stream().filter(cell -> life(cell).phase().isStarted()).toList();
     for (Entry one : started) {
       for (Entry other : started) {
         boolean sameTerm = life(one).term() == life(other).term();
@@ -144,7 +144,8 @@ final class DumbTask {
   }
 
   boolean counts() {
-    return standing.counts(create) && standing.proven(new StoredEntry(create, 0, false));
+    return standing.isAccepted(create)
+        && standing.hasValidSignature(new StoredEntry(create, 0, false));
   }
 
   private Phase decisivePhase() {
@@ -194,8 +195,10 @@ final class DumbTask {
     List<Entry> found = new ArrayList<>();
     for (StoredEntry stored : counted) {
       Author author = stored.entry().author();
-      boolean entitled = author.equals(create.author()) || standing.operator(author);
-      if (entitled && stored.entry().body().isSkind() && standing.proven(stored)) {
+      boolean entitled = author.equals(create.author()) || standing.isOperator(author);
+      if (entitled
+          && stored.entry().body().requiresSignature()
+          && standing.hasValidSignature(stored)) {
         found.add(stored.entry());
       }
     }

@@ -43,7 +43,7 @@ class FiledTasksLawsTest {
     histories = new TaskHistories(seed);
     SplittableRandom random = histories.random();
     LedgerOnHeap under = new LedgerOnHeap(histories, roster(1));
-    under.ledger.memory().use(files, TINY);
+    under.ledger.indexSnapshots().attachFiles(files, TINY);
     List<Entry> entries = new ArrayList<>(histories.withCollision(5));
     entries.addAll(histories.ofTasks(150, 1_300));
     entries.addAll(roster(2));
@@ -52,12 +52,12 @@ class FiledTasksLawsTest {
       under.merge(entry);
       int choice = random.nextInt(400);
       if (choice < 40) {
-        under.ledger.index().listNext();
+        under.ledger.index().advanceAll();
       } else if (choice < 50) {
-        under.ledger.index().hashNext();
+        under.ledger.index().advanceHash();
       } else if (choice < 56) {
         under.commit();
-        files.memory = Optional.of(under.ledger.memory().remember());
+        files.memory = Optional.of(under.ledger.indexSnapshots().snapshot());
       } else if (choice < 59) {
         under = restarted(under, TINY);
       } else if (choice == 59 && random.nextInt(3) == 0 && !files.files.isEmpty()) {
@@ -65,7 +65,7 @@ class FiledTasksLawsTest {
       } else if (choice == 60) {
         assertAsComputed(under);
       }
-      mostFiles = Math.max(mostFiles, under.ledger.memory().taskFiles().size());
+      mostFiles = Math.max(mostFiles, under.ledger.indexSnapshots().taskFiles().size());
     }
     assertAsComputed(under);
     assertThat(mostFiles).isGreaterThan(1);
@@ -75,19 +75,19 @@ class FiledTasksLawsTest {
   void aStartAndANewTaskReadOneBucketAndNoOldTask() {
     LedgerOnHeap under = withFinished(3_000);
     under.ledger.index().hash();
-    files.memory = Optional.of(under.ledger.memory().remember());
+    files.memory = Optional.of(under.ledger.indexSnapshots().snapshot());
     long all = filedBytes();
     assertThat(files.memory.get().remaining()).isLessThan((int) all / 3);
     under.merge(finished(1));
 
     Ledger ledger = restarted(under, SMALL).ledger;
     files.readBytes = 0;
-    assertThat(ledger.index().listNext()).as("one step").isTrue();
+    assertThat(ledger.index().advanceAll()).as("one step").isTrue();
     assertThat(ledger.index().taskCount()).isEqualTo(3_001);
     assertThat(ledger.index().page(TaskFilter.ALL, Optional.empty(), 10)).hasSize(10);
     assertThat(ledger.index().page(FAILED, Optional.empty(), 10)).hasSize(10);
     assertThat(files.readBytes).isZero();
-    assertThat(ledger.index().hashNext()).as("one step").isTrue();
+    assertThat(ledger.index().advanceHash()).as("one step").isTrue();
     assertThat(files.readBytes).isLessThan(all / 100);
   }
 
@@ -103,7 +103,7 @@ class FiledTasksLawsTest {
     TaskKey oldest = under.ledger.reader().arrivals(2, 1).get(0).entry().key().orElseThrow();
     under.merge(entry(oldest.bytes(), new Body.Note("late")));
     under.commit();
-    files.memory = Optional.of(under.ledger.memory().remember());
+    files.memory = Optional.of(under.ledger.indexSnapshots().snapshot());
     under = restarted(under, SMALL);
     assertThat(under.ledger.index().unreadEntries()).isEqualTo(unread);
     assertThat(under.ledger.index().hash()).isEqualTo(hashOf(under));
@@ -118,9 +118,9 @@ class FiledTasksLawsTest {
     LedgerOnHeap under = restarted(withFinished(TaskIndex.RECENT_ENTRIES / 2 + 500), SMALL);
     long recent = under.ledger.index().taskCount();
     for (int i = 0; i < 100; i++) {
-      assertThat(under.ledger.index().listNext()).isFalse();
+      assertThat(under.ledger.index().advanceAll()).isFalse();
     }
-    assertThat(under.ledger.index().lacksRoom()).isTrue();
+    assertThat(under.ledger.index().isOutOfSpace()).isTrue();
     assertThat(under.ledger.index().taskCount()).isEqualTo(recent);
 
     files.full = false;
@@ -140,7 +140,7 @@ class FiledTasksLawsTest {
         .extracting(TaskSortKey::task)
         .containsExactly(key);
 
-    under.ledger.index().outdate(key);
+    under.ledger.index().markOutdated(key);
     assertThat(under.ledger.index().records(TaskFilter.ALL, Optional.empty(), 10)).isEmpty();
     assertAsComputed(under);
   }
@@ -152,13 +152,13 @@ class FiledTasksLawsTest {
   private LedgerOnHeap restarted(LedgerOnHeap under, FiledTasks.Sizes sizes) {
     under.commit();
     LedgerOnHeap next = under.reopened();
-    next.ledger.memory().use(files, sizes);
+    next.ledger.indexSnapshots().attachFiles(files, sizes);
     return next;
   }
 
   private LedgerOnHeap withFinished(int tasks) {
     LedgerOnHeap under = new LedgerOnHeap(histories, roster(1));
-    under.ledger.memory().use(files, SMALL);
+    under.ledger.indexSnapshots().attachFiles(files, SMALL);
     under.merge(finished(tasks));
     under.commit();
     return under;
@@ -208,7 +208,7 @@ class FiledTasksLawsTest {
   }
 
   private static void list(Ledger ledger) {
-    while (!ledger.index().listNext()) {
+    while (!ledger.index().advanceAll()) {
       // goes on
     }
   }
@@ -219,18 +219,18 @@ class FiledTasksLawsTest {
     assertThat(ledger.index().hash()).isEqualTo(hashOf(under));
     List<TaskView> tasks = tasks(under);
     assertThat(ledger.index().openTasks())
-        .isEqualTo(tasks.stream().filter(task -> task.counts() && !task.settled()).count());
+        .isEqualTo(tasks.stream().filter(task -> task.accepted() && !task.isSettled()).count());
     assertThat(ledger.index().taskCount()).isEqualTo(tasks.size());
-    assertThat(ledger.index().mayBeUnsettled(Optional.empty(), Integer.MAX_VALUE))
+    assertThat(ledger.index().unsettledCandidates(Optional.empty(), Integer.MAX_VALUE))
         .containsAll(
-            tasks.stream().filter(task -> !task.settled()).map(task -> task.id().key()).toList());
+            tasks.stream().filter(task -> !task.isSettled()).map(task -> task.id().key()).toList());
     for (TaskFilter filter : List.of(TaskFilter.ALL, FAILED)) {
       assertThat(pages(ledger, filter))
           .isEqualTo(
               tasks.stream()
-                  .filter(filter::fits)
+                  .filter(filter::matches)
                   .sorted(
-                      Comparator.comparing(TaskView::settled)
+                      Comparator.comparing(TaskView::isSettled)
                           .thenComparing(task -> task.create().hlc(), Comparator.reverseOrder())
                           .thenComparing(task -> task.id().key()))
                   .map(task -> task.id().key())

@@ -94,7 +94,7 @@ final class FloorTest {
             0,
             Floor.NONE);
     FloorNotes.write(floor, swarm.hash(), author).forEach(note -> merge(ledger, note, 8));
-    assertThat(ledger.floors().sum()).isEqualTo(Floor.NONE);
+    assertThat(ledger.floors().combinedFloor()).isEqualTo(Floor.NONE);
     assertThat(ledger.floors().mayCover(entries.get(0))).isFalse();
 
     Ledger other =
@@ -108,11 +108,11 @@ final class FloorTest {
             Floor.NONE);
     merge(other, new FloorNotes.Note(notes.get(0).key(), notes.get(1).text()), 9);
     notes.subList(1, notes.size()).forEach(note -> merge(other, note, 9));
-    assertThat(other.floors().sum()).isEqualTo(Floor.NONE);
+    assertThat(other.floors().combinedFloor()).isEqualTo(Floor.NONE);
     assertThat(other.floors().mayCover(entries.get(0))).isTrue();
 
     merge(other, notes.get(0), 9);
-    assertThat(other.floors().sum()).isEqualTo(floor);
+    assertThat(other.floors().combinedFloor()).isEqualTo(floor);
     assertThat(other.floors().mayCover(entries.get(0))).isFalse();
   }
 
@@ -142,7 +142,7 @@ final class FloorTest {
                     + "ADMzMzMzMzMzMzMzMzMzMzMzMzMzMzMzMzMzMzMzMzMzMAAAAAAAEABQAAAAFERERERERE"
                     + "RERERERERERERERERERERERERERERERERAAAAAI"),
             new FloorNotes.Note(
-                FloorNotes.HEADS,
+                FloorNotes.HEADS_KEY,
                 "floor AAAAAQAAAAEAAAAAAAEABStyZoMuoKvh1bf153t5bniyQid8Sfau3lhoQbg-6iwf6IEAJe"
                     + "kHYuCdnkbmIQOR5wuQlaUAj4xUjEfqnqdHQ2XkgagJ15xvc4Exj3EyVY4L"));
   }
@@ -162,7 +162,8 @@ final class FloorTest {
   /** Three logs with 40 entries each. */
   private List<Entry> entries() {
     return IntStream.range(0, 120)
-        .mapToObj(i -> note(1 + i / 40, 1 + i % 40, new FloorNotes.Note(FloorNotes.HEADS, "any")))
+        .mapToObj(
+            i -> note(1 + i / 40, 1 + i % 40, new FloorNotes.Note(FloorNotes.HEADS_KEY, "any")))
         .toList();
   }
 

@@ -48,8 +48,8 @@ final class LedgerOnHeap {
     entries.forEach(this::merge);
   }
 
-  Optional<Ledger.Merged> merge(Entry entry) {
-    Optional<Ledger.Merged> merged = ledger.merge(entry);
+  Optional<Ledger.MergeResult> merge(Entry entry) {
+    Optional<Ledger.MergeResult> merged = ledger.merge(entry);
     if (merged.isPresent()) {
       writes.add(new Write.Append(merged.get().stored()));
       merged
@@ -68,7 +68,7 @@ final class LedgerOnHeap {
   void commit() {
     store.commit(writes);
     writes.clear();
-    ledger.settled();
+    ledger.onCommitted();
   }
 
   /** Opens the same store again; this ledger must not be used afterwards. */
@@ -94,7 +94,7 @@ final class LedgerOnHeap {
   /** Returns the live entries of a task or of the roster, in the order of IDs. */
   List<StoredEntry> live(TaskKey key) {
     return key.equals(TaskKey.ROSTER)
-        ? RosterEntries.after(0, ledger.reader())
+        ? RosterEntries.arrivedAfter(0, ledger.reader())
             .sorted(Comparator.comparing(stored -> stored.entry().id()))
             .toList()
         : ledger.reader().live(key);

@@ -37,9 +37,9 @@ class LogStateTest {
       assertThat(forward.count()).isEqualTo(i + 1L);
       assertThat(forward.sum()).isEqualTo(sum);
       assertThat(forward.maxSeq()).isEqualTo(seqs.last());
-      assertThat(forward.forked()).isEqualTo(seqs.size() < i + 1);
+      assertThat(forward.isForked()).isEqualTo(seqs.size() < i + 1);
     }
     assertThat(backward).isEqualTo(forward);
-    assertThat(forward.provenSeq()).isZero();
+    assertThat(forward.verifiedSeq()).isZero();
   }
 }

@@ -46,7 +46,7 @@ class OverlayReaderTest {
       }
     }
     same(overlay, whole.reader(), all, histories);
-    overlay.settled();
+    overlay.onCommitted();
     same(overlay, part.reader(), all, histories);
   }
 

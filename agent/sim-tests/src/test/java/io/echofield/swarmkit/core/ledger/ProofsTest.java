@@ -40,43 +40,45 @@ class ProofsTest {
     List<Entry> run = run(1_200, "a");
     merge(run);
     HeadSig sig = sign(peer, run.subList(0, 1_000));
-    assertThat(proofs.admit(sig).orElseThrow().provenSeq()).isEqualTo(1_000);
-    assertThat(proofs.admit(sig)).isEmpty();
-    assertThat(proofs.admit(sign(peer, run)).orElseThrow().provenSeq()).isEqualTo(1_200);
-    assertThat(proofs.admit(sign(peer, run.subList(0, 1_100)))).isEmpty();
-    assertThat(ledger.log(log).provenSeq()).isEqualTo(1_200);
+    assertThat(proofs.acceptSignature(sig).orElseThrow().verifiedSeq()).isEqualTo(1_000);
+    assertThat(proofs.acceptSignature(sig)).isEmpty();
+    assertThat(proofs.acceptSignature(sign(peer, run)).orElseThrow().verifiedSeq())
+        .isEqualTo(1_200);
+    assertThat(proofs.acceptSignature(sign(peer, run.subList(0, 1_100)))).isEmpty();
+    assertThat(ledger.log(log).verifiedSeq()).isEqualTo(1_200);
   }
 
   @Test
   void aForgedSignatureOrAWrongChainVerifiesNothing() {
     List<Entry> run = run(3, "a");
     merge(run);
-    assertThat(proofs.admit(sign(ToyKeys.of("attacker"), run))).isEmpty();
-    assertThat(proofs.admit(sign(peer, run(3, "other"))).orElseThrow().provenSeq()).isZero();
+    assertThat(proofs.acceptSignature(sign(ToyKeys.of("attacker"), run))).isEmpty();
+    assertThat(proofs.acceptSignature(sign(peer, run(3, "other"))).orElseThrow().verifiedSeq())
+        .isZero();
     LogId strangers = new LogId(ToyKeys.of("stranger").author(), 1);
     assertThat(
-            proofs.admit(
+            proofs.acceptSignature(
                 new HeadSig(
                     strangers, 1, SwarmHash.CHAIN_START, Bytes.copyOf(new byte[64]), Bytes.EMPTY)))
         .isEmpty();
-    assertThat(ledger.log(log).provenSeq()).isZero();
+    assertThat(ledger.log(log).verifiedSeq()).isZero();
   }
 
   @Test
   @Shows("D-1")
   void anEarlySignatureWaitsForItsEntries() {
     List<Entry> run = run(5, "a");
-    assertThat(proofs.admit(sign(peer, run.subList(0, 4)))).isEmpty();
-    assertThat(proofs.admit(sign(peer, run))).isEmpty();
+    assertThat(proofs.acceptSignature(sign(peer, run.subList(0, 4)))).isEmpty();
+    assertThat(proofs.acceptSignature(sign(peer, run))).isEmpty();
     merge(run.subList(0, 2));
     assertThat(proofs.retry(run.get(1)).orElseThrow().signedSeq()).isEqualTo(5);
     HeadSig begun = sign(peer, run.subList(0, 2));
-    assertThat(proofs.admit(begun).orElseThrow().provenSeq()).isEqualTo(2);
+    assertThat(proofs.acceptSignature(begun).orElseThrow().verifiedSeq()).isEqualTo(2);
     assertThat(ledger.log(log).signedSeq()).isEqualTo(5);
     merge(run.subList(3, 5));
     assertThat(proofs.retry(run.get(4))).isEmpty();
     merge(run.subList(2, 3));
-    assertThat(proofs.retry(run.get(2)).orElseThrow().provenSeq()).isEqualTo(5);
+    assertThat(proofs.retry(run.get(2)).orElseThrow().verifiedSeq()).isEqualTo(5);
     assertThat(proofs.retry(run.get(2))).isEmpty();
   }
 
@@ -87,10 +89,10 @@ class ProofsTest {
       merge(run(1, "branch " + branch));
     }
     List<Entry> chosen = run(1, "branch 7");
-    assertThat(proofs.admit(sign(peer, chosen))).isPresent();
+    assertThat(proofs.acceptSignature(sign(peer, chosen))).isPresent();
     List<Entry> longer = run(chosen, 2, "b");
     merge(longer);
-    assertThat(proofs.admit(sign(peer, longer)).orElseThrow().provenSeq()).isEqualTo(2);
+    assertThat(proofs.acceptSignature(sign(peer, longer)).orElseThrow().verifiedSeq()).isEqualTo(2);
   }
 
   @Test
@@ -99,8 +101,8 @@ class ProofsTest {
     for (int branch = 0; branch <= Proofs.BRANCHES_MAX; branch++) {
       merge(run(1, "branch " + branch));
     }
-    LogState signed = proofs.admit(sign(peer, run(1, "branch 7"))).orElseThrow();
-    assertThat(signed.provenSeq()).isZero();
+    LogState signed = proofs.acceptSignature(sign(peer, run(1, "branch 7"))).orElseThrow();
+    assertThat(signed.verifiedSeq()).isZero();
     assertThat(signed.signedSeq()).as("all nodes hold the same signature").isEqualTo(1);
   }
 
@@ -110,9 +112,9 @@ class ProofsTest {
     List<Entry> right = run(5, "right");
     merge(left);
     merge(right);
-    assertThat(proofs.admit(sign(peer, left))).isPresent();
-    assertThat(proofs.admit(sign(peer, right)).orElseThrow().provenSeq()).isEqualTo(5);
-    assertThat(proofs.admit(sign(peer, left))).isEmpty();
+    assertThat(proofs.acceptSignature(sign(peer, left))).isPresent();
+    assertThat(proofs.acceptSignature(sign(peer, right)).orElseThrow().verifiedSeq()).isEqualTo(5);
+    assertThat(proofs.acceptSignature(sign(peer, left))).isEmpty();
   }
 
   @Test
@@ -125,7 +127,7 @@ class ProofsTest {
     merge(List.of(compose(self, own, 1, "forged"), compose(self, own, 2, "forged")));
     assertThat(proofs.chainAt(own, 1)).isEmpty();
     LogState signed = proofs.sign(own, 1, chain).orElseThrow();
-    assertThat(signed.provenSeq()).isEqualTo(1);
+    assertThat(signed.verifiedSeq()).isEqualTo(1);
     assertThat(signed.proof().orElseThrow().chain()).isEqualTo(chain);
     assertThat(proofs.sign(own, 1, chain)).isEmpty();
     assertThat(proofs.chainAt(own, 1)).contains(chain);
@@ -133,12 +135,12 @@ class ProofsTest {
 
   @Test
   void earlySignaturesAreBounded() {
-    for (int epoch = 0; epoch < Proofs.WAITING_MAX + 10; epoch++) {
+    for (int epoch = 0; epoch < Proofs.DEFERRED_MAX + 10; epoch++) {
       LogId other = new LogId(peer.author(), 100 + epoch);
       Bytes chain = swarm.hash().chain(SwarmHash.CHAIN_START, compose(peer, other, 1, "a").id());
-      assertThat(proofs.admit(headSig(peer, other, 1, chain))).isEmpty();
+      assertThat(proofs.acceptSignature(headSig(peer, other, 1, chain))).isEmpty();
     }
-    LogId last = new LogId(peer.author(), 100 + Proofs.WAITING_MAX + 9);
+    LogId last = new LogId(peer.author(), 100 + Proofs.DEFERRED_MAX + 9);
     Entry ofLast = compose(peer, last, 1, "a");
     merge(List.of(ofLast));
     assertThat(proofs.retry(ofLast)).isEmpty();

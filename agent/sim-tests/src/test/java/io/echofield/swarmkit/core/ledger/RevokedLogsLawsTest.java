@@ -40,7 +40,8 @@ class RevokedLogsLawsTest {
       SortedMap<Long, List<Entry>> log = new TreeMap<>();
       for (Entry entry : entries) {
         boolean genuine =
-            !entry.body().isSkind() || histories.swarm.roster(histories.member).valid(entry);
+            !entry.body().requiresSignature()
+                || histories.swarm.roster(histories.member).hasValidSignature(entry);
         if (entry.author().equals(gone) && genuine) {
           log.computeIfAbsent(entry.seq(), seq -> new ArrayList<>()).add(entry);
         }
@@ -71,21 +72,21 @@ class RevokedLogsLawsTest {
     Trust plain(Ledger ledger) {
       return new Trust() {
         @Override
-        public boolean counts(Entry entry) {
+        public boolean isAccepted(Entry entry) {
           return entry.author().equals(histories.member.author())
               ? before.contains(entry.id())
-              : ledger.counts(entry);
+              : ledger.isAccepted(entry);
         }
 
         @Override
-        public boolean operator(Author author) {
+        public boolean isOperator(Author author) {
           boolean plain = author.equals(histories.creator.author());
           return author.equals(histories.member.author()) || (!plain && ledger.mayWrite(author));
         }
 
         @Override
-        public boolean proven(StoredEntry entry) {
-          return ledger.proven(entry);
+        public boolean hasValidSignature(StoredEntry entry) {
+          return ledger.hasValidSignature(entry);
         }
       };
     }
@@ -130,11 +131,11 @@ class RevokedLogsLawsTest {
     int known = scene.histories.random().nextInt(entries.size());
     LedgerOnHeap before = new LedgerOnHeap(scene.histories, entries.subList(0, known));
     before.ledger.index().hash();
-    ByteBuffer memory = before.ledger.memory().remember();
+    ByteBuffer memory = before.ledger.indexSnapshots().snapshot();
     before.merge(entries.subList(known, entries.size()));
     before.commit();
     LedgerOnHeap after = before.reopened();
-    after.ledger.memory().recall(memory);
+    after.ledger.indexSnapshots().restore(memory);
     assertThat(after.ledger.index().hash())
         .isEqualTo(new LedgerOnHeap(scene.histories, entries).ledger.index().hash());
   }
@@ -146,7 +147,7 @@ class RevokedLogsLawsTest {
     LedgerOnHeap under = new LedgerOnHeap(scene.histories, List.of());
     Map<TaskKey, Optional<TaskView>> views = under.views();
     for (Entry entry : scene.histories.shuffled(scene.entries)) {
-      boolean told = under.merge(entry).filter(Ledger.Merged::newStanding).isPresent();
+      boolean told = under.merge(entry).filter(Ledger.MergeResult::trustChanged).isPresent();
       Map<TaskKey, Optional<TaskView>> now = under.views();
       if (!told) {
         entry.key().ifPresent(views::remove);
@@ -165,7 +166,7 @@ class RevokedLogsLawsTest {
     LedgerOnHeap under = new LedgerOnHeap(scene.histories, scene.histories.shuffled(again));
     for (Entry entry : scene.entries) {
       if (entry.log().equals(new LogId(scene.histories.member.author(), 1))) {
-        assertThat(under.ledger.counts(entry)).isTrue();
+        assertThat(under.ledger.isAccepted(entry)).isTrue();
       }
     }
   }

@@ -69,11 +69,12 @@ class RevokedLogsTest {
   @Shows("K-4")
   void aRemovalKeepsResultsWhoseSignatureHasNotArrived() {
     sign(log, done.subList(0, 30));
-    List<Body.RosterItem.Revoke> cut = RemovalCut.now(ledger, gone.author());
+    List<Body.RosterItem.Revoke> cut = RemovalCut.atCurrentEntries(ledger, gone.author());
     cut.forEach(revoke -> ledger.merge(swarm.rosterItem(2, cut.size(), revoke)));
     assertThat(roster.member(gone.author())).isEmpty();
     assertThat(statuses()).containsOnly(TaskStatus.DONE);
-    assertThat(ledger.counts(life(log, TASKS + 1, 1, Phase.FAILED, "later", MORNING))).isFalse();
+    assertThat(ledger.isAccepted(life(log, TASKS + 1, 1, Phase.FAILED, "later", MORNING)))
+        .isFalse();
   }
 
   @Test
@@ -91,8 +92,8 @@ class RevokedLogsTest {
     for (int seq : List.of(5, 20)) {
       Entry backdated =
           life(log, seq, seq, Phase.FAILED, "backdated", MORNING + seq * 60_000L - 30_000);
-      assertThat(ledger.merge(backdated).orElseThrow().newStanding()).isFalse();
-      assertThat(ledger.counts(backdated)).isFalse();
+      assertThat(ledger.merge(backdated).orElseThrow().trustChanged()).isFalse();
+      assertThat(ledger.isAccepted(backdated)).isFalse();
       assertThat(statuses()).containsOnly(TaskStatus.DONE);
     }
   }
@@ -137,7 +138,7 @@ class RevokedLogsTest {
 
   private void revoke(int version, List<Body.RosterItem.Head> heads) {
     Entry item = swarm.rosterItem(version, 1, new Body.RosterItem.Revoke(gone.author(), heads));
-    assertThat(ledger.merge(item).orElseThrow().newStanding()).isTrue();
+    assertThat(ledger.merge(item).orElseThrow().trustChanged()).isTrue();
   }
 
   private Entry create(int number) {
@@ -179,6 +180,6 @@ class RevokedLogsTest {
     Bytes chain = chain(run);
     Bytes signature = gone.sign(swarm.hash().headSignInput(of, run.size(), chain));
     HeadSig proof = new HeadSig(of, run.size(), chain, signature, Bytes.EMPTY);
-    assertThat(proofs.admit(proof)).isPresent();
+    assertThat(proofs.acceptSignature(proof)).isPresent();
   }
 }

@@ -57,7 +57,8 @@ class RosterLawsTest {
     List<StoredEntry> arrived = new ArrayList<>();
     FromScratch before = new FromScratch(arrived);
     for (Entry entry : entries) {
-      StoredEntry stored = new StoredEntry(entry, arrived.size() + 1L, book.valid(entry));
+      StoredEntry stored =
+          new StoredEntry(entry, arrived.size() + 1L, book.hasValidSignature(entry));
       arrived.add(stored);
       boolean changed = book.add(stored) && book.update();
       FromScratch now = new FromScratch(arrived);
@@ -133,7 +134,7 @@ class RosterLawsTest {
     FromScratch(List<StoredEntry> arrived) {
       items =
           arrived.stream()
-              .filter(StoredEntry::proven)
+              .filter(StoredEntry::signatureValid)
               .map(StoredEntry::entry)
               .filter(entry -> entry.author().equals(swarm.authority().author()))
               .sorted(Comparator.comparing(Entry::id))
@@ -183,16 +184,16 @@ class RosterLawsTest {
 
     void isEqualTo(RosterState book) {
       assertThat(book.version()).isEqualTo(version);
-      assertThat(book.items()).isEqualTo(items.size());
+      assertThat(book.itemCount()).isEqualTo(items.size());
       assertThat(book.members()).isEqualTo(List.copyOf(members.values()));
       assertThat(book.revoked()).isEqualTo(revoked);
-      assertThat(book.paused()).isEqualTo(paused);
+      assertThat(book.isPaused()).isEqualTo(paused);
       assertThat(book.pauseVersion()).isEqualTo(pauseVersion);
       assertThat(book.keyVersion()).isEqualTo(keyVersion);
       assertThat(book.keyGrants()).isEqualTo(grants.stream().sorted().toList());
       for (ToyKeys key : keys) {
         Author author = key.author();
-        assertThat(book.vouchesFor(author)).isEqualTo(named.contains(author));
+        assertThat(book.isVerifiableByAll(author)).isEqualTo(named.contains(author));
         assertThat(book.formerMember(author)).isEqualTo(Optional.ofNullable(former.get(author)));
         assertThat(book.memberSinceMillis(author)).isEqualTo(since.getOrDefault(author, 0L));
       }

@@ -34,8 +34,8 @@ class RosterStateTest {
     assertThat(update(roster)).isTrue();
     assertThat(book.version()).isEqualTo(1);
     assertThat(book.members()).extracting(Member::author).contains(a.author(), b.author());
-    assertThat(book.member(a.author()).orElseThrow().may(Capability.OPERATOR)).isTrue();
-    assertThat(book.member(b.author()).orElseThrow().may(Capability.OPERATOR)).isFalse();
+    assertThat(book.member(a.author()).orElseThrow().hasCapability(Capability.OPERATOR)).isTrue();
+    assertThat(book.member(b.author()).orElseThrow().hasCapability(Capability.OPERATOR)).isFalse();
     assertThat(update(roster)).isFalse();
   }
 
@@ -82,17 +82,17 @@ class RosterStateTest {
 
   @Test
   void itVouchesForPresentAndFormerMembersAndInAnOpenSwarmForAll() {
-    assertThat(book.vouchesFor(a.author())).isFalse();
+    assertThat(book.isVerifiableByAll(a.author())).isFalse();
     List<Entry> known = new ArrayList<>(swarm.roster(1, List.of(a, b), 1));
     update(known.subList(0, 1));
-    assertThat(book.vouchesFor(a.author())).isFalse();
+    assertThat(book.isVerifiableByAll(a.author())).isFalse();
     known.add(swarm.rosterItem(2, 1, new Body.RosterItem.Revoke(b.author(), List.of())));
     update(known);
-    assertThat(book.vouchesFor(a.author())).isTrue();
-    assertThat(book.vouchesFor(b.author())).isTrue();
-    assertThat(book.vouchesFor(c.author())).isFalse();
+    assertThat(book.isVerifiableByAll(a.author())).isTrue();
+    assertThat(book.isVerifiableByAll(b.author())).isTrue();
+    assertThat(book.isVerifiableByAll(c.author())).isFalse();
     RosterState open = new RosterState(swarm.hash(), ToyKeys.VERIFIER, Optional.empty(), a);
-    assertThat(open.vouchesFor(c.author())).isTrue();
+    assertThat(open.isVerifiableByAll(c.author())).isTrue();
   }
 
   @Test
@@ -108,26 +108,26 @@ class RosterStateTest {
   @Shows("K-1")
   void anOpenSwarmLearnsKeysButHasNoMembers() {
     RosterState open = new RosterState(swarm.hash(), ToyKeys.VERIFIER, Optional.empty(), a);
-    assertThat(open.open()).isTrue();
-    assertThat(open.learn(b.publicKey())).isTrue();
-    assertThat(open.learn(b.publicKey())).isFalse();
-    assertThat(open.learn(a.publicKey())).isFalse();
-    assertThat(open.learn(Bytes.EMPTY)).isFalse();
+    assertThat(open.isOpen()).isTrue();
+    assertThat(open.learnKey(b.publicKey())).isTrue();
+    assertThat(open.learnKey(b.publicKey())).isFalse();
+    assertThat(open.learnKey(a.publicKey())).isFalse();
+    assertThat(open.learnKey(Bytes.EMPTY)).isFalse();
     assertThat(open.publicKey(b.author())).contains(b.publicKey());
     assertThat(open.member(b.author())).isEmpty();
     stored(swarm.roster(1, List.of(a, b), 2)).forEach(open::add);
     open.update();
     assertThat(open.members()).isEmpty();
-    assertThat(book.learn(b.publicKey())).isFalse();
+    assertThat(book.learnKey(b.publicKey())).isFalse();
   }
 
   @Test
   void learnedKeysAreBounded() {
     RosterState open = new RosterState(swarm.hash(), ToyKeys.VERIFIER, Optional.empty(), a);
-    for (int i = 0; i < RosterState.HEARSAY_KEYS_MAX; i++) {
-      assertThat(open.learn(ToyKeys.of("stranger " + i).publicKey())).isTrue();
+    for (int i = 0; i < RosterState.LEARNED_KEYS_MAX; i++) {
+      assertThat(open.learnKey(ToyKeys.of("stranger " + i).publicKey())).isTrue();
     }
-    assertThat(open.learn(b.publicKey())).isFalse();
+    assertThat(open.learnKey(b.publicKey())).isFalse();
   }
 
   /** Adds those of the entries that are new; returns whether the roster changed. */
@@ -142,7 +142,7 @@ class RosterStateTest {
   private List<StoredEntry> stored(List<Entry> entries) {
     List<StoredEntry> stored = new ArrayList<>();
     for (Entry entry : entries) {
-      stored.add(new StoredEntry(entry, stored.size() + 1L, book.valid(entry)));
+      stored.add(new StoredEntry(entry, stored.size() + 1L, book.hasValidSignature(entry)));
     }
     return stored;
   }

@@ -27,7 +27,7 @@ class TaskBucketLawsTest {
         early.ledger.index().hash();
       }
     }
-    assertThat(early.ledger.index().listNext()).as("nothing is left to compute").isTrue();
+    assertThat(early.ledger.index().advanceAll()).as("nothing is left to compute").isTrue();
     Bytes hash = early.ledger.index().hash();
     SortedMap<TaskStatus, Long> statuses = early.ledger.index().statuses();
     early.commit();
@@ -51,7 +51,7 @@ class TaskBucketLawsTest {
     for (String text : List.of("NOOP", "oo", "noo van", id, id.substring(0, 5))) {
       SearchTerms words = SearchTerms.of(text, word -> word.equals("van") ? named : Set.of());
       List<TaskKey> having =
-          tasks.stream().filter(words::areIn).map(task -> task.id().key()).toList();
+          tasks.stream().filter(words::matches).map(task -> task.id().key()).toList();
       assertThat(having).as(text).isNotEmpty();
       assertThat(found(under, words)).as(text).containsAll(having);
     }

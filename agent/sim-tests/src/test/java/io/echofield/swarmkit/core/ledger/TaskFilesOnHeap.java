@@ -17,7 +17,7 @@ final class TaskFilesOnHeap implements TaskFiles {
   private long numbers;
 
   @Override
-  public Optional<ByteBuffer> memory() {
+  public Optional<ByteBuffer> loadSnapshot() {
     return memory.map(ByteBuffer::duplicate);
   }
 

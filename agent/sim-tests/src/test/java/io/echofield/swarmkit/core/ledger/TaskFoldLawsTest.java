@@ -29,7 +29,7 @@ class TaskFoldLawsTest {
     for (Trust standing : ToyStanding.several(histories)) {
       TaskView view = fold.fold(entries, standing).orElseThrow();
       DumbTask dumb = new DumbTask(histories.swarm.hash(), standing, entries);
-      assertThat(view.counts()).isEqualTo(dumb.counts());
+      assertThat(view.accepted()).isEqualTo(dumb.counts());
       assertThat(view.gen()).isEqualTo(dumb.gen());
       assertThat(view.term()).isEqualTo(dumb.term());
       assertThat(view.status()).isEqualTo(dumb.status());

@@ -22,7 +22,7 @@ class TaskIndexLawsTest {
   private static final int ENTRIES = 80;
 
   private static final Comparator<TaskView> OPEN_FIRST_THEN_NEWEST =
-      Comparator.comparing(TaskView::settled)
+      Comparator.comparing(TaskView::isSettled)
           .thenComparing(task -> task.create().hlc(), Comparator.reverseOrder())
           .thenComparing(task -> task.id().key());
 
@@ -35,7 +35,7 @@ class TaskIndexLawsTest {
 
   private static List<TaskSortKey> page(
       Ledger ledger, TaskFilter filter, Optional<TaskSortKey> after, int max) {
-    while (!ledger.index().listNext()) {
+    while (!ledger.index().advanceAll()) {
       // goes on
     }
     return ledger.index().page(filter, after, max);
@@ -84,7 +84,7 @@ class TaskIndexLawsTest {
       assertThat(pages(under.ledger, filter, 1 + histories.random().nextInt(5)))
           .containsExactlyElementsOf(
               tasks.stream()
-                  .filter(filter::fits)
+                  .filter(filter::matches)
                   .sorted(OPEN_FIRST_THEN_NEWEST)
                   .map(task -> task.id().key())
                   .toList());
@@ -119,11 +119,11 @@ class TaskIndexLawsTest {
     int half = entries.size() / 2;
     LedgerOnHeap before = new LedgerOnHeap(histories, entries.subList(0, half));
     before.ledger.index().hash();
-    ByteBuffer memory = before.ledger.memory().remember();
+    ByteBuffer memory = before.ledger.indexSnapshots().snapshot();
     before.merge(entries.subList(half, entries.size()));
     before.commit();
     LedgerOnHeap after = before.reopened();
-    assertThat(after.ledger.memory().recall(memory)).isPositive();
+    assertThat(after.ledger.indexSnapshots().restore(memory)).isPositive();
     assertThat(after.ledger.index().hash()).isEqualTo(before.ledger.index().hash());
     assertThat(after.ledger.index().openTasks()).isEqualTo(before.ledger.index().openTasks());
     assertThat(pages(after.ledger, TaskFilter.ALL, 5))
@@ -144,7 +144,8 @@ class TaskIndexLawsTest {
     LedgerOnHeap other = new LedgerOnHeap(histories, others);
     assertThat(other.ledger.arrivals()).isEqualTo(one.ledger.arrivals());
     LedgerOnHeap fresh = new LedgerOnHeap(histories, others);
-    assertThat(other.ledger.memory().recall(one.ledger.memory().remember())).isPositive();
+    assertThat(other.ledger.indexSnapshots().restore(one.ledger.indexSnapshots().snapshot()))
+        .isPositive();
     assertThat(other.ledger.index().hash()).isEqualTo(fresh.ledger.index().hash());
   }
 
@@ -154,6 +155,7 @@ class TaskIndexLawsTest {
     List<Entry> entries = history(histories);
     LedgerOnHeap one = new LedgerOnHeap(histories, entries);
     LedgerOnHeap shorter = new LedgerOnHeap(histories, entries.subList(0, ENTRIES / 2));
-    assertThat(shorter.ledger.memory().recall(one.ledger.memory().remember())).isZero();
+    assertThat(shorter.ledger.indexSnapshots().restore(one.ledger.indexSnapshots().snapshot()))
+        .isZero();
   }
 }

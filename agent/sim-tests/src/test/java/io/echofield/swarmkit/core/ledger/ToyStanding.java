@@ -35,17 +35,17 @@ record ToyStanding(
   }
 
   @Override
-  public boolean counts(Entry entry) {
+  public boolean isAccepted(Entry entry) {
     return writers.contains(entry.author());
   }
 
   @Override
-  public boolean operator(Author author) {
+  public boolean isOperator(Author author) {
     return operators.contains(author);
   }
 
   @Override
-  public boolean proven(StoredEntry stored) {
+  public boolean hasValidSignature(StoredEntry stored) {
     Entry entry = stored.entry();
     Map<Author, Bytes> keys = new TreeMap<>();
     known.forEach(key -> keys.put(key.author(), key.publicKey()));

@@ -38,11 +38,11 @@ class ClockSetTest {
     PeerView after = only(a);
     assertThat(after.state()).isEqualTo(before.state()).isEqualTo(PeerState.OK);
     assertThat(after.sinceWallMillis()).isBetween(start, start + MINUTE);
-    assertThat(after.peer().orElseThrow().heardWallMillis()).isBetween(start, a.wallMillis());
+    assertThat(after.peer().orElseThrow().lastSeenWallMillis()).isBetween(start, a.wallMillis());
 
     b.crash();
     a.restart();
-    assertThat(only(a).peer().orElseThrow().heardWallMillis()).isBetween(start, a.wallMillis());
+    assertThat(only(a).peer().orElseThrow().lastSeenWallMillis()).isBetween(start, a.wallMillis());
   }
 
   private static PeerView only(VirtualNode node) {

@@ -100,7 +100,7 @@ class DoubleRunTest {
         .allSatisfy(
             task -> {
               TaskView view = view(swarm.node(0), task);
-              assertThat(view.settled()).as(view.toString()).isTrue();
+              assertThat(view.isSettled()).as(view.toString()).isTrue();
               long unfailed = swarm.nodes().stream().filter(node -> runs(node, task) > 0).count();
               assertThat(view.starters().size())
                   .isGreaterThanOrEqualTo((int) Math.min(1, unfailed));

@@ -98,7 +98,7 @@ class ExpiryTest {
             .filter(any -> signed)
             .toList();
     to.command(
-        new Command.TakeCarried(
+        new Command.ImportBundle(
             Optional.empty(), from.author(), "", madeMillis, entries, proofs, List.of()));
     swarm.run(SECOND);
   }
@@ -114,7 +114,7 @@ class ExpiryTest {
   }
 
   private void assertWaits(TaskId task) {
-    assertThat(station.core().waitingFor(task.key())).contains(WaitCode.WAIT_CLOCK.reason());
+    assertThat(station.core().waitReason(task.key())).contains(WaitCode.WAIT_CLOCK.reason());
     assertThat(station.executed).isEmpty();
   }
 

@@ -75,7 +75,7 @@ class ForgeryTest {
     assertThat(victim.core().forgedEntries()).isZero();
     assertThat(swarm.converged()).isTrue();
     LogState state = peer.core().ledger().log(ownLog(victim));
-    assertThat(state.provenSeq()).isEqualTo(last + 2);
+    assertThat(state.verifiedSeq()).isEqualTo(last + 2);
     assertThat(ownLog(victim)).isEqualTo(log);
     assertThat(peer.core().ledger().log(log).count()).isEqualTo(last + 2 + 1);
     assertThat(peer.executed).hasSize(3);
@@ -123,7 +123,7 @@ class ForgeryTest {
     victim.add(peer, "noop");
     swarm.run(2 * MINUTE);
     assertThat(ownLog(victim)).isNotEqualTo(log);
-    assertThat(peer.core().ledger().log(ownLog(victim)).provenSeq()).isEqualTo(2);
+    assertThat(peer.core().ledger().log(ownLog(victim)).verifiedSeq()).isEqualTo(2);
     assertThat(swarm.converged()).isTrue();
     assertThat(peer.executed).hasSize(3);
   }
@@ -144,7 +144,7 @@ class ForgeryTest {
     swarm.run(3 * MINUTE);
     assertThat(ownLog(victim)).isNotEqualTo(log);
     assertThat(swarm.converged()).isTrue();
-    assertThat(peer.core().ledger().log(log).forked()).isTrue();
+    assertThat(peer.core().ledger().log(log).isForked()).isTrue();
     for (VirtualNode node : swarm.nodes()) {
       assertThat(node.task(lost).orElseThrow().status()).isEqualTo(DONE);
       assertThat(node.task(forked).orElseThrow().status()).isEqualTo(DONE);
@@ -195,7 +195,7 @@ class ForgeryTest {
     assertThat(signed.getAsLong()).isEqualTo(lastSeq);
     victim.heal(cell);
     swarm.run(3 * MINUTE);
-    assertThat(peer.core().ledger().log(log).forked()).isTrue();
+    assertThat(peer.core().ledger().log(log).isForked()).isTrue();
     assertThat(ownLog(victim)).isNotEqualTo(log);
     assertThat(swarm.converged()).isTrue();
   }
@@ -277,7 +277,7 @@ class ForgeryTest {
     tell(victim, new Message.HeadSigMessage(swapped ? low : high));
     swarm.run(2 * MINUTE);
     assertThat(swarm.converged()).isTrue();
-    assertThat(victim.core().ledger().log(log).provenSeq()).isEqualTo(5);
+    assertThat(victim.core().ledger().log(log).verifiedSeq()).isEqualTo(5);
   }
 
   @Test

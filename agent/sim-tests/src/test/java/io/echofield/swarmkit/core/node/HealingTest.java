@@ -78,7 +78,7 @@ class HealingTest {
     }
 
     @Override
-    public boolean carriesOut(Job.RunRemedy job) {
+    public boolean carriesOut(Job.RunAction job) {
       up |= curable;
       process |= curable;
       starts = slow;
@@ -127,8 +127,8 @@ class HealingTest {
   }
 
   /** What all nodes know that the node waits for. */
-  private static List<StalledTask.For> pleas(VirtualNode node) {
-    while (!node.core().ledger().index().listNext()) {}
+  private static List<StalledTask.Kind> pleas(VirtualNode node) {
+    while (!node.core().ledger().index().advanceAll()) {}
     return StalledTask.all(node.core(), 0).stream().map(StalledTask::kind).toList();
   }
 
@@ -153,17 +153,18 @@ class HealingTest {
     Healer healer =
         new Healer(
             rules,
-            HealingState.NOTHING,
+            HealingState.EMPTY,
             any -> Precautions.REPAIR,
             0,
             0,
-            ActionHistory.NODE,
+            ActionHistory.DEFAULT_NODE_LIMIT,
             new Random(7));
     Findings web = Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
     Findings share = Findings.of(List.of(new Reading("share_up", 0, HealthState.CRITICAL)));
     assertThat(healer.observe(web, false, 0, 0, 0)).isEmpty();
     assertThat(healer.observe(share, true, 0, 10, 10)).isEmpty();
-    assertThat(healer.episodes()).allMatch(episode -> episode.trouble().equals(Optional.of(true)));
+    assertThat(healer.episodes())
+        .allMatch(episode -> episode.problemPresent().equals(Optional.of(true)));
     assertThat(healer.observe(web, false, 20, 20, 20)).hasSize(1);
     assertThat(healer.observe(share, true, 20, 30, 30)).hasSize(1);
   }
@@ -212,7 +213,7 @@ class HealingTest {
     swarm.run(5 * MINUTE);
     assertThat(pleas(node)).isEmpty();
     swarm.run(DAY);
-    assertThat(pleas(node)).containsExactly(StalledTask.For.REPAIR);
+    assertThat(pleas(node)).containsExactly(StalledTask.Kind.REPAIR);
     assertThat(node.executed.size()).isBetween(5, 9);
     assertThat(tasks(node)).hasSize(1);
     web.curable = true;
@@ -289,7 +290,7 @@ class HealingTest {
     TaskView first =
         Collections.min(tasks(node), Comparator.comparing(task -> task.create().hlc()));
     assertThat(remarks(first)).last().isEqualTo("came back: web_up 0, no process");
-    assertThat(RepairNote.cured(first)).isEmpty();
+    assertThat(RepairNote.cureText(first)).isEmpty();
   }
 
   @Test
@@ -378,14 +379,14 @@ class HealingTest {
     web.kill();
     swarm.run(10 * MINUTE);
     assertThat(node.executed).isEmpty();
-    assertThat(pleas(node)).containsExactly(StalledTask.For.APPROVAL);
+    assertThat(pleas(node)).containsExactly(StalledTask.Kind.APPROVAL);
     node.command(new Command.ApproveTask(tasks(node).get(0).id().key()));
     assertThat(pleas(node)).isEmpty();
     swarm.run(20 * MINUTE);
     assertThat(node.executed).hasSize(1);
     assertThat(remarks(tasks(node).get(0)))
-        .containsOnlyOnce(RepairNote.asks(new ActionName("restart")));
-    assertThat(pleas(node)).containsExactly(StalledTask.For.APPROVAL);
+        .containsOnlyOnce(RepairNote.approvalRequestNote(new ActionName("restart")));
+    assertThat(pleas(node)).containsExactly(StalledTask.Kind.APPROVAL);
     assertThat(tasks(node)).extracting(TaskView::status).containsExactly(TaskStatus.OPEN);
     node.command(new Command.ApproveTask(tasks(node).get(0).id().key()));
     swarm.run(20 * MINUTE);
@@ -548,7 +549,7 @@ class HealingTest {
           }
 
           @Override
-          public boolean carriesOut(Job.RunRemedy job) {
+          public boolean carriesOut(Job.RunAction job) {
             up.put(job.action().text(), true);
             return true;
           }

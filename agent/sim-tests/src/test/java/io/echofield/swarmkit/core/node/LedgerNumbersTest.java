@@ -112,13 +112,13 @@ class LedgerNumbersTest {
   @Test
   void manyTasksAreFoldedInSeveralStepsWhileTheOldNumbersStay() {
     add(1);
-    numbers.look(0);
+    numbers.refreshIfDue(0);
     add(MANY);
 
-    assertThat(numbers.look(1_000_000)).isFalse();
-    numbers.foldNext();
+    assertThat(numbers.refreshIfDue(1_000_000)).isFalse();
+    numbers.continueRefresh();
 
-    assertThat(numbers.isFolding()).isTrue();
+    assertThat(numbers.isRefreshing()).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(1);
     assertThat(look(1_000_000)).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(MANY + 1L);
@@ -132,9 +132,9 @@ class LedgerNumbersTest {
 
     for (int now = 1_000; now <= 10_000; now += 1_000) {
       add(400);
-      numbers.look(now);
-      while (numbers.isFolding()) {
-        numbers.foldNext();
+      numbers.refreshIfDue(now);
+      while (numbers.isRefreshing()) {
+        numbers.continueRefresh();
       }
     }
 
@@ -144,14 +144,14 @@ class LedgerNumbersTest {
 
   /** Looks, with all the steps that a node takes until it has the numbers. */
   private boolean look(long nowMono) {
-    boolean changed = numbers.look(nowMono);
-    if (!numbers.isFolding()) {
+    boolean changed = numbers.refreshIfDue(nowMono);
+    if (!numbers.isRefreshing()) {
       return changed;
     }
-    while (numbers.isFolding()) {
-      numbers.foldNext();
+    while (numbers.isRefreshing()) {
+      numbers.continueRefresh();
     }
-    return numbers.look(nowMono);
+    return numbers.refreshIfDue(nowMono);
   }
 
   private void add(int tasks) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tasks that wait cost a node little however many they are, and start as soon as they may. */
 class ManyWaitingTasksTest {
-  private static final int TASKS = 2 * TaskRunner.LOOKED_AT_MAX;
+  private static final int TASKS = 2 * TaskRunner.TASKS_PER_EVENT_MAX;
 
   private final VirtualSwarm swarm = VirtualSwarm.closed(1);
   private final VirtualNode node = swarm.node(swarm.cell("lan"));
@@ -67,7 +67,7 @@ class ManyWaitingTasksTest {
     swarm.run(2 * MINUTE);
 
     assertThat(node.executed).hasSize(TASKS + 2);
-    assertThat(node.executed).extracting(Job.RunRemedy::task).startsWith(first).endsWith(last);
+    assertThat(node.executed).extracting(Job.RunAction::task).startsWith(first).endsWith(last);
   }
 
   @Test
@@ -78,7 +78,7 @@ class ManyWaitingTasksTest {
     paused.remove("notify");
     swarm.run(MINUTE / 2);
 
-    assertThat(node.executed).extracting(Job.RunRemedy::task).containsExactly(other);
+    assertThat(node.executed).extracting(Job.RunAction::task).containsExactly(other);
   }
 
   @Test
@@ -92,10 +92,11 @@ class ManyWaitingTasksTest {
 
     assertThat(node.executed).hasSize(1);
     assertThat(judged).isLessThan(TASKS / 2);
-    assertThat(node.core().waiting(WaitCode.WAIT_MODE_OFF)).hasSize(TaskRunner.LOOKED_AT_MAX);
+    assertThat(node.core().tasksWaitingFor(WaitCode.WAIT_MODE_OFF))
+        .hasSize(TaskRunner.TASKS_PER_EVENT_MAX);
   }
 
-  private ExecutionGate.Verdict judge(ExecutionGate.Asked asked) {
+  private ExecutionGate.Verdict judge(ExecutionGate.Request asked) {
     judged++;
     return paused.contains(asked.action().text())
         ? new ExecutionGate.Wait(WaitCode.WAIT_MODE_OFF.reason())

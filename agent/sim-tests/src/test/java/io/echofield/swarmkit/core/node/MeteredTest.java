@@ -247,14 +247,14 @@ class MeteredTest {
     bridge.heal();
     swarm.run(10 * MINUTE);
 
-    assertThat(seen(van, site.get(0)).isThere()).isFalse();
+    assertThat(seen(van, site.get(0)).isReachable()).isFalse();
     assertThat(seen(van, site.get(1))).isEqualTo(PeerState.OK);
   }
 
   private VirtualNode feeder(List<VirtualNode> site) {
     return site.stream()
         .filter(VirtualNode::running)
-        .filter(node -> node.core().feeds(cell.name()))
+        .filter(node -> node.core().publishesFeed(cell.name()))
         .findFirst()
         .orElseThrow();
   }

@@ -28,7 +28,7 @@ class NewOperatorTest {
   void aNewOrderWaitsForTheRoster() {
     TaskId order = laptop.add(van, "noop").orElseThrow();
     swarm.run(1_000);
-    assertThat(van.core().waitingFor(order.key()).orElseThrow().is(WaitCode.WAIT_ROSTER)).isTrue();
+    assertThat(van.core().waitReason(order.key()).orElseThrow().is(WaitCode.WAIT_ROSTER)).isTrue();
     swarm.node(0).importEntries(promotion());
     swarm.run(MINUTE);
     assertThat(runs(van, order)).isEqualTo(1);

@@ -130,7 +130,7 @@ class NodeProfileTest {
     VirtualNode van = node("van", cell);
     van.profile =
         van.profile.map(
-            own -> own.with(new NodeProfile.Machine("Debian", List.of("192.0.2.7"), 40)));
+            own -> own.withMachine(new NodeProfile.Machine("Debian", List.of("192.0.2.7"), 40)));
     swarm.startAll();
     swarm.run(20 * SECOND);
     assertThat(base.core().profile(van.author()).map(NodeProfile::machine))
@@ -160,7 +160,7 @@ class NodeProfileTest {
             "",
             List.of(),
             profile(site),
-            Message.Beacon.Manner.NONE);
+            Message.Beacon.LinkUsage.NONE);
     Bytes frame = swarm.frames(by.author()).encode(beacon, signer);
     to.received(swarm.cell(0), Channel.BEACON, by.id(), false, frame);
   }

@@ -20,8 +20,8 @@ final class OrdersOfOperators implements Tamper, ExecutionGate {
   }
 
   @Override
-  public Verdict judge(Asked asked, Author self, Roster roster, long wallMillis) {
-    return roster.member(asked.task().creator()).orElseThrow().may(Capability.OPERATOR)
+  public Verdict judge(Request asked, Author self, Roster roster, long wallMillis) {
+    return roster.member(asked.task().creator()).orElseThrow().hasCapability(Capability.OPERATOR)
         ? new Run(asked.parameters(), false, true)
         : new Refuse("no operator");
   }

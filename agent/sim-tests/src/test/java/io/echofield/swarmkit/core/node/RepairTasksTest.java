@@ -45,7 +45,7 @@ class RepairTasksTest implements VirtualMachine {
   }
 
   @Override
-  public boolean carriesOut(Job.RunRemedy job) {
+  public boolean carriesOut(Job.RunAction job) {
     up |= curable;
     return true;
   }

@@ -61,7 +61,7 @@ class ResourceLimitsTest {
     }
 
     @Override
-    public boolean carriesOut(Job.RunRemedy job) {
+    public boolean carriesOut(Job.RunAction job) {
       up = true;
       return true;
     }
@@ -111,7 +111,7 @@ class ResourceLimitsTest {
     swarm.run(10 * MINUTE);
 
     assertThat(full.core().ledger().arrivals()).isEqualTo(before);
-    assertThat(full.core().deferred()).isGreaterThanOrEqualTo(20);
+    assertThat(full.core().deferredCount()).isGreaterThanOrEqualTo(20);
     assertThat(lan.frames).doesNotContainKey(Channel.SYNC);
 
     full.uses(resource, 80);
@@ -128,13 +128,14 @@ class ResourceLimitsTest {
 
     TaskId fresh = SwarmTasks.addLabelled(peer, "camera=yes");
     peer.cancel(known);
-    TaskId alert = SwarmTasks.accepted(peer, new RuleNotification("web is down", "tell").record());
+    TaskId alert =
+        SwarmTasks.accepted(peer, new RuleNotification("web is down", "tell").toCommand());
     swarm.run(MINUTE);
 
     assertThat(full.task(fresh)).isEmpty();
     assertThat(SwarmTasks.view(full, known).status()).isEqualTo(TaskStatus.CANCELLED);
     assertThat(SwarmTasks.view(full, alert).status()).isEqualTo(TaskStatus.DONE);
-    assertThat(full.command(new RuleNotification("web is up", "tell").record()))
+    assertThat(full.command(new RuleNotification("web is up", "tell").toCommand()))
         .get()
         .isInstanceOf(Reply.Accepted.class);
   }
@@ -148,7 +149,9 @@ class ResourceLimitsTest {
     swarm.run(10 * MINUTE);
 
     assertThat(web.up).isTrue();
-    assertThat(FleetCircuitBreaker.held(List.of(new AgedReport(seen(), 0)), "web_up", MINUTE))
+    assertThat(
+            FleetCircuitBreaker.checkUnhealthyPeers(
+                List.of(new AgedReport(seen(), 0)), "web_up", MINUTE))
         .isEmpty();
   }
 
@@ -168,7 +171,7 @@ class ResourceLimitsTest {
             false);
 
     assertThat(
-            FleetCircuitBreaker.held(
+            FleetCircuitBreaker.checkUnhealthyPeers(
                 Collections.nCopies(3, new AgedReport(late, 0)), "web_up", MINUTE))
         .isEmpty();
   }
@@ -197,7 +200,7 @@ class ResourceLimitsTest {
     full.uses(Resource.HEAP, 100);
 
     swarm.run(20 * MINUTE);
-    assertThat(full.core().waitingFor(task.key())).contains(WaitCode.WAIT_AT_LIMIT.reason());
+    assertThat(full.core().waitReason(task.key())).contains(WaitCode.WAIT_AT_LIMIT.reason());
 
     peer.uses(Resource.HEAP, 100);
     swarm.run(20 * MINUTE);
@@ -207,7 +210,7 @@ class ResourceLimitsTest {
   @Test
   void aHeapThatIsTooSmallAtTheStartLoadsNoMoreTasksButRepairs() {
     List<TaskId> tasks = new ArrayList<>();
-    for (int i = 0; i < 3 * TaskRunner.LOOKED_AT_MAX; i++) {
+    for (int i = 0; i < 3 * TaskRunner.TASKS_PER_EVENT_MAX; i++) {
       tasks.add(SwarmTasks.addLabelled(full, "camera=yes"));
     }
     full.restart();
@@ -225,13 +228,13 @@ class ResourceLimitsTest {
     full.uses(Resource.HEAP, 60);
     swarm.run(MINUTE);
     assertThat(unloaded(tasks)).isEmpty();
-    assertThat(full.core().waitingFor(unloaded.get(1).key())).isPresent();
+    assertThat(full.core().waitReason(unloaded.get(1).key())).isPresent();
   }
 
   private List<TaskId> unloaded(List<TaskId> tasks) {
     Optional<Reason> atLimit = Optional.of(WaitCode.WAIT_AT_LIMIT.reason());
     return tasks.stream()
-        .filter(task -> full.core().waitingFor(task.key()).equals(atLimit))
+        .filter(task -> full.core().waitReason(task.key()).equals(atLimit))
         .toList();
   }
 
@@ -243,7 +246,7 @@ class ResourceLimitsTest {
   private SortedMap<String, HealthState> troublesAt(Resource resource, int percent) {
     full.uses(resource, percent);
     swarm.run(MINUTE);
-    return seen().troubles();
+    return seen().problems();
   }
 
   private HealthReport seen() {

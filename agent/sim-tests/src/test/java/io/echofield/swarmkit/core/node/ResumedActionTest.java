@@ -30,13 +30,13 @@ class ResumedActionTest {
   /** A machine that knows the first action which its node started. */
   private record Gate(VirtualNode node, ExecutionGate sound) implements ExecutionGate {
     @Override
-    public Verdict judge(Asked asked, Author self, Roster roster, long wallMillis) {
+    public Verdict judge(Request asked, Author self, Roster roster, long wallMillis) {
       return sound.judge(asked, self, roster, wallMillis);
     }
 
     @Override
-    public List<Job.RunRemedy> resumable() {
-      return node.executed.stream().limit(1).map(Job.RunRemedy::asResumed).toList();
+    public List<Job.RunAction> resumableJobs() {
+      return node.executed.stream().limit(1).map(Job.RunAction::asResumed).toList();
     }
   }
 
@@ -69,7 +69,7 @@ class ResumedActionTest {
     one.restart();
     swarm.run(MINUTE);
     assertThat(List.of(status(first), status(second))).containsOnly(TaskStatus.DONE);
-    assertThat(one.executed).extracting(Job.RunRemedy::resumed).containsExactly(false, true, false);
+    assertThat(one.executed).extracting(Job.RunAction::resumed).containsExactly(false, true, false);
   }
 
   @Test
@@ -81,7 +81,7 @@ class ResumedActionTest {
     holder.restart();
     swarm.run(15 * MINUTE);
     assertThat(status(task)).isEqualTo(TaskStatus.DONE);
-    assertThat(holder.executed).extracting(Job.RunRemedy::resumed).containsExactly(false, true);
+    assertThat(holder.executed).extracting(Job.RunAction::resumed).containsExactly(false, true);
     assertThat((holder.equals(one) ? other : one).executed).isEmpty();
   }
 

@@ -88,8 +88,8 @@ class RosterChangeTest {
         List.of(
             swarm.parts().rosterItem(2, 1, new Body.RosterItem.Revoke(x.author(), List.of(open)))));
     swarm.run(MINUTE);
-    assertThat(b.core().roster().lost(x.author())).isPresent();
-    assertThat(view(b, task).counts()).isTrue();
+    assertThat(b.core().roster().lostMember(x.author())).isPresent();
+    assertThat(view(b, task).accepted()).isTrue();
     assertThat(swarm.converged()).isTrue();
   }
 
@@ -132,7 +132,7 @@ class RosterChangeTest {
   @Test
   void aNewMemberWithoutEntriesKeepsTheTaskStatesOfALargeLedger() {
     fillLedger();
-    assertThat(swarm.runUntil(() -> !x.core().busy(), MINUTE)).isNotNegative();
+    assertThat(swarm.runUntil(() -> !x.core().hasActiveWork(), MINUTE)).isNotNegative();
     Bytes hash = x.core().ledger().index().hash();
 
     x.importEntries(operator(OPERATOR));
@@ -141,7 +141,7 @@ class RosterChangeTest {
     assertThat(x.core().ledger().index().hashCost())
         .as("the roster's bucket")
         .isLessThanOrEqualTo(1);
-    assertThat(x.core().busy()).isFalse();
+    assertThat(x.core().hasActiveWork()).isFalse();
     x.restart();
     assertThat(x.core().ledger().index().hash()).isEqualTo(hash);
   }
@@ -150,7 +150,7 @@ class RosterChangeTest {
   @Shows("K-4")
   void aRemovalKeepsTheTaskStatesOfALargeLedgerIfItAcceptsAllOfTheMember() {
     fillLedger();
-    assertThat(swarm.runUntil(() -> !x.core().busy(), MINUTE)).isNotNegative();
+    assertThat(swarm.runUntil(() -> !x.core().hasActiveWork(), MINUTE)).isNotNegative();
     Bytes hash = x.core().ledger().index().hash();
     List<Body.RosterItem.Head> heads = x.core().ledger().headsOf(x.author());
 
@@ -175,7 +175,7 @@ class RosterChangeTest {
     x.importEntries(
         List.of(swarm.parts().rosterItem(2, 1, new Body.RosterItem.Revoke(x.author(), heads))));
 
-    assertThat(view(x, later).counts()).isFalse();
+    assertThat(view(x, later).accepted()).isFalse();
     assertThat(x.core().ledger().index().hash()).isNotEqualTo(hash);
   }
 
@@ -211,7 +211,7 @@ class RosterChangeTest {
     late.start();
 
     assertThat(swarm.runUntil(swarm::converged, 5 * MINUTE)).isNotNegative();
-    assertThat(late.core().ledger().log(ownLog(x)).provenSeq())
+    assertThat(late.core().ledger().log(ownLog(x)).verifiedSeq())
         .isGreaterThan(Ledger.SMALL_ENTRIES_MAX)
         .isEqualTo(x.core().ledger().log(ownLog(x)).maxSeq());
   }
@@ -220,7 +220,7 @@ class RosterChangeTest {
   private TaskId fillLedger() {
     swarm.run(MINUTE);
     x.cut(cell);
-    for (int i = 0; i < 2 * TaskRunner.LOOKED_AT_MAX; i++) {
+    for (int i = 0; i < 2 * TaskRunner.TASKS_PER_EVENT_MAX; i++) {
       x.add(x, "noop");
     }
     swarm.run(5 * MINUTE);
@@ -232,7 +232,7 @@ class RosterChangeTest {
   @Shows("C-13")
   @Needs.Time
   void aCrashWhileTasksAreReevaluatedLosesNone() {
-    for (int i = 0; i < 2 * TaskRunner.LOOKED_AT_MAX; i++) {
+    for (int i = 0; i < 2 * TaskRunner.TASKS_PER_EVENT_MAX; i++) {
       x.add(x, "noop");
     }
     swarm.run(5 * MINUTE);
@@ -266,7 +266,7 @@ class RosterChangeTest {
     a.importEntries(revoke(x));
     swarm.run(5_000);
     assertThat(view(x, bound).status()).isEqualTo(TaskStatus.OPEN);
-    assertThat(x.core().waitingFor(bound.key())).contains(WaitCode.WAIT_NO_MEMBER.reason());
+    assertThat(x.core().waitReason(bound.key())).contains(WaitCode.WAIT_NO_MEMBER.reason());
     swarm.run(5 * MINUTE);
     assertThat(swarm.converged()).isTrue();
     assertThat(any)
@@ -304,7 +304,7 @@ class RosterChangeTest {
         .allSatisfy(task -> assertThat(runs(swarm, task)).isEqualTo(1));
     assertThat(view(b, bound).status()).isEqualTo(TaskStatus.DONE);
     assertThat(runs(a, later) + runs(b, later)).isEqualTo(1);
-    assertThat(view(a, own).counts()).isFalse();
+    assertThat(view(a, own).accepted()).isFalse();
     assertThat(runs(swarm, own)).isZero();
     b.restart();
     swarm.run(MINUTE);

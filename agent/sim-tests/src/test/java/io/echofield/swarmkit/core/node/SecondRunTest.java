@@ -47,7 +47,7 @@ class SecondRunTest implements SwarmWatcher {
     task = addAny(base, "noop");
     assertThat(swarm.runUntil(() -> runs(slow, task) == 1, MINUTE)).isNotNegative();
     slow.cut(swarm.cell(0));
-    assertThat(swarm.runUntil(() -> view(base, task).settled(), 20 * MINUTE)).isNotNegative();
+    assertThat(swarm.runUntil(() -> view(base, task).isSettled(), 20 * MINUTE)).isNotNegative();
     slow.heal(swarm.cell(0));
     swarm.run(MINUTE);
   }
@@ -82,11 +82,11 @@ class SecondRunTest implements SwarmWatcher {
   }
 
   private TaskView second() {
-    return jobs().ahead(slow.author()).orElseThrow();
+    return jobs().blockingJobOn(slow.author()).orElseThrow();
   }
 
   private BlockingJobs jobs() {
-    base.core().ledger().index().listNext();
+    base.core().ledger().index().advanceAll();
     return new BlockingJobs(base.core(), base.wallMillis());
   }
 }

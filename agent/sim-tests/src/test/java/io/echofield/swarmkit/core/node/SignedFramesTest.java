@@ -82,9 +82,9 @@ class SignedFramesTest {
         .as("the rest of the frame counts")
         .isEqualTo(1_000);
     goodbye(node, peer, 1_001, Optional.of(forger));
-    assertThat(board.peer(peer.author()).orElseThrow().goodbye()).isFalse();
+    assertThat(board.peer(peer.author()).orElseThrow().sentShutdownNotice()).isFalse();
     goodbye(node, peer, 1_002, Optional.of(peer.keys()));
-    assertThat(board.peer(peer.author()).orElseThrow().goodbye()).isTrue();
+    assertThat(board.peer(peer.author()).orElseThrow().sentShutdownNotice()).isTrue();
   }
 
   /** The bodies are empty messages, which are read. */

@@ -22,7 +22,7 @@ public final class SwarmTasks {
 
   /** A lease and both margins: a claim is respected for no longer. */
   public static final long LEASE_OVER_MILLIS =
-      NodeSettings.LEASE_MILLIS + NodeSettings.LEASE_MILLIS / LeaseTable.MARGIN_PART;
+      NodeSettings.LEASE_MILLIS + NodeSettings.LEASE_MILLIS / LeaseTable.MARGIN_DIVISOR;
 
   private SwarmTasks() {}
 

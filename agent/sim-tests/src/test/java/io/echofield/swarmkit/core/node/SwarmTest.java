@@ -174,7 +174,7 @@ class SwarmTest {
     sender.start();
     swarm.run(MINUTE);
     assertThat(sender.acknowledged)
-        .allSatisfy(task -> assertThat(sender.task(task).orElseThrow().settled()).isTrue());
+        .allSatisfy(task -> assertThat(sender.task(task).orElseThrow().isSettled()).isTrue());
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -227,7 +227,7 @@ class SwarmTest {
     for (VirtualNode node : swarm.nodes()) {
       for (TaskId task : node.acknowledged) {
         TaskView view = target.task(task).orElseThrow();
-        assertThat(view.settled()).isTrue();
+        assertThat(view.isSettled()).isTrue();
         assertThat(target.executed.stream().filter(job -> job.task().equals(task))).hasSize(1);
       }
     }
@@ -258,7 +258,7 @@ class SwarmTest {
     TaskId own = b.add(b, "noop").orElseThrow();
     swarm.run(MINUTE);
     assertThat(swarm.converged()).isTrue();
-    assertThat(b.executed).extracting(Job.RunRemedy::task).containsExactly(own);
+    assertThat(b.executed).extracting(Job.RunAction::task).containsExactly(own);
     assertThat(status(a, own)).isEqualTo(TaskStatus.DONE);
     assertThat(status(a, others)).isEqualTo(TaskStatus.FAILED);
   }
@@ -271,7 +271,7 @@ class SwarmTest {
     TaskView view = swarm.node(0).task(task).orElseThrow();
     assertThat(view.status()).isEqualTo(TaskStatus.FAILED);
     assertThat(view.reason()).isEqualTo("unsupported");
-    assertThat(view.settled()).isTrue();
+    assertThat(view.isSettled()).isTrue();
     assertThat(swarm.node(1).executed).isEmpty();
   }
 
@@ -321,7 +321,7 @@ class SwarmTest {
   void manyWaitingTasksDoNotBlockRunnableOnes() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(6, 1);
     VirtualNode node = swarm.node(0);
-    for (int i = 0; i < TaskRunner.LOOKED_AT_MAX + 50; i++) {
+    for (int i = 0; i < TaskRunner.TASKS_PER_EVENT_MAX + 50; i++) {
       node.add(node, "wait");
     }
     for (int i = 0; i < 5; i++) {
@@ -329,7 +329,7 @@ class SwarmTest {
     }
     swarm.run(10_000);
     assertThat(node.executed).hasSize(5);
-    assertThat(node.core().dueTasks()).isEqualTo(TaskRunner.LOOKED_AT_MAX + 50);
+    assertThat(node.core().dueTasks()).isEqualTo(TaskRunner.TASKS_PER_EVENT_MAX + 50);
   }
 
   @Test
@@ -455,7 +455,14 @@ class SwarmTest {
     swarm.run(MINUTE);
     swarm.node(0).goodbye();
     swarm.run(1_000);
-    assertThat(swarm.node(1).core().board().peer(swarm.node(0).author()).orElseThrow().goodbye())
+    assertThat(
+            swarm
+                .node(1)
+                .core()
+                .board()
+                .peer(swarm.node(0).author())
+                .orElseThrow()
+                .sentShutdownNotice())
         .isTrue();
   }
 
@@ -468,7 +475,7 @@ class SwarmTest {
     swarm.run(1_000);
     String text = "\ud800" + "\u00e9".repeat(5_000);
     node.core()
-        .apply(new Event.RemedyFinished(new Now(0, 5_000), task.key(), 0, 1, false, text, false));
+        .apply(new Event.ActionFinished(new Now(0, 5_000), task.key(), 0, 1, false, text, false));
     TaskView view = node.task(task).orElseThrow();
     assertThat(view.status()).isEqualTo(TaskStatus.FAILED);
     assertThat(view.reason()).startsWith("\ufffd\u00e9").hasSize(1 + 126);

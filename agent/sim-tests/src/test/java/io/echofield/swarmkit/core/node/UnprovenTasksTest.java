@@ -47,10 +47,10 @@ class UnprovenTasksTest {
     TaskId task = TaskId.of(forged.id());
     for (VirtualNode node : swarm.nodes()) {
       assertThat(view(node, task).status()).isEqualTo(TaskStatus.OPEN);
-      assertThat(view(node, task).counts()).isFalse();
+      assertThat(view(node, task).accepted()).isFalse();
       assertThat(node.executed).isEmpty();
     }
-    assertThat(target.core().waitingFor(task.key())).contains(WaitCode.WAIT_UNVERIFIED.reason());
+    assertThat(target.core().waitReason(task.key())).contains(WaitCode.WAIT_UNVERIFIED.reason());
     Entry genuine = create(creator.keys(), 2, bound);
     target.importEntries(List.of(genuine));
     swarm.run(MINUTE);
@@ -73,7 +73,7 @@ class UnprovenTasksTest {
     assertThat(target.core().ledger().reader().contains(other.id())).isTrue();
     assertThat(view(target, task).collision()).isTrue();
     assertThat(view(target, task).status()).isEqualTo(TaskStatus.OPEN);
-    assertThat(target.core().waitingFor(task.key())).contains(WaitCode.WAIT_SAME_ID.reason());
+    assertThat(target.core().waitReason(task.key())).contains(WaitCode.WAIT_SAME_ID.reason());
     assertThat(target.executed).isEmpty();
   }
 

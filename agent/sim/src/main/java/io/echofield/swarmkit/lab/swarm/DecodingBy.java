@@ -29,7 +29,9 @@ public final class DecodingBy implements FrameCodec {
     this.said = said;
   }
 
-  /** Returns a codec of an earlier release, which does not know {@link Message.Beacon.Manner}. */
+  /**
+   * Returns a codec of an earlier release, which does not know {@link Message.Beacon.LinkUsage}.
+   */
   DecodingBy earlier() {
     return new DecodingBy(
         codec,
@@ -43,7 +45,7 @@ public final class DecodingBy implements FrameCodec {
   static Decoded<Frame> withoutFarNodes(Decoded<Frame> decoded) {
     if (!(decoded instanceof Decoded.Accepted<Frame> read)
         || !(read.value().message() instanceof Message.Beacon all)
-        || all.far().isEmpty()) {
+        || all.relayedReports().isEmpty()) {
       return decoded;
     }
     Message near =
@@ -61,7 +63,7 @@ public final class DecodingBy implements FrameCodec {
             all.version(),
             List.of(),
             all.profile(),
-            all.manner());
+            all.linkUsage());
     Frame frame = read.value();
     return new Decoded.Accepted<>(
         new Frame(frame.sender(), near, frame.signature(), frame.signedPart()));
@@ -74,7 +76,7 @@ public final class DecodingBy implements FrameCodec {
 
   private static Message earlier(Message message) {
     return message instanceof Message.Beacon beacon
-        ? beacon.with(Message.Beacon.Manner.NONE)
+        ? beacon.with(Message.Beacon.LinkUsage.NONE)
         : message;
   }
 

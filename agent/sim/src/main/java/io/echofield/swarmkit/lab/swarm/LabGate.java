@@ -41,7 +41,7 @@ final class LabGate implements ExecutionGate {
   }
 
   @Override
-  public boolean asksForEach(String rule) {
+  public boolean needsApprovalPerAction(String rule) {
     return asks;
   }
 
@@ -49,25 +49,26 @@ final class LabGate implements ExecutionGate {
   public Precautions precautions(ActionName action) {
     return switch (action.text()) {
       case "restart" ->
-          new Precautions(true, true, Optional.of("web_procs"), false, Precautions.USUAL);
-      case "reboot" -> new Precautions(true, true, Optional.empty(), true, Precautions.RESTART);
+          new Precautions(true, true, Optional.of("web_procs"), false, Precautions.DEFAULT_LIMITS);
+      case "reboot" ->
+          new Precautions(true, true, Optional.empty(), true, Precautions.RESTART_LIMITS);
       case "collect-diagnostics", "notify" -> Precautions.NONE;
       default -> Precautions.REPAIR;
     };
   }
 
   @Override
-  public Verdict judge(Asked asked, Author self, Roster roster, long wallMillis) {
+  public Verdict judge(Request asked, Author self, Roster roster, long wallMillis) {
     TaskView task = asked.task();
     String action = asked.action().text();
     boolean mine = task.creator().equals(self);
     if (!KNOWN.contains(action)) {
       return new Refuse("unsupported");
     }
-    if (!mine && (roster.open() || roster.member(task.creator()).isEmpty())) {
+    if (!mine && (roster.isOpen() || roster.member(task.creator()).isEmpty())) {
       return new Refuse("not a member");
     }
-    if (task.spec().notAfterSeconds() != 0 && !WallTime.isPossible(wallMillis)) {
+    if (task.spec().notAfterSeconds() != 0 && !WallTime.isPlausible(wallMillis)) {
       return new Wait(WaitCode.WAIT_CLOCK.reason());
     } else if (task.spec().isExpired(wallMillis)) {
       return new Refuse("expired");
@@ -75,6 +76,6 @@ final class LabGate implements ExecutionGate {
     boolean waits = action.equals("wait") || (asks && !asked.approved());
     return waits
         ? new Wait((asks ? WaitCode.WAIT_APPROVAL : WaitCode.WAIT_OTHER_ACTION).reason())
-        : new Run(asked.parameters(), tells && precautions(asked.action()).changes());
+        : new Run(asked.parameters(), tells && precautions(asked.action()).makesChanges());
   }
 }

@@ -40,7 +40,7 @@ public final class MemoryStore implements NodeStore {
   private final Map<Write.Counter.Name, Long> counters = new EnumMap<>(Write.Counter.Name.class);
   private final Applier applier = new Applier();
   private LiveDigest digest = LiveDigest.EMPTY;
-  private HealingState healing = HealingState.NOTHING;
+  private HealingState healing = HealingState.EMPTY;
   private StoredFloor floor = StoredFloor.NONE;
   private boolean open;
 

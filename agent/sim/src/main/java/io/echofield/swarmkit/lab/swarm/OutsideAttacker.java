@@ -217,7 +217,7 @@ public final class OutsideAttacker implements SwarmWatcher {
         "",
         List.of(),
         Optional.empty(),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 
   /** Returns a signer that uses this key in the victim's name. */

@@ -40,7 +40,7 @@ public interface SwarmWatcher {
   default void committed(VirtualNode node, Event event, Outcome outcome) {}
 
   /** Called before a job starts. */
-  default void started(VirtualNode node, Job.RunRemedy job) {}
+  default void started(VirtualNode node, Job.RunAction job) {}
 
   /** Called when a command that creates a task was accepted. */
   default void acknowledged(VirtualNode node, TaskId task) {}

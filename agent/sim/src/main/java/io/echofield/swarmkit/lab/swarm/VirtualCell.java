@@ -240,7 +240,7 @@ public final class VirtualCell {
 
   void show(VirtualNode gateway, RelayedNode far) {
     views.add(new View(swarm.nowMillis(), gateway.id(), far));
-    health.publish(gateway, Payload.of(far.node(), far.via(gateway.id())));
+    health.publish(gateway, Payload.of(far.node(), far.toDocument(gateway.id())));
   }
 
   List<VirtualBridge> bridges() {

@@ -34,7 +34,7 @@ final class VirtualFolder {
   ContinuityFound found() {
     return record.isPresent()
         ? new ContinuityFound(false, record, place, place.toString())
-        : ContinuityFound.nothing();
+        : ContinuityFound.none();
   }
 
   /** Writes the continuity record outside the store. */

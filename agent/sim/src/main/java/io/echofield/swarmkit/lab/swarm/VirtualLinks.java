@@ -209,7 +209,8 @@ final class VirtualLinks {
       event(
           cell,
           now ->
-              new Event.NodeShown(now, cell.name(), payload.node(), payload.document(), retained));
+              new Event.HealthDocumentReceived(
+                  now, cell.name(), payload.node(), payload.document(), retained));
     }
   }
 

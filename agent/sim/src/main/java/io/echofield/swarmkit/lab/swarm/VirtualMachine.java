@@ -14,7 +14,7 @@ public interface VirtualMachine {
   Findings look();
 
   /** Carries out an action; returns false if it failed. */
-  default boolean carriesOut(Job.RunRemedy job) {
+  default boolean carriesOut(Job.RunAction job) {
     return !job.action().text().equals("broken");
   }
 }

@@ -104,7 +104,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public VirtualMachine machine = VirtualMachine.WELL;
 
   public List<Rule> rules = List.of();
-  public HealingSettings healing = HealingSettings.USUAL;
+  public HealingSettings healing = HealingSettings.DEFAULT;
   public String version = "";
 
   /** The profile that the node publishes to peers, if any. */
@@ -116,7 +116,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   private final VirtualFolder folder = new VirtualFolder();
 
   // Results that tests inspect
-  public final List<Job.RunRemedy> executed = new ArrayList<>();
+  public final List<Job.RunAction> executed = new ArrayList<>();
   public final List<TaskId> acknowledged = new ArrayList<>();
 
   // State of the current process
@@ -392,7 +392,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
 
   /** Sets the members whose last reports the running node relays. */
   public void carry(List<Author> members) {
-    process.apply(now -> new Event.Carries(now, members));
+    process.apply(now -> new Event.RelayedMembersChanged(now, members));
   }
 
   public boolean isCut(VirtualCell cell) {
@@ -413,12 +413,12 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   }
 
   public void goodbye() {
-    command(new Command.Goodbye(true));
+    command(new Command.Shutdown(true));
   }
 
   /** Sends the shutdown notice of a node that a signal ends. */
   public void terminated() {
-    command(new Command.Goodbye(false));
+    command(new Command.Shutdown(false));
   }
 
   /** Creates a task for a node; it is acknowledged on return, unless the node crashed meanwhile. */

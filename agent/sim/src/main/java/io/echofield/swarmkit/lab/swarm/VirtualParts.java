@@ -40,7 +40,7 @@ final class VirtualParts {
         node.cells().stream().map(VirtualCell::name).toList(),
         node.rules,
         node.labels,
-        NodeSettings.usualLeaseMillis(swarm.settings().beaconMillis()),
+        NodeSettings.defaultLeaseMillis(swarm.settings().beaconMillis()),
         node.version,
         node.healing,
         node.profile);

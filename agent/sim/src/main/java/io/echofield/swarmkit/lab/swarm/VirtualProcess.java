@@ -57,7 +57,7 @@ final class VirtualProcess {
   private long plannedMillis = NEVER;
   private long tickMillis = -1;
   private int ticksAtOnce;
-  private Optional<Job.RunRemedy> carryingOut = Optional.empty();
+  private Optional<Job.RunAction> carryingOut = Optional.empty();
   private final List<Function<Now, Event>> endedMeanwhile = new ArrayList<>();
   private long commands;
   private final SortedMap<Long, Reply.Result> replies = new TreeMap<>();
@@ -190,7 +190,7 @@ final class VirtualProcess {
     for (SwarmWatcher watcher : swarm.watchers()) {
       watcher.committed(node, event, outcome);
     }
-    if (outcome.kept().isPresent() && falls(CrashPoint.BEFORE_KEEP)) {
+    if (outcome.continuity().isPresent() && falls(CrashPoint.BEFORE_KEEP)) {
       return;
     }
     if (writes && falls(CrashPoint.AFTER_COMMIT)) {
@@ -216,16 +216,16 @@ final class VirtualProcess {
   }
 
   private static boolean starts(Outcome outcome) {
-    return outcome.jobs().stream().anyMatch(Job.RunRemedy.class::isInstance);
+    return outcome.jobs().stream().anyMatch(Job.RunAction.class::isInstance);
   }
 
   private void commit(Outcome outcome) {
     folder.store().commit(outcome.writes());
-    core.committed(node.clock.now());
-    if (outcome.kept().isPresent() && !node.crashes.contains(CrashPoint.BEFORE_KEEP)) {
-      Continuity kept = outcome.kept().get();
+    core.onCommitted(node.clock.now());
+    if (outcome.continuity().isPresent() && !node.crashes.contains(CrashPoint.BEFORE_KEEP)) {
+      Continuity kept = outcome.continuity().get();
       folder.keep(kept);
-      core.continuityKept(kept);
+      core.onContinuitySaved(kept);
     }
     if (!swarm.settings().frugal()) {
       folder.remember(outcome.writes());
@@ -265,7 +265,7 @@ final class VirtualProcess {
     if (send instanceof Send.OfFrame frame) {
       VirtualCell cell = cell(frame.link());
       swarm.send(node, cell, frame.channel(), frame.slot(), frame.frame());
-    } else if (send instanceof Send.OfFarNode far) {
+    } else if (send instanceof Send.OfRelayedNode far) {
       if (!node.earlier) {
         cell(far.link()).show(node, far.node());
       }
@@ -296,13 +296,13 @@ final class VirtualProcess {
   }
 
   private void startJob(Job job) {
-    if (job instanceof Job.RunRemedy remedy) {
+    if (job instanceof Job.RunAction remedy) {
       swarm.watchers().forEach(watcher -> watcher.started(node, remedy));
       node.executed.add(remedy);
       carryingOut = Optional.of(remedy);
       Function<Now, Event> end =
           now ->
-              new Event.RemedyFinished(
+              new Event.ActionFinished(
                   now,
                   remedy.task().key(),
                   remedy.gen(),

@@ -98,7 +98,7 @@ public final class AgentDiagnoses {
    *     compared with peers
    */
   public static Diagnosis checkClock(List<ReadingRow> readings, long nowMillis) {
-    if (!WallTime.isPossible(nowMillis)) {
+    if (!WallTime.isPlausible(nowMillis)) {
       return Diagnosis.fix(
           CLOCK,
           "is not set",

@@ -175,7 +175,7 @@ public final class LastRun implements AutoCloseable {
   }
 
   private static String formatAge(MemoryExit exit, long nowMillis) {
-    return ", " + Spans.about(Math.max(0, nowMillis - exit.wallMillis())) + " ago";
+    return ", " + Spans.approximate(Math.max(0, nowMillis - exit.wallMillis())) + " ago";
   }
 
   private static Diagnosis diagnosis(MemoryExit exit, Diagnosis.Verdict verdict, String when) {

@@ -60,7 +60,7 @@ public final class HealthFormatter {
 
   /** Returns the value of a reading; {@code up} or {@code down} in place of 1 or 0. */
   static String value(String name, BigDecimal value) {
-    if (!ReadingText.isSwitch(name)) {
+    if (!ReadingText.isUpDownReading(name)) {
       return value.toString();
     }
     return value.signum() == 0 ? "down" : "up";

@@ -84,7 +84,7 @@ public final class TaskFormatter {
     return ActionName.isLegal(task.action())
         && Stream.of(TaskStatus.values())
             .filter(status -> ReportedStatus.of(status) == task.status())
-            .anyMatch(status -> InternalTasks.has(new ActionName(task.action()), status));
+            .anyMatch(status -> InternalTasks.isInternal(new ActionName(task.action()), status));
   }
 
   /** Lists tasks, and how to see more. */
@@ -161,7 +161,7 @@ public final class TaskFormatter {
       return String.join("; ", remarks);
     }
     Stream.of(task.summary(), Optional.of(task.reason()), task.remark(), task.blocked())
-        .map(text -> RepairNote.plain(text.orElse("")))
+        .map(text -> RepairNote.toDisplayText(text.orElse("")))
         .filter(text -> !text.isEmpty())
         .forEach(remarks::add);
     if (isUnverified(task)) {
@@ -367,7 +367,7 @@ public final class TaskFormatter {
     for (TaskWhy.Attempt attempt : attempts.subList(first, attempts.size())) {
       String outcome =
           attempt.result().map(text -> text + "; ").orElse("")
-              + RepairNote.plain(attempt.outcome());
+              + RepairNote.toDisplayText(attempt.outcome());
       lines.addIndented(TimeText.exact(attempt.time()) + " " + attempt.action() + ": " + outcome);
     }
     return lines.toList();

@@ -64,7 +64,7 @@ public final class TimeText {
     if (then == null) {
       return time.isEmpty() ? "-" : time;
     }
-    if (!WallTime.isPossible(then.toEpochMilli())) {
+    if (!WallTime.isPlausible(then.toEpochMilli())) {
       return "-";
     }
     return seconds(Math.max(0, Duration.between(then, now).toSeconds()));
@@ -76,7 +76,7 @@ public final class TimeText {
    */
   static String clock(String time, Instant now) {
     Instant then = parse(time);
-    if (then == null || !WallTime.isPossible(then.toEpochMilli())) {
+    if (then == null || !WallTime.isPlausible(then.toEpochMilli())) {
       return "-";
     }
     ZoneId zone = ZoneId.systemDefault();

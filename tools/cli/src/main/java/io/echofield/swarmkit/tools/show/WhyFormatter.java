@@ -96,7 +96,7 @@ public final class WhyFormatter {
       next(problem, name, lines);
     }
     String link = why.link().orElse("");
-    String onLink = link.isEmpty() || OwnLinks.has(link) ? "" : " on the link " + link;
+    String onLink = link.isEmpty() || OwnLinks.isBuiltIn(link) ? "" : " on the link " + link;
     String route = why.via().map(", through "::concat).orElse(onLink);
     if (!why.self()) {
       why.ageS()

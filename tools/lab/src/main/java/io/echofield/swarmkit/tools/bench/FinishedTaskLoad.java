@@ -127,7 +127,7 @@ final class FinishedTaskLoad {
         }
         if (tasks == total) {
           Bytes signature = genuine.sign(hash.headSignInput(log.log(), log.maxSeq(), chain));
-          log = log.proven(new HeadSig(log.log(), log.maxSeq(), chain, signature, Bytes.EMPTY));
+          log = log.withProof(new HeadSig(log.log(), log.maxSeq(), chain, signature, Bytes.EMPTY));
         }
         writes.add(new Write.Log(log));
         writes.add(new Write.Digest(live));
@@ -201,7 +201,7 @@ final class FinishedTaskLoad {
             new Draft(log.log(), log.maxSeq() + 1, 0, task, time, body),
             isChecked() ? genuine : writer);
     chain = hash.chain(chain, entry.id());
-    StoredEntry stored = new StoredEntry(entry, ++arrivals, body.isSkind());
+    StoredEntry stored = new StoredEntry(entry, ++arrivals, body.requiresSignature());
     log = log.plus(entry);
     writes.add(new Write.Append(stored));
     return stored;

@@ -44,7 +44,7 @@ final class MergeRun {
   private final EntryCodec codec;
   private final HeapLedger store = new HeapLedger();
   private final Ledger ledger;
-  private final List<Ledger.Merged> uncommitted = new ArrayList<>();
+  private final List<Ledger.MergeResult> uncommitted = new ArrayList<>();
 
   /**
    * Creates an empty ledger.
@@ -54,7 +54,7 @@ final class MergeRun {
   MergeRun(SwarmHash hash, EntryCodec codec, Verifier verifier, List<? extends Signer> members) {
     this.codec = codec;
     RosterState roster = new RosterState(hash, verifier, Optional.empty(), members.get(0));
-    members.forEach(member -> roster.learn(member.publicKey()));
+    members.forEach(member -> roster.learnKey(member.publicKey()));
     this.ledger = new Ledger(hash, roster, store, List.of(), LiveDigest.EMPTY, 0, Floor.NONE);
   }
 
@@ -68,7 +68,7 @@ final class MergeRun {
                 reason -> {
                   throw new IllegalArgumentException("invalid entry in the workload: " + reason);
                 });
-    Optional<Ledger.Merged> merged = ledger.merge(entry);
+    Optional<Ledger.MergeResult> merged = ledger.merge(entry);
     merged.ifPresent(uncommitted::add);
     if (uncommitted.size() == COMMIT_ENTRIES) {
       commit();
@@ -78,11 +78,11 @@ final class MergeRun {
 
   void commit() {
     uncommitted.forEach(merged -> store.append(merged.stored()));
-    for (Ledger.Merged merged : uncommitted) {
+    for (Ledger.MergeResult merged : uncommitted) {
       merged.task().ifPresent(key -> store.live(key, merged.liveEntries()));
     }
     uncommitted.clear();
-    ledger.settled();
+    ledger.onCommitted();
   }
 
   /**

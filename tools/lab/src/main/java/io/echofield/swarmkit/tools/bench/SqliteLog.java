@@ -123,7 +123,7 @@ final class SqliteLog implements DurableLog {
     append.setBytes(3, entry.log().author().bytes().concat(epoch(entry)).toArray());
     append.setLong(4, entry.seq());
     append.setBytes(5, entry.key().orElseThrow().bytes().toArray());
-    append.setBoolean(6, stored.proven());
+    append.setBoolean(6, stored.signatureValid());
     append.setBytes(7, entry.canonical().toArray());
     append.executeUpdate();
   }

@@ -246,7 +246,7 @@ public final class AlertSchedule {
               ? OptionalLong.empty()
               : OptionalLong.of(now.monoMillis() - (swarm.nowMillis() - openMillis));
       AlertPlan plan =
-          watch.look(
+          watch.poll(
               node.core(),
               link ->
                   node.core().links().stream()
@@ -255,7 +255,7 @@ public final class AlertSchedule {
               false,
               open,
               now);
-      kept = watch.waiting();
+      kept = watch.pendingIncidents();
       plan.records().forEach(this::record);
       if (openMillis >= 0) {
         plan.alerts().stream().takeWhile(each -> node.running()).forEach(this::send);
@@ -265,14 +265,14 @@ public final class AlertSchedule {
     void record(String key, Command command) {
       Optional<Reply.Result> reply = node.running() ? node.command(command) : Optional.empty();
       if (reply.filter(Reply.Accepted.class::isInstance).isPresent()) {
-        watch.recorded(key);
+        watch.markRecorded(key);
       }
     }
 
     void send(DueAlert alert) {
       messages++;
       judge(this, alert);
-      Command record = watch.sent(alert, "text");
+      Command record = watch.markSent(alert, "text");
       if (random.nextInt(20) == 0) {
         crash(); // Crash after sending the alert but before recording it.
       } else {
@@ -422,7 +422,8 @@ public final class AlertSchedule {
   private void twice(Station sender, Station about) {
     long missing = sender.misses.get(about);
     long back =
-        sender.watch.alertIndex().backMillis(about.node.author()) - VirtualSwarm.WALL_START_MILLIS;
+        sender.watch.alertIndex().lastAllClearMillis(about.node.author())
+            - VirtualSwarm.WALL_START_MILLIS;
     for (Station other : stations) {
       long before = other.reported.getOrDefault(about, -1L);
       // The ledger stores times in whole seconds.
@@ -562,7 +563,9 @@ public final class AlertSchedule {
             .filter(each -> each.kind() == Kind.CRITICAL)
             .filter(each -> Incident.readings(each.subject()).contains(check.reading()))
             .noneMatch(
-                each -> each.tells(about.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
+                each ->
+                    each.coversMachine(
+                        about.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
       violate(sender, "did not report " + check.reading() + " of " + about.node.id());
     }
   }
@@ -578,7 +581,7 @@ public final class AlertSchedule {
         .filter(incident -> incident.kind().isAbsence())
         .anyMatch(
             incident ->
-                incident.tells(
+                incident.coversMachine(
                     about.node.author(), VirtualSwarm.WALL_START_MILLIS + missingMillis));
   }
 

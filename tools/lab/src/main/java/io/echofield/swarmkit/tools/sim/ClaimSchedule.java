@@ -160,7 +160,7 @@ public final class ClaimSchedule implements SwarmWatcher {
         tasks.stream()
             .anyMatch(task -> node.core().lease(task.key()).filter(LeaseView::own).isPresent());
     return !holds
-        && !node.core().busy()
+        && !node.core().hasActiveWork()
         && node.core().ledger().logs().values().stream()
             .filter(log -> log.log().author().equals(node.author()))
             .allMatch(
@@ -201,7 +201,7 @@ public final class ClaimSchedule implements SwarmWatcher {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunRemedy job) {
+  public void started(VirtualNode node, Job.RunAction job) {
     String run = node + " at " + Times.text(swarm.nowMillis());
     String first = runs.putIfAbsent(job.task(), run);
     long firstMillis = firstRunMillis.computeIfAbsent(job.task(), task -> swarm.nowMillis());

@@ -66,7 +66,7 @@ final class DisturbedRepairs {
     }
 
     @Override
-    public boolean carriesOut(Job.RunRemedy job) {
+    public boolean carriesOut(Job.RunAction job) {
       up |= curable;
       return true;
     }
@@ -111,7 +111,7 @@ final class DisturbedRepairs {
     base.command(KeepPoll.question(base.core(), KEEP_TASKS));
     swarm.run(5 * SECOND);
     for (VirtualNode node : swarm.nodes()) {
-      while (!node.core().ledger().index().listNext()) {}
+      while (!node.core().ledger().index().advanceAll()) {}
       KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
     }
     backup = van.backup();

@@ -112,7 +112,7 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunRemedy job) {
+  public void started(VirtualNode node, Job.RunAction job) {
     String action = job.action().text();
     say(
         node,

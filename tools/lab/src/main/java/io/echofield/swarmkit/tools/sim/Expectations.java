@@ -87,7 +87,7 @@ final class Expectations {
   private void notice(Statement s) {
     VirtualNode node = simulation.node(s.word(2));
     hold(
-        node.running() && node.core().continuity(node.wallMillis()).shown().isPresent(),
+        node.running() && node.core().continuity(node.wallMillis()).currentBreak().isPresent(),
         s,
         "nothing is noticed");
   }
@@ -126,7 +126,7 @@ final class Expectations {
     return node.core()
         .board()
         .view(peer.author(), node.wallMillis())
-        .filter(view -> view.state().isThere())
+        .filter(view -> view.state().isReachable())
         .isPresent();
   }
 
@@ -137,7 +137,7 @@ final class Expectations {
     List<TaskId> runs =
         simulation.nodes().values().stream()
             .flatMap(node -> node.executed.stream())
-            .map(Job.RunRemedy::task)
+            .map(Job.RunAction::task)
             .toList();
     int again = runs.size() - Set.copyOf(runs).size();
     hold(again == 0, s, Plural.of(again, "run") + " too many");

@@ -122,7 +122,7 @@ public final class HealingSchedule {
     }
 
     @Override
-    public boolean carriesOut(Job.RunRemedy job) {
+    public boolean carriesOut(Job.RunAction job) {
       if (!job.action().equals(IN_VAIN)) {
         runs = true;
         hangs = false;
@@ -148,7 +148,8 @@ public final class HealingSchedule {
     Optional<Allowance> exceeds(String action, long now) {
       List<Long> times = actions.computeIfAbsent(action, any -> new ArrayList<>());
       times.add(now);
-      List<Allowance> limits = action.equals("reboot") ? Precautions.RESTART : Precautions.USUAL;
+      List<Allowance> limits =
+          action.equals("reboot") ? Precautions.RESTART_LIMITS : Precautions.DEFAULT_LIMITS;
       return limits.stream()
           .filter(
               limit ->
@@ -166,18 +167,18 @@ public final class HealingSchedule {
           actions.entrySet().stream()
               .filter(each -> !each.getKey().equals(IN_VAIN.text()))
               .flatMap(each -> each.getValue().stream())
-              .filter(time -> now - time < ActionHistory.NODE.millis())
+              .filter(time -> now - time < ActionHistory.DEFAULT_NODE_LIMIT.millis())
               .count();
-      return own < ActionHistory.NODE.times()
+      return own < ActionHistory.DEFAULT_NODE_LIMIT.times()
           && node.running()
           && node.core().healer().episodes().stream()
               .filter(episode -> episode.rule().name().equals("web"))
               .flatMap(episode -> episode.task().stream())
-              .flatMap(task -> node.core().waitingFor(task).stream())
+              .flatMap(task -> node.core().waitReason(task).stream())
               .anyMatch(
                   reason ->
                       reason.is(WaitCode.WAIT_LIMIT)
-                          && reason.text("of").equals(ActionHistory.ALL));
+                          && reason.text("of").equals(ActionHistory.NODE_LIMIT_LABEL));
     }
 
     boolean acts() {
@@ -192,7 +193,7 @@ public final class HealingSchedule {
 
   private final class Judge implements SwarmWatcher {
     @Override
-    public void started(VirtualNode node, Job.RunRemedy job) {
+    public void started(VirtualNode node, Job.RunAction job) {
       Station self = stations.get(node.number());
       if (!self.started.add(job.task() + " " + job.gen() + " " + job.term())) {
         violate(node, "began the same attempt twice");

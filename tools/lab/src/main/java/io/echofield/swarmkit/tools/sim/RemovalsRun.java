@@ -98,7 +98,7 @@ public final class RemovalsRun {
     int left = options.members() - options.removals();
     converged &= running.stream().allMatch(node -> node.core().roster().members().size() == left);
     return new Result(
-        late.core().roster().items(),
+        late.core().roster().itemCount(),
         costs.get(0),
         costs.get(costs.size() - 1),
         restart,

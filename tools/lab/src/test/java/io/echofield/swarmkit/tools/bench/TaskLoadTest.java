@@ -92,7 +92,7 @@ class TaskLoadTest {
     run.commit();
     assertThat(run.ledger().reader().arrivals(0, 10))
         .hasSize(3)
-        .allSatisfy(stored -> assertThat(stored.proven()).isTrue());
+        .allSatisfy(stored -> assertThat(stored.signatureValid()).isTrue());
   }
 
   @Test

@@ -17,6 +17,7 @@ record BeaconsEnd(long afterMillis) implements Tamper {
             : o.sends().stream()
                 .filter(s -> !(s instanceof Send.OfFrame f) || !f.channel().ofBeacons())
                 .toList();
-    return new Outcome(o.writes(), o.kept(), sends, o.replies(), o.jobs(), o.wakeAtMonoMillis());
+    return new Outcome(
+        o.writes(), o.continuity(), sends, o.replies(), o.jobs(), o.wakeAtMonoMillis());
   }
 }

@@ -227,7 +227,7 @@ final class FloorsOnDiskTest {
         base.add(swarm.node(i % 2), "noop");
       }
       swarm.run(5_000);
-      assertThat(swarm.node(1).core().ledger().index().listNext()).isTrue();
+      assertThat(swarm.node(1).core().ledger().index().advanceAll()).isTrue();
       KeepPoll.of(swarm.node(1).core()).dueAnswer().ifPresent(swarm.node(1)::command);
       swarm.run(1_000);
       write(writer);

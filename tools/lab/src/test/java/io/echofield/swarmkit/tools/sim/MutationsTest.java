@@ -318,7 +318,7 @@ class MutationsTest {
   }
 
   private static List<Send> ownHealthOnly(List<Send> sends) {
-    return sends.stream().filter(send -> !(send instanceof Send.OfFarNode)).toList();
+    return sends.stream().filter(send -> !(send instanceof Send.OfRelayedNode)).toList();
   }
 
   private static String lines(String... statements) {

@@ -122,7 +122,7 @@ final class Planted {
         (node, o) ->
             new Outcome(
                 o.writes(),
-                o.kept(),
+                o.continuity(),
                 changed.apply(o.sends()),
                 o.replies(),
                 o.jobs(),
@@ -170,7 +170,7 @@ final class Planted {
                   .ifPresent(
                       task ->
                           jobs.add(
-                              new Job.RunRemedy(
+                              new Job.RunAction(
                                   task.id(),
                                   life.gen(),
                                   life.term(),
@@ -253,7 +253,7 @@ final class Planted {
             with(
                 o,
                 o.writes(),
-                o.jobs().stream().filter(job -> !(job instanceof Job.RunRemedy)).toList(),
+                o.jobs().stream().filter(job -> !(job instanceof Job.RunAction)).toList(),
                 o.wakeAtMonoMillis()));
   }
 
@@ -357,7 +357,7 @@ final class Planted {
   }
 
   private static Outcome with(Outcome o, List<Write> writes, List<Job> jobs, long wake) {
-    return new Outcome(writes, o.kept(), o.sends(), o.replies(), jobs, wake);
+    return new Outcome(writes, o.continuity(), o.sends(), o.replies(), jobs, wake);
   }
 
   private static NodeParts with(

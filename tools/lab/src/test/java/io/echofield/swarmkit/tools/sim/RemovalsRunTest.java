@@ -11,7 +11,7 @@ class RemovalsRunTest {
   @Test
   void aRosterWithoutALiveListSurvivesARestartAndReachesALateMember() {
     RemovalsRun.Result result = new RemovalsRun(new RemovalsRun.Options(300, 3, 15, 1)).run();
-    assertThat(result.entries()).isGreaterThan(RosterEntries.LISTED_MAX);
+    assertThat(result.entries()).isGreaterThan(RosterEntries.LIVE_LIST_MAX);
     assertThat(result.converged()).isTrue();
     assertThat(result.last().bytes()).isPositive().isLessThan(2 * result.first().bytes());
   }

@@ -86,7 +86,7 @@ final class RetainedRenewals implements Tamper {
             "",
             List.of(),
             Optional.empty(),
-            Message.Beacon.Manner.NONE),
+            Message.Beacon.LinkUsage.NONE),
         frame.signature(),
         frame.signedPart());
   }

@@ -90,7 +90,7 @@ public final class MembershipFile {
     return node.driver()
         .query(
             n ->
-                n.roster().items() > RosterFile.ENTRIES_MAX
+                n.roster().itemCount() > RosterFile.ENTRIES_MAX
                     ? List.<Entry>of()
                     : Stream.concat(
                             n.roster().read(n.ledger().reader(), 1, Integer.MAX_VALUE).stream(),
@@ -113,7 +113,7 @@ public final class MembershipFile {
             node.driver()
                 .query(
                     n ->
-                        RosterEntries.after(after, n.ledger().reader())
+                        RosterEntries.arrivedAfter(after, n.ledger().reader())
                             .filter(n.roster()::isAuthoritative)
                             .limit(PAGE_ENTRIES)
                             .toList()));
@@ -140,7 +140,8 @@ public final class MembershipFile {
         instanceof Reply.Refused refused) {
       throw new KeyException("cannot store the roster: " + refused.reason());
     }
-    boolean named = NodeAnswers.await(node.driver().query(n -> n.roster().vouchesFor(n.self())));
+    boolean named =
+        NodeAnswers.await(node.driver().query(n -> n.roster().isVerifiableByAll(n.self())));
     return new RosterCopy(Optional.of(named), Optional.empty());
   }
 

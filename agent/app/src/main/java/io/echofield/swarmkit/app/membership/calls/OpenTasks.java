@@ -38,7 +38,9 @@ final class OpenTasks {
     List<TaskView> own = find(node, task -> task.creator().equals(node.self()));
     own.removeIf(
         task ->
-            !task.after().map(id -> ids.contains(id) || node.ledger().isDone(id)).orElse(true)
+            !task.prerequisite()
+                    .map(id -> ids.contains(id) || node.ledger().isDone(id))
+                    .orElse(true)
                 || !ids.add(task.id()));
     return own;
   }
@@ -62,7 +64,7 @@ final class OpenTasks {
                     || task.body().labels().contains(label));
     Set<TaskId> unmovable = new TreeSet<>();
     for (TaskView task : found) {
-      Optional<TaskView> earlier = task.after().flatMap(id -> node.ledger().task(id.key()));
+      Optional<TaskView> earlier = task.prerequisite().flatMap(id -> node.ledger().task(id.key()));
       if (isUnmovableTransfer(node, task, target)
           || earlier
               .filter(one -> unmovable.contains(one.id()) || isUnmovableTransfer(node, one, target))
@@ -85,7 +87,7 @@ final class OpenTasks {
             .filter(
                 kind ->
                     kind != TransferKind.PUT
-                        || task.settled()
+                        || task.isSettled()
                         || !task.creator().equals(node.self()))
             .isPresent();
   }
@@ -97,18 +99,18 @@ final class OpenTasks {
   /** Returns whether a task may move. An exclusive one that may have started must stay. */
   private static boolean canMove(TaskView task) {
     boolean started = task.attempts() > 0 || task.holder().isPresent();
-    return task.counts() && !task.settled() && !(task.body().exclusive() && started);
+    return task.accepted() && !task.isSettled() && !(task.body().exclusive() && started);
   }
 
   static List<TaskView> find(SwarmNode node, Predicate<TaskView> filter) {
     List<TaskView> open = new ArrayList<>();
     Optional<TaskKey> after = Optional.empty();
     List<TaskKey> page;
-    while (!node.ledger().index().listNext() && !node.ledger().index().lacksRoom()) {
+    while (!node.ledger().index().advanceAll() && !node.ledger().index().isOutOfSpace()) {
       // Repeat until all task states are computed.
     }
     do {
-      page = node.ledger().index().mayBeUnsettled(after, PAGE_SIZE);
+      page = node.ledger().index().unsettledCandidates(after, PAGE_SIZE);
       for (TaskKey key : page) {
         after = Optional.of(key);
         node.ledger().task(key).filter(OpenTasks::canMove).filter(filter).ifPresent(open::add);
@@ -145,7 +147,7 @@ final class OpenTasks {
     Map<TaskId, TaskId> added = new LinkedHashMap<>();
     for (TaskView task : tasks) {
       Optional<TaskId> after =
-          task.after()
+          task.prerequisite()
               .flatMap(
                   old ->
                       Optional.ofNullable(added.get(old))
@@ -164,7 +166,7 @@ final class OpenTasks {
 
   private static Command.AddTask recreateCommand(
       TaskView task, Optional<TaskId> after, Optional<NodeId> node, UnaryOperator<Author> target) {
-    return Command.AddTask.again(
+    return Command.AddTask.copyOf(
         task,
         node.isPresent() ? Optional.empty() : task.target().map(target),
         node.map(name -> List.of(labelOf(name))).orElse(task.body().labels()),

@@ -24,7 +24,10 @@ public final class SoleDuties {
       return duties;
     }
     List<Author> operators =
-        members.stream().filter(one -> one.may(Capability.OPERATOR)).map(Member::author).toList();
+        members.stream()
+            .filter(one -> one.hasCapability(Capability.OPERATOR))
+            .map(Member::author)
+            .toList();
     if (operators.equals(List.of(node.identity().signer().author()))) {
       duties.add("orders");
     }

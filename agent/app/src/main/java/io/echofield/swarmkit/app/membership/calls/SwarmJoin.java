@@ -217,7 +217,7 @@ public final class SwarmJoin {
     boolean wasMember = node.closedSwarm().isPresent() || Files.exists(folders.joinTimeFile());
     boolean copied =
         node.driver()
-            .query(core -> core.continuity(System.currentTimeMillis()).shown())
+            .query(core -> core.continuity(System.currentTimeMillis()).currentBreak())
             .join()
             .filter(ContinuityBreak::isCopy)
             .isPresent();

@@ -88,11 +88,12 @@ public final class SwarmMembership {
           new MemberRow(
               member.name().text(),
               member.author().toString(),
-              member.may(Capability.OPERATOR) ? "operator" : "member",
+              member.hasCapability(Capability.OPERATOR) ? "operator" : "member",
               member.hasAuthority(),
               node.roster().formerName(member.author()).map(NodeId::text),
               state,
-              view.flatMap(PeerView::peer).map(peer -> Math.max(0, now - peer.heardWallMillis())),
+              view.flatMap(PeerView::peer)
+                  .map(peer -> Math.max(0, now - peer.lastSeenWallMillis())),
               Documents.unlessEmpty(new PeerAbilities(node, member.author()).version()),
               self));
     }
@@ -127,13 +128,13 @@ public final class SwarmMembership {
             task.creator().equals(removedMember.author())
                 && task.status() != TaskStatus.RUNNING
                 && !task.target().equals(Optional.of(removedMember.author()))
-                && !InternalTasks.has(task);
+                && !InternalTasks.isInternal(task);
     for (TaskView task :
-        removedMember.may(Capability.OPERATOR)
+        removedMember.hasCapability(Capability.OPERATOR)
             ? OpenTasks.find(node, isWaiting)
             : List.<TaskView>of()) {
       boolean refused =
-          node.roster().lost(removedMember.author()).isEmpty()
+          node.roster().lostMember(removedMember.author()).isEmpty()
               || TransferKind.of(task).isPresent()
               || task.target()
                   .filter(target -> new PeerAbilities(node, target).isFirstRelease())
@@ -250,7 +251,7 @@ public final class SwarmMembership {
     return new OperatorAppointed(
         member.name().text(),
         member.author().toString(),
-        member.may(Capability.OPERATOR),
+        member.hasCapability(Capability.OPERATOR),
         node.settings().remediation().sharing().scripts());
   }
 

@@ -47,7 +47,7 @@ public final class KeyChain {
     Set<Bytes> keys = new LinkedHashSet<>(List.of(newestKey));
     for (RosterState.KeyGrant grant : roster.keyGrants()) {
       Optional<Bytes> key =
-          KeyWrap.unwrap(credentials.swarmId(), grant.keyVersion(), grant.wrapped(), self)
+          KeyWrap.unwrap(credentials.swarmId(), grant.keyVersion(), grant.wrappedKey(), self)
               .map(SwarmCredentials::frameKeyOf);
       key.ifPresent(keys::add);
       newestKey = grant.keyVersion() >= version ? key.orElse(newestKey) : newestKey;

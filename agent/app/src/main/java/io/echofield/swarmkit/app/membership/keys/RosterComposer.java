@@ -146,7 +146,7 @@ public final class RosterComposer {
       members.remove(revoke.author());
       // A lost member is revoked again when a further log of it appears.
       if (base.members().stream().noneMatch(member -> member.author().equals(revoke.author()))
-          && revoke.heads().stream().noneMatch(RemovalCut::isOpen)) {
+          && revoke.heads().stream().noneMatch(RemovalCut::isOpenEnded)) {
         throw new KeyException(revoke.author() + " is not a member of the swarm");
       }
     }

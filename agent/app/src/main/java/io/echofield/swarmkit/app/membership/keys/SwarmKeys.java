@@ -207,7 +207,7 @@ public final class SwarmKeys implements FrameKeySource {
 
   private synchronized boolean applyGrant(KeyGrant grant, long nowMono) {
     Optional<Bytes> key =
-        KeyWrap.unwrap(credentials.swarmId(), grant.keyVersion(), grant.wrapped(), signer);
+        KeyWrap.unwrap(credentials.swarmId(), grant.keyVersion(), grant.wrappedKey(), signer);
     if (key.isEmpty()) {
       LOG.warn("swarm_key=unreadable version={}", grant.keyVersion());
       return false;

@@ -74,16 +74,16 @@ public final class RosterMender implements AfterCommitHook {
       return NEVER;
     }
     long mono = now.monoMillis();
-    if (roster.items() != lastItemCount || node.ledger().logs().size() != lastLogCount) {
-      lastItemCount = roster.items();
+    if (roster.itemCount() != lastItemCount || node.ledger().logs().size() != lastLogCount) {
+      lastItemCount = roster.itemCount();
       lastLogCount = node.ledger().logs().size();
       backoffExponent = mono - lastRepairMono > BACKOFF_RESET_MILLIS ? 0 : backoffExponent;
       dueMono =
           mono + DELAY_MILLIS_MIN + random.nextLong((2 * DELAY_MILLIS_MIN) << backoffExponent);
     } else if (mono >= dueMono) {
       dueMono = NEVER;
-      List<Revoke> missingRevokes = RemovalCut.missing(node.ledger(), roster);
-      if (!missingRevokes.isEmpty() || !roster.keyHolders(node.ledger().reader()).exact()) {
+      List<Revoke> missingRevokes = RemovalCut.forUnlistedLogs(node.ledger(), roster);
+      if (!missingRevokes.isEmpty() || !roster.keyHolders(node.ledger().reader()).consistent()) {
         lastRepairMono = mono;
         backoffExponent = Math.min(BACKOFF_EXPONENT_MAX, backoffExponent + 1);
         write(RosterChange.remove(missingRevokes), port, node, now);

@@ -171,7 +171,7 @@ public final class RosterResender {
     }
     removed = revoked;
     ReceivedMessage received = inbox.poll();
-    if (received != null && verificationLimiter.take(1, mono)) {
+    if (received != null && verificationLimiter.tryAcquire(1, mono)) {
       handleMessage(received, port, node, mono);
     }
     requestIfDue(port, node, mono);
@@ -203,13 +203,13 @@ public final class RosterResender {
       LinkName link, EnrolMessage.KeyRequest request, SwarmNode node, long mono) {
     RosterState roster = node.roster();
     boolean hasAsMany =
-        request.rosterVersion() >= roster.version() && request.rosterItems() >= roster.items();
+        request.rosterVersion() >= roster.version() && request.rosterItems() >= roster.itemCount();
     // After two changes during a partition, both sides have equal versions but different keys.
     boolean diverged = sawUnreadableFrames && request.rosterVersion() == roster.version();
     if ((hasAsMany && !diverged)
         || request.author().equals(node.self())
         || seenNonces.containsKey(request.nonce())
-        || !roster.vouchesFor(request.author())
+        || !roster.isVerifiableByAll(request.author())
         || !requests.isValid(request, roster.publicKey(request.author()).orElseThrow())) {
       return;
     }
@@ -240,8 +240,8 @@ public final class RosterResender {
         return;
       }
       if (!node.ledger().reader().contains(decoded.value().id())) {
-        if (!node.roster().valid(decoded.value())) {
-          boolean unused = verificationLimiter.take(8, mono);
+        if (!node.roster().hasValidSignature(decoded.value())) {
+          boolean unused = verificationLimiter.tryAcquire(8, mono);
           return;
         }
         newEntries.add(decoded.value());
@@ -277,7 +277,7 @@ public final class RosterResender {
         backoffMillis = quiet ? BACKOFF_MILLIS : backoffMillis;
         nextRequestMono =
             Math.max(mono + FIRST_REQUEST_DELAY_MILLIS, lastRequestMono + backoffMillis);
-        if (!removed && (backoffMillis > BACKOFF_MILLIS || node.ledger().operator(node.self()))) {
+        if (!removed && (backoffMillis > BACKOFF_MILLIS || node.ledger().isOperator(node.self()))) {
           sendMembershipProof(port, node);
         }
       }
@@ -295,7 +295,7 @@ public final class RosterResender {
       backoffMillis = Math.min(BACKOFF_MILLIS_MAX, 2 * backoffMillis);
       int version = (int) node.roster().version();
       LOG.info("frames=unreadable action=ask-for-roster after_version={}", version);
-      port.postAll(EnrolWire.encode(requests.create(version, node.roster().items(), random)));
+      port.postAll(EnrolWire.encode(requests.create(version, node.roster().itemCount(), random)));
     }
   }
 

@@ -40,8 +40,8 @@ public final class RosterWatch implements AfterCommitHook {
 
   /** Applies any roster change, and returns the monotonic time of the next call. */
   public long attend(RosterPort port, SwarmNode node, Now now) {
-    if (node.roster().items() != lastItemCount) {
-      lastItemCount = node.roster().items();
+    if (node.roster().itemCount() != lastItemCount) {
+      lastItemCount = node.roster().itemCount();
       applyRoster(port, node.roster(), now.monoMillis());
     }
     if (keys.switchIfDue(now.monoMillis())) {

@@ -20,7 +20,7 @@ public final class AlertSentences {
             : "When a machine is silent for "
                 + silent
                 + ", a message goes to "
-                + Texts.joined(notices.to().stream().map(Destination::name).toList())
+                + Texts.joinWithAnd(notices.to().stream().map(Destination::name).toList())
                 + ".");
   }
 }

@@ -49,7 +49,7 @@ final class HarmWarnings {
    * Maximum reboots a day, as allowed by the shortest default interval between reboots. More are
    * treated as a reboot loop.
    */
-  private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART.get(0));
+  private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART_LIMITS.get(0));
 
   private final Settings settings;
   private final HealthyReadings healthyReadings;
@@ -100,7 +100,7 @@ final class HarmWarnings {
   private List<Action> repairs(Rule rule) {
     return rule.steps().stream()
         .flatMap(step -> actions.apply(step).stream())
-        .filter(action -> policy.precautions(action).changes())
+        .filter(action -> policy.precautions(action).makesChanges())
         .toList();
   }
 

@@ -115,17 +115,19 @@ public final class RuleSentences {
     Map<List<Allowance>, Set<String>> byLimit = new LinkedHashMap<>();
     settings.remediation().rules().stream()
         .flatMap(rule -> rule.steps().stream())
-        .filter(step -> precautions(step).changes())
+        .filter(step -> precautions(step).makesChanges())
         .forEach(
             step ->
                 byLimit
                     .computeIfAbsent(precautions(step).limits(), limit -> new LinkedHashSet<>())
                     .add(action(step).map(RuleSentences::name).orElse(step.text())));
-    Set<String> withDefaultLimit = byLimit.remove(Precautions.USUAL);
+    Set<String> withDefaultLimit = byLimit.remove(Precautions.DEFAULT_LIMITS);
     List<String> parts = new ArrayList<>();
     byLimit.forEach((limit, names) -> parts.add(String.join(" and ", names) + " " + text(limit)));
     if (withDefaultLimit != null) {
-      parts.add((parts.isEmpty() ? "each action " : "any other action ") + text(Precautions.USUAL));
+      parts.add(
+          (parts.isEmpty() ? "each action " : "any other action ")
+              + text(Precautions.DEFAULT_LIMITS));
     }
     return parts.isEmpty()
         ? Optional.empty()
@@ -144,7 +146,7 @@ public final class RuleSentences {
     boolean repairs =
         settings.remediation().rules().stream()
             .flatMap(rule -> rule.steps().stream())
-            .anyMatch(step -> precautions(step).changes());
+            .anyMatch(step -> precautions(step).makesChanges());
     Allowance all = settings.remediation().repairs().all();
     String most =
         all.times() == 0
@@ -232,11 +234,11 @@ public final class RuleSentences {
   }
 
   private String stepSeparator(Rule rule, ActionName before, ActionName after) {
-    if (!precautions(before).changes()) {
+    if (!precautions(before).makesChanges()) {
       return ", then ";
     }
     long verify = settings.remediation().repairs().verifyMillis();
-    long hold = precautions(after).changes() ? rule.trouble().hold().millis() : 0;
+    long hold = precautions(after).makesChanges() ? rule.trouble().hold().millis() : 0;
     return "; if that does not help within " + Spans.exact(Math.max(verify, hold)) + ": ";
   }
 
@@ -245,7 +247,7 @@ public final class RuleSentences {
     Map<List<Allowance>, List<String>> byLimit = new LinkedHashMap<>();
     for (ActionName step : rule.steps().stream().distinct().toList()) {
       Precautions precautions = precautions(step);
-      if (precautions.changes()) {
+      if (precautions.makesChanges()) {
         String what = action(step).map(ActionText::of).orElse(step.text());
         byLimit.computeIfAbsent(precautions.limits(), limit -> new ArrayList<>()).add(what);
       }

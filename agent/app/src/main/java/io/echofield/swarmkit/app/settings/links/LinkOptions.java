@@ -128,7 +128,7 @@ record LinkOptions(Map<Option<?>, Object> valueByOption) {
       faults.add("an option is set both in the address and as a key; remove one");
     }
     all.putAll(valueByOption);
-    return Decoding.unless(faults.stream().findFirst(), new LinkOptions(all));
+    return Decoding.acceptUnless(faults.stream().findFirst(), new LinkOptions(all));
   }
 
   boolean has(Option<?> option) {

@@ -43,7 +43,7 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
 
   private Decoded<LinkDraft> draft(Origin origin, String errorPrefix) {
     String proposal = LinkDraft.proposal(uri.brokers().get(0).host());
-    return Decoding.unless(
+    return Decoding.acceptUnless(
         contradiction(),
         new LinkDraft(origin, errorPrefix, options.get(NAME), proposal, this::make));
   }

@@ -49,7 +49,7 @@ record UriOptions(
     parts.add(0, LinkOptions.NAME);
     SortedSet<String> names = new TreeSet<>(parts.stream().map(LinkOptions.Option::name).toList());
     parts.removeIf(part -> !values.containsKey(part.name()));
-    return Decoding.unless(
+    return Decoding.acceptUnless(
         unknownOptionError(values, names), new UriOptions(userName, values, parts));
   }
 

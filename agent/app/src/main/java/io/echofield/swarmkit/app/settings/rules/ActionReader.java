@@ -103,7 +103,7 @@ final class ActionReader {
         .parse(
             HELP,
             text ->
-                Decoding.unless(
+                Decoding.acceptUnless(
                     HELP_TEXT_KIND.fault(text).map(fault -> fault + "; write one short line"),
                     text))
         .orElse("");

@@ -215,7 +215,7 @@ public final class ScheduleCheck {
     if (delayMillis > 0) {
       text +=
           ", "
-              + Spans.about(delayMillis)
+              + Spans.approximate(delayMillis)
               + " later on this machine to spread the starts of a fleet";
     }
     List<String> next = nextRuns(schedule, delayMillis);

@@ -484,7 +484,7 @@ public final class SharedLayers {
       List<Allowance> shared = new PrecautionPolicy(limits).precautions(action).limits();
       List<Allowance> lifted =
           before.limits().stream().filter(limit -> !isWithin(shared, limit)).toList();
-      if (before.restarts() && !lifted.isEmpty()) {
+      if (before.restartsMachine() && !lifted.isEmpty()) {
         capped.put(action.name().text(), Stream.concat(lifted.stream(), shared.stream()).toList());
       }
     }

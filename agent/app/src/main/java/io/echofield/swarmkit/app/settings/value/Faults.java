@@ -34,7 +34,7 @@ public final class Faults {
    * that line mention it.
    */
   public void scanLine(String file, int number, String text) {
-    PastedText.oddCharacter(text)
+    PastedText.describeTypographic(text)
         .ifPresent(name -> oddCharacterByLine.put(Origin.file(file, number, 1), name));
   }
 
@@ -56,7 +56,7 @@ public final class Faults {
               ? ""
               : Optional.ofNullable(
                       oddCharacterByLine.get(Origin.file(origin.source(), origin.line(), 1)))
-                  .or(() -> PastedText.oddCharacter(message))
+                  .or(() -> PastedText.describeTypographic(message))
                   .map(name -> "; the line contains " + name)
                   .orElse("");
       faults.add(new Fault(origin, Texts.withoutControls(message) + odd));

@@ -81,12 +81,14 @@ class SwarmGenesisTest {
     SwarmHash hash = new SwarmHash(swarm.credentials().swarmId());
     RosterState book = new RosterState(hash, verifier, Optional.of(authorityKey), one);
     List<StoredEntry> stored =
-        swarm.roster().stream().map(entry -> new StoredEntry(entry, 1, book.valid(entry))).toList();
+        swarm.roster().stream()
+            .map(entry -> new StoredEntry(entry, 1, book.hasValidSignature(entry)))
+            .toList();
     stored.forEach(book::add);
     assertThat(book.update()).isTrue();
     assertThat(book.version()).isEqualTo(1);
-    assertThat(book.member(two.author()).orElseThrow().may(Capability.R1)).isTrue();
-    assertThat(book.member(two.author()).orElseThrow().may(Capability.R2)).isFalse();
+    assertThat(book.member(two.author()).orElseThrow().hasCapability(Capability.R1)).isTrue();
+    assertThat(book.member(two.author()).orElseThrow().hasCapability(Capability.R2)).isFalse();
   }
 
   @Test

@@ -230,7 +230,7 @@ class SwarmKeysTest {
   }
 
   private static void add(RosterState to, List<Entry> more) {
-    more.forEach(entry -> to.add(new StoredEntry(entry, 1, to.valid(entry))));
+    more.forEach(entry -> to.add(new StoredEntry(entry, 1, to.hasValidSignature(entry))));
     to.update();
   }
 

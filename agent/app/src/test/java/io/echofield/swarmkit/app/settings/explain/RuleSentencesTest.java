@@ -124,7 +124,10 @@ class RuleSentencesTest {
     assertThat(held(rules, 1, 4)).isEmpty();
     assertThat(held(rules, 1, 5))
         .contains(
-            WaitCode.WAIT_LIMIT.reason().with("of", ActionHistory.ALL).with("limit", "6 in 1h"));
+            WaitCode.WAIT_LIMIT
+                .reason()
+                .with("of", ActionHistory.NODE_LIMIT_LABEL)
+                .with("limit", "6 in 1h"));
     assertThat(told("{when: web down, do: {notify: web}}").sharedLimit()).isEmpty();
   }
 
@@ -155,10 +158,12 @@ class RuleSentencesTest {
             settings.remediation().rules(),
             new HealingState(0, 0, List.of(), actionRuns),
             action -> Precautions.REPAIR,
-            Healer.VERIFY_MILLIS,
+            Healer.DEFAULT_VERIFY_MILLIS,
             30_000,
-            ActionHistory.NODE,
+            ActionHistory.DEFAULT_NODE_LIMIT,
             new Random(1));
-    return healer.held(healer.episodes().get(0), false, false, 3_600_000).map(Healer.Held::reason);
+    return healer
+        .rateLimitDelay(healer.episodes().get(0), false, false, 3_600_000)
+        .map(Healer.Delay::reason);
   }
 }

@@ -54,10 +54,10 @@ public final class FingerprintTree {
    * @throws IllegalArgumentException if the record has a wrong length
    */
   public boolean add(Bytes record) {
-    if (!root.add(checked(record))) {
+    if (!root.add(checkLength(record))) {
       return false;
     }
-    if (root.tooLarge()) {
+    if (root.isTooLarge()) {
       root = new TreeBranch(root, root.split());
     }
     return true;
@@ -69,11 +69,11 @@ public final class FingerprintTree {
    * @throws IllegalArgumentException if the record has a wrong length
    */
   public boolean remove(Bytes record) {
-    if (!root.remove(checked(record))) {
+    if (!root.remove(checkLength(record))) {
       return false;
     }
     if (root instanceof TreeBranch branch) {
-      root = branch.only();
+      root = branch.collapse();
     }
     return true;
   }
@@ -187,7 +187,7 @@ public final class FingerprintTree {
     return Bytes.copyOf(upper, 0, Arrays.mismatch(lower, upper) + 1);
   }
 
-  private byte[] checked(Bytes record) {
+  private byte[] checkLength(Bytes record) {
     if (record.size() != recordBytes) {
       throw new IllegalArgumentException(
           "record must have " + recordBytes + " bytes but had " + record.size());

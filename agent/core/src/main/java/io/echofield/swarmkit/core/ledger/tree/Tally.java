@@ -21,16 +21,24 @@ class Tally {
     return new IdSum(w0, w1, w2, w3);
   }
 
-  /** Adds the element that begins at {@code at}. */
-  final void plus(byte[] array, int at) {
+  /** Adds the element that begins at {@code offset}. */
+  final void plus(byte[] array, int offset) {
     count++;
-    plus(word(array, at), word(array, at + 8), word(array, at + 16), word(array, at + 24));
+    plus(
+        readLong(array, offset),
+        readLong(array, offset + 8),
+        readLong(array, offset + 16),
+        readLong(array, offset + 24));
   }
 
-  /** Removes the element that begins at {@code at}. */
-  final void minus(byte[] array, int at) {
+  /** Removes the element that begins at {@code offset}. */
+  final void minus(byte[] array, int offset) {
     count--;
-    minus(word(array, at), word(array, at + 8), word(array, at + 16), word(array, at + 24));
+    minus(
+        readLong(array, offset),
+        readLong(array, offset + 8),
+        readLong(array, offset + 16),
+        readLong(array, offset + 24));
   }
 
   final void plus(Tally other) {
@@ -63,15 +71,15 @@ class Tally {
     w3 = d3;
   }
 
-  private static long word(byte[] array, int at) {
-    return ((long) half(array, at) << 32) | (half(array, at + 4) & 0xffff_ffffL);
+  private static long readLong(byte[] array, int offset) {
+    return ((long) readInt(array, offset) << 32) | (readInt(array, offset + 4) & 0xffff_ffffL);
   }
 
-  private static int half(byte[] array, int at) {
-    return (array[at] << 24)
-        | ((array[at + 1] & 0xff) << 16)
-        | ((array[at + 2] & 0xff) << 8)
-        | (array[at + 3] & 0xff);
+  private static int readInt(byte[] array, int offset) {
+    return (array[offset] << 24)
+        | ((array[offset + 1] & 0xff) << 16)
+        | ((array[offset + 2] & 0xff) << 8)
+        | (array[offset + 3] & 0xff);
   }
 
   /** Returns the borrow out of a - b (- a borrow in) = d, from the top bits alone. */

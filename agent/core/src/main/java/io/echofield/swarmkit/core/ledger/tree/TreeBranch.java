@@ -21,7 +21,7 @@ final class TreeBranch extends TreeNode {
   // The first `size` slots are in use.
   TreeNode[] children;
   int size;
-  private TreeLeaf first;
+  private TreeLeaf firstLeaf;
 
   /** Creates a root over two nodes. */
   TreeBranch(TreeNode lower, TreeNode upper) {
@@ -33,52 +33,52 @@ final class TreeBranch extends TreeNode {
   private TreeBranch(TreeNode[] children) {
     this.children = children;
     this.size = children.length;
-    this.first = children[0].first();
+    this.firstLeaf = children[0].firstLeaf();
   }
 
   @Override
   boolean add(byte[] record) {
-    int place = childOf(record);
-    TreeNode child = children[place];
+    int index = childIndexFor(record);
+    TreeNode child = children[index];
     if (!child.add(record)) {
       return false;
     }
     plus(record, record.length - IdSum.BYTES);
-    if (child.tooLarge()) {
-      insert(place + 1, child.split());
+    if (child.isTooLarge()) {
+      insert(index + 1, child.split());
     }
     return true;
   }
 
   @Override
   boolean remove(byte[] record) {
-    int place = childOf(record);
-    TreeNode child = children[place];
+    int index = childIndexFor(record);
+    TreeNode child = children[index];
     if (!child.remove(record)) {
       return false;
     }
     minus(record, record.length - IdSum.BYTES);
-    if (child.tooSmall() && size > 1) {
-      join(Math.max(0, place - 1));
+    if (child.isTooSmall() && size > 1) {
+      join(Math.max(0, index - 1));
     }
-    first = children[0].first();
+    firstLeaf = children[0].firstLeaf();
     return true;
   }
 
   @Override
   void tallyBelow(byte[] bound, Tally below) {
-    int place = childOf(bound);
-    for (int i = 0; i < place; i++) {
+    int index = childIndexFor(bound);
+    for (int i = 0; i < index; i++) {
       below.plus(children[i]);
     }
-    children[place].tallyBelow(bound, below);
+    children[index].tallyBelow(bound, below);
   }
 
   @Override
   long rank(byte[] bound) {
-    int place = childOf(bound);
-    long rank = children[place].rank(bound);
-    for (int i = 0; i < place; i++) {
+    int index = childIndexFor(bound);
+    long rank = children[index].rank(bound);
+    for (int i = 0; i < index; i++) {
       rank += children[i].count();
     }
     return rank;
@@ -87,12 +87,12 @@ final class TreeBranch extends TreeNode {
   @Override
   byte[] record(long position) {
     long left = position;
-    int place = 0;
-    while (left >= children[place].count()) {
-      left -= children[place].count();
-      place++;
+    int index = 0;
+    while (left >= children[index].count()) {
+      left -= children[index].count();
+      index++;
     }
-    return children[place].record(left);
+    return children[index].record(left);
   }
 
   @Override
@@ -108,17 +108,17 @@ final class TreeBranch extends TreeNode {
   }
 
   @Override
-  TreeLeaf first() {
-    return first;
+  TreeLeaf firstLeaf() {
+    return firstLeaf;
   }
 
   @Override
-  boolean tooLarge() {
+  boolean isTooLarge() {
     return size > CHILDREN_MAX;
   }
 
   @Override
-  boolean tooSmall() {
+  boolean isTooSmall() {
     return size < CHILDREN_MIN;
   }
 
@@ -146,17 +146,17 @@ final class TreeBranch extends TreeNode {
   }
 
   /** Returns the child if there is only one, otherwise this node. */
-  TreeNode only() {
+  TreeNode collapse() {
     return size == 1 ? children[0] : this;
   }
 
   /** Returns the last child whose lowest record is not above the bound, else the first. */
-  private int childOf(byte[] bound) {
+  private int childIndexFor(byte[] bound) {
     int low = 1;
     int high = size;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (children[middle].first().compareFirst(bound) <= 0) {
+      if (children[middle].firstLeaf().compareFirst(bound) <= 0) {
         low = middle + 1;
       } else {
         high = middle;
@@ -166,23 +166,23 @@ final class TreeBranch extends TreeNode {
   }
 
   /** Joins a child with the next one, and splits the result in half if it is too large. */
-  private void join(int place) {
-    boolean large = children[place].absorb(children[place + 1]);
+  private void join(int index) {
+    boolean large = children[index].absorb(children[index + 1]);
     if (large) {
-      children[place + 1] = children[place].split();
+      children[index + 1] = children[index].split();
     } else {
       size--;
-      System.arraycopy(children, place + 2, children, place + 1, size - place - 1);
+      System.arraycopy(children, index + 2, children, index + 1, size - index - 1);
       children[size] = null;
     }
   }
 
-  private void insert(int place, TreeNode child) {
+  private void insert(int index, TreeNode child) {
     if (size == children.length) {
       children = Arrays.copyOf(children, size + SPARE_CHILDREN);
     }
-    System.arraycopy(children, place, children, place + 1, size - place);
-    children[place] = child;
+    System.arraycopy(children, index, children, index + 1, size - index);
+    children[index] = child;
     size++;
   }
 }

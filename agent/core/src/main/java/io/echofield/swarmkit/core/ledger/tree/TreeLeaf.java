@@ -35,19 +35,19 @@ final class TreeLeaf extends TreeNode {
 
   @Override
   boolean add(byte[] record) {
-    int place = place(record);
-    if (holds(place, record)) {
+    int index = insertionPoint(record);
+    if (equalsAt(index, record)) {
       return false;
     }
     int size = size();
-    int at = place * recordBytes;
+    int offset = index * recordBytes;
     int end = size * recordBytes;
     byte[] to = end == records.length ? new byte[(size + SPARE_RECORDS) * recordBytes] : records;
     if (to != records) {
-      System.arraycopy(records, 0, to, 0, at);
+      System.arraycopy(records, 0, to, 0, offset);
     }
-    System.arraycopy(records, at, to, at + recordBytes, end - at);
-    System.arraycopy(record, 0, to, at, recordBytes);
+    System.arraycopy(records, offset, to, offset + recordBytes, end - offset);
+    System.arraycopy(record, 0, to, offset, recordBytes);
     records = to;
     plus(record, elementAt(0));
     return true;
@@ -55,13 +55,13 @@ final class TreeLeaf extends TreeNode {
 
   @Override
   boolean remove(byte[] record) {
-    int place = place(record);
-    if (!holds(place, record)) {
+    int index = insertionPoint(record);
+    if (!equalsAt(index, record)) {
       return false;
     }
-    int at = place * recordBytes;
+    int offset = index * recordBytes;
     int end = size() * recordBytes;
-    System.arraycopy(records, at + recordBytes, records, at, end - at - recordBytes);
+    System.arraycopy(records, offset + recordBytes, records, offset, end - offset - recordBytes);
     minus(record, elementAt(0));
     if (records.length >= (size() + 2 * SPARE_RECORDS) * recordBytes) {
       records = Arrays.copyOf(records, (size() + SPARE_RECORDS) * recordBytes);
@@ -71,14 +71,14 @@ final class TreeLeaf extends TreeNode {
 
   @Override
   void tallyBelow(byte[] bound, Tally below) {
-    int place = place(bound);
-    if (place <= size() / 2) {
-      for (int i = 0; i < place; i++) {
+    int index = insertionPoint(bound);
+    if (index <= size() / 2) {
+      for (int i = 0; i < index; i++) {
         below.plus(records, elementAt(i));
       }
     } else {
       below.plus(this);
-      for (int i = place; i < size(); i++) {
+      for (int i = index; i < size(); i++) {
         below.minus(records, elementAt(i));
       }
     }
@@ -86,34 +86,34 @@ final class TreeLeaf extends TreeNode {
 
   @Override
   long rank(byte[] bound) {
-    return place(bound);
+    return insertionPoint(bound);
   }
 
   @Override
   byte[] record(long position) {
-    int at = (int) position * recordBytes;
-    return Arrays.copyOfRange(records, at, at + recordBytes);
+    int offset = (int) position * recordBytes;
+    return Arrays.copyOfRange(records, offset, offset + recordBytes);
   }
 
   @Override
   void collect(long from, long to, List<Bytes> into) {
-    for (int at = (int) from * recordBytes; at < to * recordBytes; at += recordBytes) {
-      into.add(Bytes.copyOf(records, at, at + recordBytes));
+    for (int offset = (int) from * recordBytes; offset < to * recordBytes; offset += recordBytes) {
+      into.add(Bytes.copyOf(records, offset, offset + recordBytes));
     }
   }
 
   @Override
-  TreeLeaf first() {
+  TreeLeaf firstLeaf() {
     return this;
   }
 
   @Override
-  boolean tooLarge() {
+  boolean isTooLarge() {
     return size() > RECORDS_MAX;
   }
 
   @Override
-  boolean tooSmall() {
+  boolean isTooSmall() {
     return size() < RECORDS_MIN;
   }
 
@@ -152,7 +152,7 @@ final class TreeLeaf extends TreeNode {
   }
 
   /** Returns how many records sort before the bound. */
-  private int place(byte[] bound) {
+  private int insertionPoint(byte[] bound) {
     int low = 0;
     int high = size();
     while (low < high) {
@@ -166,17 +166,17 @@ final class TreeLeaf extends TreeNode {
     return low;
   }
 
-  private boolean holds(int place, byte[] record) {
-    return place < size() && compare(place, record) == 0;
+  private boolean equalsAt(int index, byte[] record) {
+    return index < size() && compare(index, record) == 0;
   }
 
-  private int compare(int place, byte[] bound) {
-    int at = place * recordBytes;
-    return Arrays.compareUnsigned(records, at, at + recordBytes, bound, 0, bound.length);
+  private int compare(int index, byte[] bound) {
+    int offset = index * recordBytes;
+    return Arrays.compareUnsigned(records, offset, offset + recordBytes, bound, 0, bound.length);
   }
 
   /** Returns the offset of a record's element in the array. */
-  private int elementAt(int place) {
-    return (place + 1) * recordBytes - IdSum.BYTES;
+  private int elementAt(int index) {
+    return (index + 1) * recordBytes - IdSum.BYTES;
   }
 }

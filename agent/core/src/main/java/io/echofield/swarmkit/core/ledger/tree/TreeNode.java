@@ -27,16 +27,16 @@ abstract sealed class TreeNode extends Tally permits TreeLeaf, TreeBranch {
   abstract void collect(long from, long to, List<Bytes> into);
 
   /** Returns the leaf with the lowest records. */
-  abstract TreeLeaf first();
+  abstract TreeLeaf firstLeaf();
 
   /**
    * Returns whether the node has too many records or children; it is split before the operation
    * ends.
    */
-  abstract boolean tooLarge();
+  abstract boolean isTooLarge();
 
   /** Returns whether the node has too few records or children, which only the root may have. */
-  abstract boolean tooSmall();
+  abstract boolean isTooSmall();
 
   /** Splits off the upper half as a new node. */
   abstract TreeNode split();

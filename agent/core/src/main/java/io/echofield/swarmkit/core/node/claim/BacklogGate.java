@@ -54,17 +54,17 @@ public final class BacklogGate {
   private final Distances distances;
 
   // In-memory state.
-  private final SortedMap<TaskKey, Origin> origins = new TreeMap<>();
-  private final SortedMap<LinkName, List<Trait>> announced = new TreeMap<>();
+  private final SortedMap<TaskKey, Origin> originByTask = new TreeMap<>();
+  private final SortedMap<LinkName, List<Trait>> announcedTraitsByLink = new TreeMap<>();
 
   /** When this node last announced on each link that it is catching up or has caught up. */
-  private final SortedMap<LinkName, Long> skippedMono = new TreeMap<>();
+  private final SortedMap<LinkName, Long> catchUpAnnouncedMonoByLink = new TreeMap<>();
 
   /** The gateways that forward a backlog, and when each last said so. */
-  private final SortedMap<Author, Long> forwarding = new TreeMap<>();
+  private final SortedMap<Author, Long> forwardingMonoByGateway = new TreeMap<>();
 
   /** The members whose last beacon named a roster that this node lacked, with its version. */
-  private final SortedMap<Author, Long> rosters = new TreeMap<>();
+  private final SortedMap<Author, Long> rosterVersionByMember = new TreeMap<>();
 
   /**
    * The tasks that first arrived after all currently forwarding gateways had started forwarding.
@@ -73,8 +73,8 @@ public final class BacklogGate {
 
   private Optional<Outage> outage = Optional.empty();
   private long startedMono = NEVER;
-  private boolean compared;
-  private long fileUntilMono = Long.MIN_VALUE;
+  private boolean hasReconciled;
+  private long importDeadlineMono = Long.MIN_VALUE;
   private List<Object> state = List.of();
 
   BacklogGate(NodeContext node, Distances distances) {
@@ -83,41 +83,41 @@ public final class BacklogGate {
   }
 
   void resume(BacklogGate earlier) {
-    origins.putAll(earlier.origins);
-    announced.putAll(earlier.announced);
-    skippedMono.putAll(earlier.skippedMono);
-    forwarding.putAll(earlier.forwarding);
+    originByTask.putAll(earlier.originByTask);
+    announcedTraitsByLink.putAll(earlier.announcedTraitsByLink);
+    catchUpAnnouncedMonoByLink.putAll(earlier.catchUpAnnouncedMonoByLink);
+    forwardingMonoByGateway.putAll(earlier.forwardingMonoByGateway);
     startedMono = earlier.startedMono;
-    compared = earlier.compared;
+    hasReconciled = earlier.hasReconciled;
     outage = earlier.outage;
-    fileUntilMono = earlier.fileUntilMono;
+    importDeadlineMono = earlier.importDeadlineMono;
   }
 
   /** Records the source of a new entry for an unsettled any-node task. */
-  void came(TaskKey key, Kind kind, Optional<LinkName> link) {
-    boolean first = origins.put(key, new Origin(kind, link, node.now.monoMillis())) == null;
+  void recordOrigin(TaskKey key, Kind kind, Optional<LinkName> link) {
+    boolean first = originByTask.put(key, new Origin(kind, link, node.now.monoMillis())) == null;
     boolean live =
         kind == Kind.OWN
             || link.flatMap(node.engine::claimLink)
-                .filter(over -> !over.catchUp().unsure())
+                .filter(over -> !over.catchUp().isInProgress())
                 .isPresent();
-    if (first && live && !forwarding.isEmpty()) {
+    if (first && live && !forwardingMonoByGateway.isEmpty()) {
       newTasks.add(key);
     }
   }
 
   /** Registers a task for which no entry has arrived since startup. */
-  void found(TaskKey key) {
-    origins.putIfAbsent(key, new Origin(Kind.FOUND, Optional.empty(), node.now.monoMillis()));
+  void onTaskFound(TaskKey key) {
+    originByTask.putIfAbsent(key, new Origin(Kind.FOUND, Optional.empty(), node.now.monoMillis()));
   }
 
   void drop(TaskKey key) {
-    origins.remove(key);
+    originByTask.remove(key);
     newTasks.remove(key);
   }
 
   Optional<Origin> origin(TaskKey key) {
-    return Optional.ofNullable(origins.get(key));
+    return Optional.ofNullable(originByTask.get(key));
   }
 
   /**
@@ -125,75 +125,78 @@ public final class BacklogGate {
    *
    * @param heads the exporter's log heads, which come after the entries in a bundle
    */
-  public void carried(List<Message.Heads> heads) {
+  public void onBundleMerged(List<Message.Heads> heads) {
     boolean complete =
         !heads.isEmpty()
             && heads.stream()
                 .flatMap(part -> part.items().stream())
                 .allMatch(item -> node.ledger.log(item.log()).count() >= item.count());
-    fileUntilMono = node.now.monoMillis() + (complete ? NEXT_FILE_MILLIS : giveUpMillis());
+    importDeadlineMono = node.now.monoMillis() + (complete ? NEXT_FILE_MILLIS : giveUpMillis());
   }
 
   /** Records an import from a file that does not list its exporter's log heads. */
-  public void imported() {
-    fileUntilMono = Math.max(fileUntilMono, node.now.monoMillis() + NEXT_FILE_MILLIS);
+  public void onImported() {
+    importDeadlineMono = Math.max(importDeadlineMono, node.now.monoMillis() + NEXT_FILE_MILLIS);
   }
 
   /** Handles a peer's newest live beacon. */
-  void heard(Author sender, Message.Beacon beacon) {
-    if (beacon.manner().has(Trait.FORWARDS_BACKLOG) && !beacon.goodbye()) {
-      if (forwarding.put(sender, node.now.monoMillis()) == null) {
+  void onBeacon(Author sender, Message.Beacon beacon) {
+    if (beacon.linkUsage().has(Trait.FORWARDS_BACKLOG) && !beacon.goodbye()) {
+      if (forwardingMonoByGateway.put(sender, node.now.monoMillis()) == null) {
         newTasks.clear();
       }
     } else {
-      forwarding.remove(sender);
+      forwardingMonoByGateway.remove(sender);
     }
     if (beacon.rosterVersion() > node.roster.version() && node.roster.member(sender).isPresent()) {
-      rosters.put(sender, beacon.rosterVersion());
+      rosterVersionByMember.put(sender, beacon.rosterVersion());
     } else {
-      rosters.remove(sender);
+      rosterVersionByMember.remove(sender);
     }
   }
 
   /** Whether a member has announced a roster that has not arrived here. */
   public boolean hasNewerRoster(Author member) {
-    return rosters.getOrDefault(member, 0L) > node.roster.version();
+    return rosterVersionByMember.getOrDefault(member, 0L) > node.roster.version();
   }
 
   /** Returns why this node may not claim or start a task yet. */
-  Optional<Reason> holds(TaskView task) {
-    Origin origin = origins.get(task.id().key());
-    if (origin == null || origin.kind() == Kind.OWN || !hasRivals()) {
+  Optional<Reason> waitReason(TaskView task) {
+    Origin origin = originByTask.get(task.id().key());
+    if (origin == null || origin.kind() == Kind.OWN || !hasCompetitors()) {
       return Optional.empty();
     } else if (yieldsAtLimit()) {
       return Optional.of(WaitCode.WAIT_AT_LIMIT.reason());
-    } else if (origin.kind() == Kind.FILE && readsFile()) {
+    } else if (origin.kind() == Kind.FILE && isImporting()) {
       return Optional.of(WaitCode.WAIT_REST_OF_FILE.reason());
     }
     for (ClaimLink link : node.engine.claimLinks()) {
-      if (concerns(link, origin)) {
+      if (mayDeliverResult(link, origin)) {
         return Optional.of(WaitCode.WAIT_CATCH_UP.reason().with("link", link.name().text()));
       }
     }
-    if (!forwarding.isEmpty() && !cameFromCreator(task, origin) && !isNewAtThisSite(task)) {
-      String gateway = node.board.peer(forwarding.firstKey()).map(Peer::name).orElse("a gateway");
+    if (!forwardingMonoByGateway.isEmpty()
+        && !cameFromCreator(task, origin)
+        && !isNewAtThisSite(task)) {
+      String gateway =
+          node.board.peer(forwardingMonoByGateway.firstKey()).map(Peer::name).orElse("a gateway");
       return Optional.of(WaitCode.WAIT_GATEWAY.reason().with("node", gateway));
     }
-    return origin.kind() == Kind.FOUND && awaitsComparison()
+    return origin.kind() == Kind.FOUND && awaitsFirstSync()
         ? Optional.of(WaitCode.WAIT_FIRST_SYNC.reason().withSpan("limit", giveUpMillis()))
         : Optional.empty();
   }
 
   /** Whether the result of any task may still be in transit to this node. */
-  public boolean mayArrive() {
-    return readsFile()
-        || !forwarding.isEmpty()
-        || (hasRivals() && awaitsComparison())
-        || node.engine.claimLinks().stream().anyMatch(link -> link.catchUp().behind());
+  public boolean mayHaveResultsInTransit() {
+    return isImporting()
+        || !forwardingMonoByGateway.isEmpty()
+        || (hasCompetitors() && awaitsFirstSync())
+        || node.engine.claimLinks().stream().anyMatch(link -> link.catchUp().isBehind());
   }
 
   /** Call when a link has broken, and peers are no longer reachable without it. */
-  public void cutOff(LinkName link) {
+  public void onLinkBroken(LinkName link) {
     long mono = node.now.monoMillis();
     // Ignore outages in quick succession, so that a flapping link cannot block all work.
     if (outage.filter(last -> mono < last.mono() + 2 * outageMillis()).isEmpty()) {
@@ -205,11 +208,11 @@ public final class BacklogGate {
    * Returns why a task that the peers know is neither claimed nor settled now: a link has just
    * broken, and a restart of its broker should not count as a partition.
    */
-  Optional<Reason> awaitsLink(TaskView task) {
+  Optional<Reason> outageWaitReason(TaskView task) {
     return currentOutage()
         .filter(
             now ->
-                hasRivals()
+                hasCompetitors()
                     && origin(task.id().key())
                         .filter(origin -> origin.mono() < now.mono())
                         .isPresent())
@@ -221,7 +224,7 @@ public final class BacklogGate {
                     .withSpan("limit", outageMillis()));
   }
 
-  /** Whether {@link #awaitsLink} holds the tasks that were known before a link broke. */
+  /** Whether {@link #outageWaitReason} holds the tasks that were known before a link broke. */
   boolean hasOutage() {
     return currentOutage().isPresent();
   }
@@ -233,7 +236,7 @@ public final class BacklogGate {
             last ->
                 node.engine
                     .claimLink(last.link())
-                    .filter(link -> !link.catchUp().compared() || !link.up())
+                    .filter(link -> !link.catchUp().hasReconciled() || !link.isUp())
                     .isPresent());
   }
 
@@ -246,16 +249,16 @@ public final class BacklogGate {
   }
 
   /** Whether a task's result may be in the backlog that is arriving on a link. */
-  private boolean concerns(ClaimLink link, Origin origin) {
+  private boolean mayDeliverResult(ClaimLink link, Origin origin) {
     CatchUp catchUp = link.catchUp();
     if (origin.link().filter(link.name()::equals).isPresent()) {
-      return catchUp.behind();
+      return catchUp.isBehind();
     } else if (link.limits().radio() && !distances.isRemote()) {
       return false; // A radio backlog never delays a task from a fast link.
     }
     return origin.kind() == Kind.FOUND
-        ? catchUp.behind() || (catchUp.unsure() && !compared)
-        : catchUp.behind() && origin.mono() < catchUp.sinceMono();
+        ? catchUp.isBehind() || (catchUp.isInProgress() && !hasReconciled)
+        : catchUp.isBehind() && origin.mono() < catchUp.startMono();
   }
 
   /**
@@ -264,7 +267,7 @@ public final class BacklogGate {
   private boolean cameFromCreator(TaskView task, Origin origin) {
     return origin.kind() == Kind.LINK
         && task.term() == 0
-        && !forwarding.containsKey(task.creator())
+        && !forwardingMonoByGateway.containsKey(task.creator())
         && distances.fastLinkTo(task.creator()).isPresent();
   }
 
@@ -276,7 +279,7 @@ public final class BacklogGate {
     return newTasks.contains(task.id().key())
         && !distances.isRemote()
         && distances.isLocal(task.creator())
-        && forwarding.keySet().stream().noneMatch(distances::isLocal);
+        && forwardingMonoByGateway.keySet().stream().noneMatch(distances::isLocal);
   }
 
   /**
@@ -286,30 +289,30 @@ public final class BacklogGate {
    */
   private boolean yieldsAtLimit() {
     return node.limits.full().isPresent()
-        && node.board.present(node.now.wallMillis()).stream()
+        && node.board.presentPeers(node.now.wallMillis()).stream()
             .flatMap(author -> node.board.peer(author).flatMap(Peer::report).stream())
-            .anyMatch(report -> !ResourceLimits.showsFull(report));
+            .anyMatch(report -> !ResourceLimits.reportsFull(report));
   }
 
-  boolean readsFile() {
-    return node.now.monoMillis() < fileUntilMono;
+  boolean isImporting() {
+    return node.now.monoMillis() < importDeadlineMono;
   }
 
-  long fileUntilMono() {
-    return fileUntilMono;
+  long importDeadlineMono() {
+    return importDeadlineMono;
   }
 
-  private boolean awaitsComparison() {
-    return !compared && node.now.monoMillis() < comparedByMono();
+  private boolean awaitsFirstSync() {
+    return !hasReconciled && node.now.monoMillis() < firstSyncDeadlineMono();
   }
 
   /** Whether other members could claim tasks. In an open swarm only the creator runs a task. */
-  boolean hasRivals() {
-    return !node.roster.open() && node.roster.members().size() > 1;
+  boolean hasCompetitors() {
+    return !node.roster.isOpen() && node.roster.members().size() > 1;
   }
 
   /** Returns the deadline for the first reconciliation. A node without links does not wait. */
-  private long comparedByMono() {
+  private long firstSyncDeadlineMono() {
     return node.settings.links().isEmpty() ? Long.MIN_VALUE : startedMono + giveUpMillis();
   }
 
@@ -325,79 +328,83 @@ public final class BacklogGate {
   public boolean update() {
     long mono = node.now.monoMillis();
     startedMono = Math.min(startedMono, mono);
-    forwarding.values().removeIf(saidMono -> mono - saidMono >= giveUpMillis());
+    forwardingMonoByGateway
+        .values()
+        .removeIf(announcedMono -> mono - announcedMono >= giveUpMillis());
     List<ClaimLink> links = node.engine.claimLinks();
     for (ClaimLink link : links) {
-      compared |= link.catchUp().compared();
-      if (link.up() && isNews(link)) {
-        announces(link, news(link));
-        link.announce(mono);
+      hasReconciled |= link.catchUp().hasReconciled();
+      if (link.isUp() && needsAnnouncement(link)) {
+        recordAnnouncement(link, urgentTraits(link));
+        link.announceTraits(mono);
       }
     }
-    if (origins.isEmpty()) {
+    if (originByTask.isEmpty()) {
       return false;
     }
     List<Object> before = state;
     state =
         List.of(
             links.stream()
-                .map(link -> List.of(link.catchUp().behind(), link.catchUp().unsure()))
+                .map(link -> List.of(link.catchUp().isBehind(), link.catchUp().isInProgress()))
                 .toList(),
-            forwarding.isEmpty(),
-            readsFile(),
+            forwardingMonoByGateway.isEmpty(),
+            isImporting(),
             yieldsAtLimit(),
             hasOutage(),
-            awaitsComparison());
+            awaitsFirstSync());
     return !state.equals(before);
   }
 
-  private void announces(ClaimLink link, List<Trait> traits) {
+  private void recordAnnouncement(ClaimLink link, List<Trait> traits) {
     if (isSkipped(link) || traits.contains(Trait.CATCHING_UP)) {
-      skippedMono.put(link.name(), node.now.monoMillis());
+      catchUpAnnouncedMonoByLink.put(link.name(), node.now.monoMillis());
     }
-    announced.put(link.name(), traits);
+    announcedTraitsByLink.put(link.name(), traits);
   }
 
-  private boolean isNews(ClaimLink link) {
-    List<Trait> news = news(link);
-    List<Trait> before = announced.getOrDefault(link.name(), news);
+  private boolean needsAnnouncement(ClaimLink link) {
+    List<Trait> current = urgentTraits(link);
+    List<Trait> before = announcedTraitsByLink.getOrDefault(link.name(), current);
     // On a slow link, announce only added traits. A node that lost its fast link waits for all
     // peers, whatever they assume.
-    return link.slow() ? !before.containsAll(news) : !before.equals(news);
+    return link.isSlow() ? !before.containsAll(current) : !before.equals(current);
   }
 
   /** Returns the current traits whose change triggers a beacon. */
-  private List<Trait> news(ClaimLink link) {
-    if (link.slow()) {
+  private List<Trait> urgentTraits(ClaimLink link) {
+    if (link.isSlow()) {
       return distances.isRemote() ? List.of() : List.of(Trait.HAS_FAST_LINK);
-    } else if (origins.isEmpty()) {
+    } else if (originByTask.isEmpty()) {
       return List.of();
     }
     List<Trait> traits = new ArrayList<>();
-    if (link.catchUp().farBehind()) {
+    if (link.catchUp().isFarBehind()) {
       traits.add(Trait.CATCHING_UP);
     }
-    if (readsFile() || node.engine.claimLinks().stream().anyMatch(other -> forwards(other, link))) {
+    if (isImporting()
+        || node.engine.claimLinks().stream().anyMatch(other -> forwardsBacklog(other, link))) {
       traits.add(Trait.FORWARDS_BACKLOG);
     }
     return traits;
   }
 
   /** Whether this node passes an incomplete backlog from one link to another. */
-  private boolean forwards(ClaimLink from, ClaimLink to) {
+  private boolean forwardsBacklog(ClaimLink from, ClaimLink to) {
     return !from.name().equals(to.name())
-        && (from.catchUp().behind()
+        && (from.catchUp().isBehind()
             || from.isBackedUp()
-            || forwarding.keySet().stream().anyMatch(gateway -> isOnlyOn(from, to, gateway)));
+            || forwardingMonoByGateway.keySet().stream()
+                .anyMatch(gateway -> forwardsOnlyOn(from, to, gateway)));
   }
 
   /**
    * Whether a gateway is forwarding a backlog on one link and is unknown on the other. This keeps
    * gateways in a ring from sustaining each other's announcements.
    */
-  private boolean isOnlyOn(ClaimLink link, ClaimLink not, Author gateway) {
+  private boolean forwardsOnlyOn(ClaimLink link, ClaimLink otherLink, Author gateway) {
     return link.peers().has(gateway, Trait.FORWARDS_BACKLOG)
-        && !not.peers().heardSince(gateway, Long.MIN_VALUE)
+        && !otherLink.peers().wasSeenSince(gateway, Long.MIN_VALUE)
         && node.now.monoMillis() < quietMono(link);
   }
 
@@ -405,26 +412,26 @@ public final class BacklogGate {
    * Returns the time at which a link's backlog is considered finished if no further entry arrives.
    */
   private long quietMono(ClaimLink link) {
-    boolean slow = link.slow() || link.peers().anyOnSlowLine();
+    boolean slow = link.isSlow() || link.peers().anyOnSlowLine();
     return link.lastEntryMono() + (slow ? giveUpMillis() : CatchUp.QUIET_MILLIS);
   }
 
   /** Whether the peers on a link were told not to wait for this node. */
   boolean isSkipped(ClaimLink link) {
-    return announced.getOrDefault(link.name(), List.of()).contains(Trait.CATCHING_UP);
+    return announcedTraitsByLink.getOrDefault(link.name(), List.of()).contains(Trait.CATCHING_UP);
   }
 
   /** Whether peers on a link may have been skipping this node at any point since the given time. */
   boolean wasSkipped(ClaimLink link, long sinceMono) {
-    long toldMono = skippedMono.getOrDefault(link.name(), Long.MIN_VALUE);
-    return isSkipped(link) || sinceMono < toldMono + node.settings.leaseMillis();
+    long announcedMono = catchUpAnnouncedMonoByLink.getOrDefault(link.name(), Long.MIN_VALUE);
+    return isSkipped(link) || sinceMono < announcedMono + node.settings.leaseMillis();
   }
 
   /** Returns the traits for a beacon that is sent on a link now. */
   public List<Trait> traits(ClaimLink link) {
-    List<Trait> traits = new ArrayList<>(news(link));
-    announces(link, List.copyOf(traits));
-    if (!link.slow() && link.nearlyLarge()) {
+    List<Trait> traits = new ArrayList<>(urgentTraits(link));
+    recordAnnouncement(link, List.copyOf(traits));
+    if (!link.isSlow() && link.isNearlyLargeGroup()) {
       traits.add(Trait.ANSWERS_CLAIMS);
     }
     if (link.onSlowLine()) {
@@ -438,16 +445,18 @@ public final class BacklogGate {
 
   /** Returns when {@link #update} has something to do although nothing arrives. */
   public long wakeMono(long nowMono) {
-    if (origins.isEmpty()) {
+    if (originByTask.isEmpty()) {
       return NEVER;
     }
-    List<Long> times = new ArrayList<>(List.of(fileUntilMono));
+    List<Long> times = new ArrayList<>(List.of(importDeadlineMono));
     outage.ifPresent(last -> times.add(last.mono() + outageMillis()));
-    if (!compared) {
-      times.add(comparedByMono());
+    if (!hasReconciled) {
+      times.add(firstSyncDeadlineMono());
     }
-    forwarding.values().forEach(saidMono -> times.add(saidMono + giveUpMillis()));
-    if (!forwarding.isEmpty()) {
+    forwardingMonoByGateway
+        .values()
+        .forEach(announcedMono -> times.add(announcedMono + giveUpMillis()));
+    if (!forwardingMonoByGateway.isEmpty()) {
       node.engine.claimLinks().forEach(link -> times.add(quietMono(link)));
     }
     return times.stream().filter(mono -> mono > nowMono).min(Long::compare).orElse(NEVER);

@@ -26,17 +26,17 @@ final class Candidates {
   static final int TURN_MAX = 63;
 
   /** Shortest time between two updates of the reachable nodes. */
-  static final long FRESH_MILLIS = 1_000;
+  static final long CACHE_MILLIS = 1_000;
 
   /** Ratio of the maximum to the typical delivery delay on fast links. */
-  private static final int USUAL_DELAY_PART = 4;
+  private static final int TYPICAL_DELAY_DIVISOR = 4;
 
   // Set at construction.
   private final NodeContext node;
   private final Distances distances;
   // In-memory state.
-  private List<Author> present = List.of();
-  private long freshUntilMono = Long.MIN_VALUE;
+  private List<Author> presentPeers = List.of();
+  private long cacheExpiryMono = Long.MIN_VALUE;
 
   Candidates(NodeContext node, Distances distances) {
     this.node = node;
@@ -46,57 +46,63 @@ final class Candidates {
   /**
    * Returns the peers that are present (C-15) or starting up. The result is cached for one second.
    */
-  List<Author> present() {
+  List<Author> presentPeers() {
     long mono = node.now.monoMillis();
-    if (mono >= freshUntilMono) {
-      SortedSet<Author> all = new TreeSet<>(node.board.present(node.now.wallMillis()));
+    if (mono >= cacheExpiryMono) {
+      SortedSet<Author> all = new TreeSet<>(node.board.presentPeers(node.now.wallMillis()));
       for (ClaimLink link : node.engine.claimLinks()) {
         if (!link.limits().radio()) {
           all.addAll(
-              node.engine.reach().heard(link.name(), mono).stream()
+              node.engine.reachability().reachablePeers(link.name(), mono).stream()
                   .filter(this::isStarting)
                   .toList());
         }
       }
-      present = List.copyOf(all);
-      freshUntilMono = mono + FRESH_MILLIS;
+      presentPeers = List.copyOf(all);
+      cacheExpiryMono = mono + CACHE_MILLIS;
     }
-    return present;
+    return presentPeers;
   }
 
-  /** Whether the last call of {@link #present} returned this peer. Does not refresh the cache. */
+  /**
+   * Whether the last call of {@link #presentPeers} returned this peer. Does not refresh the cache.
+   */
   boolean wasPresent(Author peer) {
-    return Collections.binarySearch(present, peer) >= 0;
+    return Collections.binarySearch(presentPeers, peer) >= 0;
   }
 
   /** Whether a peer is starting up. Such a peer may claim tasks before its first health report. */
   private boolean isStarting(Author author) {
     return node.board
         .peer(author)
-        .filter(peer -> !peer.goodbye() && (peer.report().isEmpty() || peer.hasLeft()))
+        .filter(
+            peer -> !peer.sentShutdownNotice() && (peer.report().isEmpty() || peer.isShutDown()))
         .isPresent();
   }
 
   /** Invalidates the cached list of peers. Call when a peer has appeared. */
-  void refresh() {
-    freshUntilMono = Long.MIN_VALUE;
+  void invalidateCache() {
+    cacheExpiryMono = Long.MIN_VALUE;
   }
 
   /**
    * Returns how long this node leaves a free task to others.
    *
-   * @param without a holder that did not renew its lease, and gets no turn
+   * @param expiredHolder a holder that did not renew its lease, and gets no turn
    */
-  long turnMillis(TaskView task, Optional<Author> without) {
+  long turnMillis(TaskView task, Optional<Author> expiredHolder) {
     Predicate<Author> precedes = precedes(task);
     int turn = 0;
     long slowestMillis = ClaimPlanner.SLOT_MILLIS;
-    for (Author other : present()) {
-      if (without.filter(other::equals).isEmpty() && mayRun(other, task) && precedes.test(other)) {
+    for (Author other : presentPeers()) {
+      if (expiredHolder.filter(other::equals).isEmpty()
+          && mayRun(other, task)
+          && precedes.test(other)) {
         turn = Math.min(turn + 1, TURN_MAX);
-        long delay = distances.of(other).delayMillis();
+        long delay = distances.distanceTo(other).delayMillis();
         slowestMillis =
-            Math.max(slowestMillis, distances.isLocal(other) ? delay / USUAL_DELAY_PART : delay);
+            Math.max(
+                slowestMillis, distances.isLocal(other) ? delay / TYPICAL_DELAY_DIVISOR : delay);
       }
     }
     return turn == 0 ? 0 : (turn - 1) * ClaimPlanner.SLOT_MILLIS + slowestMillis;
@@ -109,22 +115,22 @@ final class Candidates {
    */
   Predicate<Author> precedes(TaskView task) {
     boolean remote = distances.isRemote();
-    boolean atHome = isAtHome(task);
+    boolean atCreatorSite = isAtCreatorSite(task);
     Predicate<Author> outranks = outranks(task, node.self);
     return other -> {
       if (distances.route(other).isEmpty()) {
         return outranks.test(other);
       }
-      return switch (distances.of(other).reach()) {
+      return switch (distances.distanceTo(other).reach()) {
         case LOCAL -> remote || outranks.test(other);
-        case OTHER_SITE -> !atHome;
+        case OTHER_SITE -> !atCreatorSite;
         case REMOTE -> remote && outranks.test(other);
       };
     };
   }
 
   /** Whether this node and the creator of a task are at the same site. */
-  boolean isAtHome(TaskView task) {
+  boolean isAtCreatorSite(TaskView task) {
     return !distances.isRemote() && distances.isLocal(task.creator());
   }
 
@@ -139,6 +145,10 @@ final class Candidates {
   /** Whether a peer may have the labels of a task, as far as its profile shows. */
   boolean mayRun(Author other, TaskView task) {
     return task.body().labels().isEmpty()
-        || node.board.peer(other).flatMap(Labels::of).flatMap(own -> own.lacking(task)).isEmpty();
+        || node.board
+            .peer(other)
+            .flatMap(Labels::of)
+            .flatMap(own -> own.firstMissing(task))
+            .isEmpty();
   }
 }

@@ -41,19 +41,19 @@ public final class ClaimPlanner {
    * How long a holder that is present keeps its task although its lease renewals do not reach this
    * node.
    */
-  static final long PRESENT_MILLIS_MAX = 86_400_000;
+  static final long PRESENT_HOLDER_TIMEOUT_MILLIS = 86_400_000;
 
   /**
    * How long a holder keeps its task if it may be at a site behind a radio link, from which no
    * reports are relayed.
    */
-  static final long BEHIND_RADIO_MILLIS = 3 * LeaseTable.RADIO_MILLIS;
+  static final long RADIO_HOLDER_TIMEOUT_MILLIS = 3 * LeaseTable.RADIO_LEASE_MILLIS;
 
   /**
    * Polling interval for waiting claims, because no task event signals that a peer has appeared or
    * left.
    */
-  private static final long LOOK_AGAIN_MILLIS = 1_000;
+  private static final long RECHECK_INTERVAL_MILLIS = 1_000;
 
   /**
    * Maximum number of unstarted claims of this node. Their leases and that of the running task fit
@@ -71,49 +71,49 @@ public final class ClaimPlanner {
    * Extra pause before a task is claimed that this process found at its start or under a new
    * roster. Other nodes may have claimed it meanwhile, which shows as soon as links are up.
    */
-  static final long FOUND_PAUSE_MILLIS = 10 * SLOT_MILLIS;
+  static final long INITIAL_CLAIM_DELAY_MILLIS = 10 * SLOT_MILLIS;
 
-  private static final long NOT_BIDDING = -1;
+  private static final long NOT_CLAIMABLE = -1;
 
   /**
    * A task's state when it was last examined.
    *
-   * @param heardMono when the task entered this state, or when its holder last renewed the lease
-   * @param biddingMono since when the task has been free and this node able to claim it. Turns
-   *     start at this time; otherwise all previously busy nodes would claim the same tasks
+   * @param renewedMono when the task entered this state, or when its holder last renewed the lease
+   * @param claimableSinceMono since when the task has been free and this node able to claim it.
+   *     Turns start at this time; otherwise all previously busy nodes would claim the same tasks
    *     together.
-   * @param first whether the task has been in this state since this process first saw it
+   * @param isInitial whether the task has been in this state since this process first saw it
    */
-  private record Watch(
+  private record Observation(
       int gen,
       int term,
       TaskStatus status,
       Optional<Author> holder,
-      long heardMono,
-      long biddingMono,
-      boolean first) {
-    static Watch of(TaskView task, long mono) {
-      return new Watch(
-          task.gen(), task.term(), task.status(), task.holder(), mono, NOT_BIDDING, false);
+      long renewedMono,
+      long claimableSinceMono,
+      boolean isInitial) {
+    static Observation of(TaskView task, long mono) {
+      return new Observation(
+          task.gen(), task.term(), task.status(), task.holder(), mono, NOT_CLAIMABLE, false);
     }
 
-    Watch asFirst() {
-      return new Watch(gen, term, status, holder, heardMono, biddingMono, true);
+    Observation asInitial() {
+      return new Observation(gen, term, status, holder, renewedMono, claimableSinceMono, true);
     }
 
-    boolean same(Watch other) {
+    boolean hasSameState(Observation other) {
       return gen == other.gen
           && term == other.term
           && status == other.status
           && holder.equals(other.holder);
     }
 
-    Watch heard(long mono) {
-      return new Watch(gen, term, status, holder, mono, NOT_BIDDING, first);
+    Observation withRenewal(long mono) {
+      return new Observation(gen, term, status, holder, mono, NOT_CLAIMABLE, isInitial);
     }
 
-    Watch bidding(long mono) {
-      return new Watch(gen, term, status, holder, heardMono, mono, first);
+    Observation withClaimableSince(long mono) {
+      return new Observation(gen, term, status, holder, renewedMono, mono, isInitial);
     }
   }
 
@@ -124,11 +124,11 @@ public final class ClaimPlanner {
   private final Distances distances;
   private final Candidates candidates;
   private final BacklogGate backlog;
-  private final ClaimSettling settling;
+  private final ClaimSettling claimSettling;
   private final LeaseTable leases;
-  private final EarlierClaims earlier;
+  private final EarlierClaims earlierClaims;
   // In-memory state.
-  private final SortedMap<TaskKey, Watch> watches = new TreeMap<>();
+  private final SortedMap<TaskKey, Observation> observationByTask = new TreeMap<>();
 
   public ClaimPlanner(NodeContext node, ExecutionGate gate, LeaseTable leases) {
     this.node = node;
@@ -137,26 +137,28 @@ public final class ClaimPlanner {
     this.distances = new Distances(node);
     this.candidates = new Candidates(node, distances);
     this.backlog = new BacklogGate(node, distances);
-    this.settling = new ClaimSettling(node, distances, candidates, backlog);
+    this.claimSettling = new ClaimSettling(node, distances, candidates, backlog);
     this.leases = leases;
-    this.earlier = new EarlierClaims(node.self, node.ledger, node.ledger.arrivals());
+    this.earlierClaims = new EarlierClaims(node.self, node.ledger, node.ledger.arrivals());
   }
 
   /**
    * Call once for a task that was due when an earlier process ended, or that a new roster made due.
    */
-  public void found(TaskView task, Now now) {
-    Watch watch = Watch.of(task, now.monoMillis()).asFirst();
-    watches.put(task.id().key(), watch.bidding(now.monoMillis() + FOUND_PAUSE_MILLIS));
+  public void onTaskFound(TaskView task, Now now) {
+    Observation observation = Observation.of(task, now.monoMillis()).asInitial();
+    observationByTask.put(
+        task.id().key(),
+        observation.withClaimableSince(now.monoMillis() + INITIAL_CLAIM_DELAY_MILLIS));
     if (task.target().isEmpty()) {
-      backlog.found(task.id().key());
+      backlog.onTaskFound(task.id().key());
     }
   }
 
   /** Takes over the peer and backlog state of the instance that this one replaces. */
-  public void resume(ClaimPlanner before) {
-    distances.resume(before.distances);
-    backlog.resume(before.backlog);
+  public void resume(ClaimPlanner previous) {
+    distances.resume(previous.distances);
+    backlog.resume(previous.backlog);
   }
 
   public Distances distances() {
@@ -168,56 +170,57 @@ public final class ClaimPlanner {
   }
 
   /** Handles a peer's newest live beacon. */
-  public void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
+  public void onBeacon(ClaimLink link, Author sender, Message.Beacon beacon) {
     if (distances.route(sender).isEmpty() || !candidates.wasPresent(sender)) {
-      candidates.refresh();
+      candidates.invalidateCache();
     }
-    distances.heard(link, sender, beacon);
-    backlog.heard(sender, beacon);
-    settling.heard(link, sender, beacon);
+    distances.onBeacon(link, sender, beacon);
+    backlog.onBeacon(sender, beacon);
+    claimSettling.onBeacon(link, sender, beacon);
   }
 
   /**
    * Handles a new entry for an unsettled any-node task. {@code from} is empty if it did not arrive
    * on a link.
    */
-  public void merged(TaskView task, Entry entry, Optional<LinkName> from, boolean foreign) {
+  public void onMerged(TaskView task, Entry entry, Optional<LinkName> from, boolean foreign) {
     TaskKey key = task.id().key();
     if (foreign) {
-      backlog.came(key, from.isPresent() ? BacklogGate.Kind.LINK : BacklogGate.Kind.FILE, from);
+      backlog.recordOrigin(
+          key, from.isPresent() ? BacklogGate.Kind.LINK : BacklogGate.Kind.FILE, from);
     } else if (backlog.origin(key).isEmpty()) {
-      backlog.came(key, BacklogGate.Kind.OWN, from);
+      backlog.recordOrigin(key, BacklogGate.Kind.OWN, from);
     }
     if (entry.body() instanceof Body.Life life && life.phase() == Phase.CLAIMED) {
       from.flatMap(node.engine::claimLink)
-          .ifPresent(link -> settling.answer(task, entry.author(), link));
+          .ifPresent(link -> claimSettling.sendReceiptIfAwaited(task, entry.author(), link));
     }
   }
 
   /** Whether a further claim is allowed. */
-  public boolean room() {
+  public boolean canClaimMore() {
     // Claims that wait for a broken link must leave room for new tasks.
-    return leases.notStarted().size() < (backlog.hasOutage() ? 2 : 1) * CLAIMS_MAX;
+    return leases.unstartedTasks().size() < (backlog.hasOutage() ? 2 : 1) * CLAIMS_MAX;
   }
 
   /**
    * Decides the next step of a task that is unsettled, accepted and waits for no other task.
    *
-   * @param handsFree whether no action runs here
-   * @param runs whether this task's action runs here
+   * @param slotFree whether no action runs here
+   * @param isRunning whether this task's action runs here
    */
-  public NextStep look(TaskView task, boolean handsFree, boolean runs, Now now) {
+  public NextStep nextStep(TaskView task, boolean slotFree, boolean isRunning, Now now) {
     TaskKey key = task.id().key();
-    Watch watch = watch(key, task, now);
-    if (runs) {
-      return new NextStep.Rests();
+    Observation observation = observe(key, task, now);
+    if (isRunning) {
+      return new NextStep.Idle();
     }
-    boolean bearsMyName = task.holder().filter(node.self::equals).isPresent();
-    Optional<LeaseTable.Held> held =
+    boolean heldInOwnName = task.holder().filter(node.self::equals).isPresent();
+    Optional<LeaseTable.OwnClaim> held =
         leases
-            .held(key)
-            .filter(claim -> bearsMyName && task.status() == TaskStatus.CLAIMED)
-            .filter(claim -> claim.is(task.gen(), task.term()));
+            .claimOf(key)
+            .filter(claim -> heldInOwnName && task.status() == TaskStatus.CLAIMED)
+            .filter(claim -> claim.matches(task.gen(), task.term()));
     if (held.isEmpty()) {
       // Another claim won, or the task changed otherwise.
       leases.drop(key);
@@ -225,68 +228,73 @@ public final class ClaimPlanner {
     // A claim in this node's name that existed when this process first saw the task, or was in its
     // store, is from an earlier session. A later one is from a duplicate node that runs at the same
     // time, and is respected like that of any other node.
-    boolean mine = bearsMyName && (held.isPresent() || watch.first() || earlier.has(task));
+    boolean mine =
+        heldInOwnName && (held.isPresent() || observation.isInitial() || earlierClaims.has(task));
     return switch (task.status()) {
-      case OPEN, FAILED -> bid(task, watch, handsFree, now);
+      case OPEN, FAILED -> tryClaim(task, observation, slotFree, now);
       case CLAIMED ->
-          mine ? claimed(task, held, handsFree, now) : respect(task, watch, handsFree, now);
+          mine
+              ? nextStepForOwnClaim(task, held, slotFree, now)
+              : nextStepForPeerClaim(task, observation, slotFree, now);
       case RUNNING ->
           mine
               ? new NextStep.Writes(TaskSteps.interrupted(task))
-              : respect(task, watch, handsFree, now);
-      case DONE, CANCELLED -> new NextStep.Rests();
+              : nextStepForPeerClaim(task, observation, slotFree, now);
+      case DONE, CANCELLED -> new NextStep.Idle();
     };
   }
 
   /** Forgets a task that no longer concerns this node. */
   public void drop(TaskKey key) {
-    watches.remove(key);
+    observationByTask.remove(key);
     backlog.drop(key);
     leases.drop(key);
   }
 
   /** Returns the next step for a task that this node claimed, in this session or an earlier one. */
-  private NextStep claimed(
-      TaskView task, Optional<LeaseTable.Held> held, boolean handsFree, Now now) {
-    if (held.isEmpty() || leases.lost(held.get(), now)) {
+  private NextStep nextStepForOwnClaim(
+      TaskView task, Optional<LeaseTable.OwnClaim> held, boolean slotFree, Now now) {
+    if (held.isEmpty() || leases.isExpired(held.get(), now)) {
       return release(task);
     }
-    LeaseTable.Held claim = held.get();
+    LeaseTable.OwnClaim claim = held.get();
     if (!claim.isSettled()) {
-      Optional<NextStep> waits = settles(task, claim, now);
+      Optional<NextStep> waits = settlingWaitStep(task, claim, now);
       if (waits.isPresent()) {
         return waits.get();
       }
-      claim = leases.settled(task.id().key(), now.monoMillis());
+      claim = leases.markSettled(task.id().key(), now.monoMillis());
     }
-    long patientMono =
+    long startDeadlineMono =
         Math.min(
-            leases.endsMono(claim), claim.settledMono() - SLOT_MILLIS + leases.patienceMillis());
-    if (now.monoMillis() >= patientMono) {
+            leases.expiryMono(claim),
+            claim.settledMono() - SLOT_MILLIS + leases.startTimeoutMillis());
+    if (now.monoMillis() >= startDeadlineMono) {
       return release(task);
     }
-    Optional<Reason> catchingUp = backlog.holds(task);
+    Optional<Reason> catchingUp = backlog.waitReason(task);
     if (catchingUp.isPresent()) {
       return new NextStep.WaitsUntil(
-          catchingUp.get(), Math.min(patientMono, now.monoMillis() + LOOK_AGAIN_MILLIS));
+          catchingUp.get(),
+          Math.min(startDeadlineMono, now.monoMillis() + RECHECK_INTERVAL_MILLIS));
     }
-    if (!handsFree) {
-      return new NextStep.WaitsForOtherAction(patientMono);
+    if (!slotFree) {
+      return new NextStep.WaitsForOtherAction(startDeadlineMono);
     }
     ExecutionGate.Verdict verdict =
-        gate.judge(ExecutionGate.Asked.of(task), node.self, node.roster, now.wallMillis());
+        gate.judge(ExecutionGate.Request.of(task), node.self, node.roster, now.wallMillis());
     if (verdict instanceof ExecutionGate.Run run) {
       return TaskSteps.start(task, node.self)
           .<NextStep>map(life -> new NextStep.Starts(life, task.body().action(), run))
-          .orElseGet(NextStep.Rests::new);
+          .orElseGet(NextStep.Idle::new);
     } else if (verdict instanceof ExecutionGate.Wait wait) {
-      return new NextStep.WaitsUntil(wait.reason(), patientMono);
+      return new NextStep.WaitsUntil(wait.reason(), startDeadlineMono);
     }
     return release(task);
   }
 
   /** Returns what a claim waits for; empty if it has settled. */
-  private Optional<NextStep> settles(TaskView task, LeaseTable.Held claim, Now now) {
+  private Optional<NextStep> settlingWaitStep(TaskView task, LeaseTable.OwnClaim claim, Now now) {
     Reason reason = WaitCode.WAIT_OTHER_CLAIMS.reason();
     long mono = now.monoMillis();
     if (mono < claim.claimedMono() + SLOT_MILLIS) {
@@ -294,13 +302,13 @@ public final class ClaimPlanner {
     } else if (claim.withCreation()) {
       return Optional.empty();
     }
-    Optional<Reason> cutOff = backlog.awaitsLink(task);
+    Optional<Reason> cutOff = backlog.outageWaitReason(task);
     if (cutOff.isPresent()) {
-      return Optional.of(new NextStep.WaitsUntil(cutOff.get(), mono + LOOK_AGAIN_MILLIS));
+      return Optional.of(new NextStep.WaitsUntil(cutOff.get(), mono + RECHECK_INTERVAL_MILLIS));
     }
     ClaimSettling.Wait wait =
         entryOf(task, claim)
-            .map(stored -> settling.waitOf(task, stored, claim.claimedMono()))
+            .map(stored -> claimSettling.computeWait(task, stored, claim.claimedMono()))
             .orElseGet(
                 () ->
                     new ClaimSettling.Wait(
@@ -315,17 +323,17 @@ public final class ClaimPlanner {
             .map(peer -> timed.with("peer", node.board.label(peer)))
             .orElse(timed);
     return Optional.of(
-        new NextStep.WaitsUntil(named, Math.min(wait.untilMono(), mono + LOOK_AGAIN_MILLIS)));
+        new NextStep.WaitsUntil(named, Math.min(wait.untilMono(), mono + RECHECK_INTERVAL_MILLIS)));
   }
 
   /** Returns the entry of a claim; empty if the node has begun another log epoch since. */
-  private Optional<StoredEntry> entryOf(TaskView task, LeaseTable.Held claim) {
+  private Optional<StoredEntry> entryOf(TaskView task, LeaseTable.OwnClaim claim) {
     return node.ledger.reader().live(task.id().key()).stream()
-        .filter(stored -> stored.entry().log().equals(node.own.id()))
+        .filter(stored -> stored.entry().log().equals(node.ownLog.id()))
         .filter(
             stored ->
                 stored.entry().body() instanceof Body.Life life
-                    && claim.is(life.gen(), life.term()))
+                    && claim.matches(life.gen(), life.term()))
         .findFirst();
   }
 
@@ -333,20 +341,21 @@ public final class ClaimPlanner {
     leases.drop(task.id().key());
     return TaskSteps.release(task, node.self)
         .<NextStep>map(NextStep.Writes::new)
-        .orElseGet(NextStep.Rests::new);
+        .orElseGet(NextStep.Idle::new);
   }
 
   /** Returns the next step for a task that another node holds. */
-  private NextStep respect(TaskView task, Watch watch, boolean handsFree, Now now) {
+  private NextStep nextStepForPeerClaim(
+      TaskView task, Observation observation, boolean slotFree, Now now) {
     Optional<Reason> stays = whyNoTakeover(task);
     if (stays.isPresent()) {
       return new NextStep.Waits(stays.get());
     }
-    Author holder = watch.holder().orElseThrow();
-    long untilMono = respectedUntilMono(holder, watch.heardMono());
+    Author holder = observation.holder().orElseThrow();
+    long untilMono = peerLeaseEndMono(holder, observation.renewedMono());
     return now.monoMillis() < untilMono
         ? new NextStep.WaitsUntil(WaitCode.WAIT_OTHER_HOLDER.reason(), untilMono)
-        : bid(task, watch, handsFree, now);
+        : tryClaim(task, observation, slotFree, now);
   }
 
   /** Returns why a task stays with its holder even after the lease has ended. */
@@ -363,73 +372,82 @@ public final class ClaimPlanner {
    * Returns when this node considers a peer's lease expired. The lease of a removed member ends
    * immediately, because its entries are no longer accepted.
    */
-  private long respectedUntilMono(Author holder, long heardMono) {
-    boolean removed = !node.roster.open() && node.roster.member(holder).isEmpty();
+  private long peerLeaseEndMono(Author holder, long renewedMono) {
+    boolean removed = !node.roster.isOpen() && node.roster.member(holder).isEmpty();
     if (removed) {
-      return heardMono;
+      return renewedMono;
     }
     boolean near =
         distances.isLocal(holder)
             && distances.route(holder).filter(route -> route.next().equals(holder)).isPresent();
-    long untilMono = leases.respectedUntilMono(near, heardMono);
+    long untilMono = leases.peerLeaseEndMono(near, renewedMono);
     if (near || node.now.monoMillis() < untilMono) {
       return untilMono;
     }
-    long longestMono = heardMono + longestMillis(holder);
+    long longestMono = renewedMono + holderTimeoutMillis(holder);
     return Math.max(
         untilMono, Math.min(longestMono, node.now.monoMillis() + node.settings.leaseMillis()));
   }
 
   /** Returns how long a holder may keep its task if its lease renewals do not reach this node. */
-  private long longestMillis(Author holder) {
+  private long holderTimeoutMillis(Author holder) {
     boolean reported =
         distances.route(holder).filter(route -> !route.next().equals(holder)).isPresent();
-    if (candidates.present().contains(holder) || (reported && distances.mayBeOnAir(holder))) {
-      return PRESENT_MILLIS_MAX;
+    if (candidates.presentPeers().contains(holder)
+        || (reported && distances.mayBeBehindRadio(holder))) {
+      return PRESENT_HOLDER_TIMEOUT_MILLIS;
     }
     boolean mayBeHidden =
         !holder.equals(node.self)
             && node.board.peer(holder).isEmpty()
-            && Stream.concat(candidates.present().stream(), distances.sitesOnAir().stream())
-                .anyMatch(peer -> distances.of(peer).reach() == Distance.Reach.OTHER_SITE);
-    return mayBeHidden ? BEHIND_RADIO_MILLIS : 0;
+            && Stream.concat(
+                    candidates.presentPeers().stream(), distances.sitesBehindRadio().stream())
+                .anyMatch(peer -> distances.distanceTo(peer).reach() == Distance.Reach.OTHER_SITE);
+    return mayBeHidden ? RADIO_HOLDER_TIMEOUT_MILLIS : 0;
   }
 
   /** Claims a free task when it is this node's turn. */
-  private NextStep bid(TaskView task, Watch watch, boolean handsFree, Now now) {
+  private NextStep tryClaim(TaskView task, Observation observation, boolean slotFree, Now now) {
     TaskKey key = task.id().key();
-    Optional<String> lacking = labels.lacking(task);
-    if (lacking.isPresent()) {
-      return new NextStep.Waits(WaitCode.WAIT_LABEL.reason().with("label", lacking.get()));
+    Optional<String> missingLabel = labels.firstMissing(task);
+    if (missingLabel.isPresent()) {
+      return new NextStep.Waits(WaitCode.WAIT_LABEL.reason().with("label", missingLabel.get()));
     }
     ExecutionGate.Verdict verdict =
-        gate.judge(ExecutionGate.Asked.of(task), node.self, node.roster, now.wallMillis());
+        gate.judge(ExecutionGate.Request.of(task), node.self, node.roster, now.wallMillis());
     if (verdict instanceof ExecutionGate.Refuse refuse) {
       return new NextStep.Waits(WaitCode.WAIT_REFUSED.reason().with("text", refuse.reason()));
     } else if (verdict instanceof ExecutionGate.Wait wait) {
       return new NextStep.Waits(wait.reason());
     }
-    Optional<Reason> catchingUp = backlog.holds(task).or(() -> backlog.awaitsLink(task));
+    Optional<Reason> catchingUp = backlog.waitReason(task).or(() -> backlog.outageWaitReason(task));
     if (catchingUp.isPresent()) {
-      watches.put(key, watch.biddingMono() > now.monoMillis() ? watch : watch.bidding(NOT_BIDDING));
+      observationByTask.put(
+          key,
+          observation.claimableSinceMono() > now.monoMillis()
+              ? observation
+              : observation.withClaimableSince(NOT_CLAIMABLE));
       return new NextStep.Waits(catchingUp.get());
     }
-    if (!handsFree || !room()) {
-      watches.put(key, watch.bidding(NOT_BIDDING));
+    if (!slotFree || !canClaimMore()) {
+      observationByTask.put(key, observation.withClaimableSince(NOT_CLAIMABLE));
       return new NextStep.WaitsForClaimLimit(WaitCode.WAIT_BUSY.reason());
     }
-    long bidding = watch.biddingMono() == NOT_BIDDING ? now.monoMillis() : watch.biddingMono();
-    watches.put(key, watch.bidding(bidding));
+    long claimableSince =
+        observation.claimableSinceMono() == NOT_CLAIMABLE
+            ? now.monoMillis()
+            : observation.claimableSinceMono();
+    observationByTask.put(key, observation.withClaimableSince(claimableSince));
     boolean immediately = claimsWithCreation(task, now);
-    long turnMono = bidding + (immediately ? 0 : candidates.turnMillis(task, task.holder()));
+    long turnMono = claimableSince + (immediately ? 0 : candidates.turnMillis(task, task.holder()));
     if (now.monoMillis() < turnMono) {
       return new NextStep.WaitsUntil(WaitCode.WAIT_TURN.reason(), turnMono);
     }
     boolean free = task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED;
     Optional<Body.Life> claim = free ? TaskSteps.claim(task) : TaskSteps.takeOver(task);
     claim.ifPresent(
-        life -> leases.claimed(key, life.gen(), life.term(), hasRadio(), immediately, now));
-    node.engine.claimLinks().forEach(link -> link.claimed(now.monoMillis()));
+        life -> leases.addClaim(key, life.gen(), life.term(), hasRadio(), immediately, now));
+    node.engine.claimLinks().forEach(link -> link.onClaim(now.monoMillis()));
     return claim
         .<NextStep>map(NextStep.Writes::new)
         .orElseGet(() -> new NextStep.Waits(WaitCode.WAIT_TERMS_USED.reason()));
@@ -443,7 +461,7 @@ public final class ClaimPlanner {
     // On a slow line, the claim may wait in a queue for minutes after its task has left.
     return task.term() == 0
         && task.gen() == 0
-        && node.engine.claimLinks().stream().noneMatch(link -> link.up() && link.onSlowLine())
+        && node.engine.claimLinks().stream().noneMatch(link -> link.isUp() && link.onSlowLine())
         && task.creator().equals(node.self)
         && backlog
             .origin(task.id().key())
@@ -452,68 +470,72 @@ public final class ClaimPlanner {
                     origin.kind() == BacklogGate.Kind.OWN && origin.mono() == now.monoMillis())
             .isPresent()
         && node.engine.claimLinks().stream()
-            .anyMatch(link -> !link.limits().radio() && link.catchUp().unsure());
+            .anyMatch(link -> !link.limits().radio() && link.catchUp().isInProgress());
   }
 
   /** Whether a radio is up. */
   public boolean hasRadio() {
-    return node.engine.claimLinks().stream().anyMatch(link -> link.up() && link.limits().radio());
+    return node.engine.claimLinks().stream().anyMatch(link -> link.isUp() && link.limits().radio());
   }
 
-  private Watch watch(TaskKey key, TaskView task, Now now) {
-    Watch seen = Watch.of(task, now.monoMillis());
-    Watch known = watches.get(key);
-    if (known != null && known.same(seen)) {
+  private Observation observe(TaskKey key, TaskView task, Now now) {
+    Observation seen = Observation.of(task, now.monoMillis());
+    Observation known = observationByTask.get(key);
+    if (known != null && known.hasSameState(seen)) {
       return known;
     }
-    Watch news = known == null ? seen.asFirst() : seen;
-    watches.put(key, news);
-    return news;
+    Observation updated = known == null ? seen.asInitial() : seen;
+    observationByTask.put(key, updated);
+    return updated;
   }
 
   /**
    * Applies the lease renewals in a peer's beacon, which must be live, signed and its newest. A
    * node can renew only its own claims.
    */
-  public void renewed(Author sender, List<Message.Beacon.Lease> renewals, Now now) {
+  public void onLeasesRenewed(Author sender, List<Message.Beacon.Lease> renewals, Now now) {
     for (Message.Beacon.Lease renewal : renewals) {
-      watches.computeIfPresent(
+      observationByTask.computeIfPresent(
           TaskKey.of(renewal.task()),
-          (key, watch) ->
-              watch.term() == renewal.term() && watch.holder().filter(sender::equals).isPresent()
-                  ? watch.heard(now.monoMillis())
-                  : watch);
+          (key, observation) ->
+              observation.term() == renewal.term()
+                      && observation.holder().filter(sender::equals).isPresent()
+                  ? observation.withRenewal(now.monoMillis())
+                  : observation);
     }
   }
 
   /** Whether this node has claims that have not started. */
-  public boolean busy() {
-    return !leases.notStarted().isEmpty();
+  public boolean hasUnstartedClaims() {
+    return !leases.unstartedTasks().isEmpty();
   }
 
   /** Returns which node holds the task, and until when; empty if none does. */
-  public Optional<LeaseView> lease(TaskView task, boolean runs, Now now) {
-    Optional<LeaseTable.Held> held = leases.held(task.id().key());
-    if (runs && held.isPresent()) {
+  public Optional<LeaseView> lease(TaskView task, boolean isRunning, Now now) {
+    Optional<LeaseTable.OwnClaim> held = leases.claimOf(task.id().key());
+    if (isRunning && held.isPresent()) {
       boolean overtaken = task.term() != held.get().term() || task.gen() != held.get().gen();
-      boolean lost = overtaken || leases.lost(held.get(), now);
+      boolean lost = overtaken || leases.isExpired(held.get(), now);
       return Optional.of(
-          new LeaseView(node.self, true, lost, wall(leases.endsMono(held.get()), now)));
+          new LeaseView(node.self, true, lost, toWallMillis(leases.expiryMono(held.get()), now)));
     }
 
-    Watch watch = watches.get(task.id().key());
-    if (!task.isTaken() || task.target().isPresent() || watch == null || task.holder().isEmpty()) {
+    Observation observation = observationByTask.get(task.id().key());
+    if (!task.isTaken()
+        || task.target().isPresent()
+        || observation == null
+        || task.holder().isEmpty()) {
       return Optional.empty();
     }
     boolean own = task.holder().get().equals(node.self);
     long endsMono =
         own
-            ? held.map(leases::endsMono).orElse(now.monoMillis())
-            : respectedUntilMono(task.holder().get(), watch.heardMono());
-    return Optional.of(new LeaseView(task.holder().get(), own, false, wall(endsMono, now)));
+            ? held.map(leases::expiryMono).orElse(now.monoMillis())
+            : peerLeaseEndMono(task.holder().get(), observation.renewedMono());
+    return Optional.of(new LeaseView(task.holder().get(), own, false, toWallMillis(endsMono, now)));
   }
 
-  private static long wall(long mono, Now now) {
+  private static long toWallMillis(long mono, Now now) {
     return now.wallMillis() + mono - now.monoMillis();
   }
 }

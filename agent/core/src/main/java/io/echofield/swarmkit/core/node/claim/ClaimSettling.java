@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 final class ClaimSettling {
   /** The end of a claim's waiting time, and the peer that determines it. */
   record Wait(long untilMono, Optional<Author> peer) {
-    Wait orLater(long mono, Author other) {
+    Wait extendTo(long mono, Author other) {
       return mono > untilMono ? new Wait(mono, Optional.of(other)) : this;
     }
   }
@@ -43,17 +43,17 @@ final class ClaimSettling {
    * Direct peers that did not confirm a claim in time, with that claim. They are not awaited again
    * until they confirm it, because a peer with a full disk sends beacons but stores nothing.
    */
-  private final SortedMap<Author, StoredEntry> silent = new TreeMap<>();
+  private final SortedMap<Author, StoredEntry> unconfirmedClaimByPeer = new TreeMap<>();
 
   /**
    * For each direct peer that is catching up, the time after which claims no longer wait for it.
    */
-  private final SortedMap<Author, Long> skippedFromMono = new TreeMap<>();
+  private final SortedMap<Author, Long> skipStartMonoByPeer = new TreeMap<>();
 
   /**
    * When each peer finished catching up. For a while afterwards it needs receipts from all nodes.
    */
-  private final SortedMap<Author, Long> caughtUpMono = new TreeMap<>();
+  private final SortedMap<Author, Long> caughtUpMonoByPeer = new TreeMap<>();
 
   /** When a radio last had entries that it could not send yet. */
   private long unsentMono = Long.MIN_VALUE;
@@ -66,13 +66,13 @@ final class ClaimSettling {
   }
 
   /** Handles a peer's newest live beacon. */
-  void heard(ClaimLink link, Author peer, Message.Beacon beacon) {
-    if (beacon.manner().has(Trait.CATCHING_UP)) {
+  void onBeacon(ClaimLink link, Author peer, Message.Beacon beacon) {
+    if (beacon.linkUsage().has(Trait.CATCHING_UP)) {
       // A claim that the peer sent earlier may still be in transit.
-      skippedFromMono.putIfAbsent(peer, node.now.monoMillis() + link.delayMillis());
+      skipStartMonoByPeer.putIfAbsent(peer, node.now.monoMillis() + link.delayMillis());
     } else if (distances.fastLinkTo(peer).filter(link::equals).isPresent()
-        && skippedFromMono.remove(peer) != null) {
-      caughtUpMono.put(peer, node.now.monoMillis());
+        && skipStartMonoByPeer.remove(peer) != null) {
+      caughtUpMonoByPeer.put(peer, node.now.monoMillis());
     }
   }
 
@@ -81,49 +81,49 @@ final class ClaimSettling {
    *
    * @param sentMono when the claim was handed to the links
    */
-  Wait waitOf(TaskView task, StoredEntry claim, long sentMono) {
-    if (!backlog.hasRivals()) {
+  Wait computeWait(TaskView task, StoredEntry claim, long sentMono) {
+    if (!backlog.hasCompetitors()) {
       return new Wait(sentMono, Optional.empty());
     }
-    silent.entrySet().removeIf(late -> hasReceived(late.getKey(), late.getValue()));
+    unconfirmedClaimByPeer.entrySet().removeIf(late -> hasReceived(late.getKey(), late.getValue()));
     Predicate<Author> precedes = candidates.precedes(task);
     long timeoutMono = sentMono + node.settings.leaseMillis();
-    Wait wait = new Wait(strangersMono(task, sentMono), Optional.empty());
+    Wait wait = new Wait(unknownPeersDeadlineMono(task, sentMono), Optional.empty());
     // A task may arrive before the first beacon of its creator, which does not yet know any peers
     // to wait for.
-    if (!candidates.present().contains(task.creator())
-        && node.engine.reach().hears(task.creator(), node.now.monoMillis())) {
-      wait = wait.orLater(sentMono + node.settings.leaseMillis() / 4, task.creator());
+    if (!candidates.presentPeers().contains(task.creator())
+        && node.engine.reachability().isReachable(task.creator(), node.now.monoMillis())) {
+      wait = wait.extendTo(sentMono + node.settings.leaseMillis() / 4, task.creator());
     }
     List<Author> neighbours = new ArrayList<>();
-    boolean witnessed = false;
-    for (Author peer : candidates.present()) {
+    boolean hasAnyReceipt = false;
+    for (Author peer : candidates.presentPeers()) {
       Optional<ClaimLink> fast = distances.fastLinkTo(peer);
       if (hasReceived(peer, claim)) {
-        witnessed |= fast.isPresent();
+        hasAnyReceipt |= fast.isPresent();
       } else if (fast.isEmpty()) {
         // Earlier releases treat a slow line as a metered link, and do not wait long enough.
         boolean awaited =
             precedes.test(peer)
-                || (distances.slowLineTo(peer).isPresent() && !candidates.isAtHome(task))
-                || (distances.isLocal(peer) && isNewcomer(peer, sentMono));
+                || (distances.slowLineTo(peer).isPresent() && !candidates.isAtCreatorSite(task))
+                || (distances.isLocal(peer) && mayBeUnawareOfThisNode(peer, sentMono));
         if (awaited && candidates.mayRun(peer, task)) {
-          wait = wait.orLater(drainedMono(peer, claim, sentMono), peer);
-          wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
+          wait = wait.extendTo(drainedMono(peer, claim, sentMono), peer);
+          wait = wait.extendTo(roundTripMono(distances.distanceTo(peer), sentMono), peer);
         }
-      } else if (answers(fast.get(), peer, sentMono)) {
+      } else if (expectsReceipt(fast.get(), peer, sentMono)) {
         neighbours.add(peer);
       }
     }
-    if (!witnessed && neighbours.isEmpty()) {
-      wait = forUnheardPeers(task, wait);
+    if (!hasAnyReceipt && neighbours.isEmpty()) {
+      wait = extendForUnroutedPeers(task, wait);
     }
-    for (Author site : distances.sitesOnAir()) {
-      if (!candidates.isAtHome(task) && !hasReceived(site, claim)) {
+    for (Author site : distances.sitesBehindRadio()) {
+      if (!candidates.isAtCreatorSite(task) && !hasReceived(site, claim)) {
         if (candidates.mayRun(site, task)) {
-          wait = wait.orLater(drainedMono(site, claim, sentMono), site);
+          wait = wait.extendTo(drainedMono(site, claim, sentMono), site);
         }
-        wait = wait.orLater(roundTripMono(distances.of(site), sentMono), site);
+        wait = wait.extendTo(roundTripMono(distances.distanceTo(site), sentMono), site);
       }
     }
     for (Author peer : neighbours) {
@@ -131,13 +131,13 @@ final class ClaimSettling {
           distances.fastLinkTo(peer).filter(link -> backlog.wasSkipped(link, sentMono)).isPresent();
       boolean competes = candidates.mayRun(peer, task);
       // Any receipt also proves that this node's own inbox does not lag.
-      if (!witnessed || (competes && (skips || precedes.test(peer)))) {
-        wait = wait.orLater(timeoutMono, peer);
+      if (!hasAnyReceipt || (competes && (skips || precedes.test(peer)))) {
+        wait = wait.extendTo(timeoutMono, peer);
         if (node.now.monoMillis() >= timeoutMono) {
-          silent.put(peer, claim);
+          unconfirmedClaimByPeer.put(peer, claim);
         }
-      } else if (competes && isNewcomer(peer, sentMono)) {
-        wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
+      } else if (competes && mayBeUnawareOfThisNode(peer, sentMono)) {
+        wait = wait.extendTo(roundTripMono(distances.distanceTo(peer), sentMono), peer);
       }
     }
     return wait;
@@ -147,9 +147,9 @@ final class ClaimSettling {
    * Extends a wait while a candidate is known only by a retained beacon. It may be a neighbour that
    * has not received the first beacon of this node yet.
    */
-  private Wait forUnheardPeers(TaskView task, Wait wait) {
+  private Wait extendForUnroutedPeers(TaskView task, Wait wait) {
     Optional<Author> unheard =
-        candidates.present().stream()
+        candidates.presentPeers().stream()
             .filter(peer -> distances.route(peer).isEmpty() && candidates.mayRun(peer, task))
             .findFirst();
     if (unheard.isEmpty() || task.creator().equals(node.self)) {
@@ -157,9 +157,9 @@ final class ClaimSettling {
     }
     Wait longest = wait;
     for (ClaimLink link : node.engine.claimLinks()) {
-      if (link.up() && !link.slow() && link.peers().count() > 0) {
+      if (link.isUp() && !link.isSlow() && link.peers().count() > 0) {
         longest =
-            longest.orLater(
+            longest.extendTo(
                 link.catchUp().upMono() + node.settings.leaseMillis() / 2, unheard.get());
       }
     }
@@ -174,33 +174,36 @@ final class ClaimSettling {
   }
 
   /** Whether a direct peer is expected to send a receipt. Two nodes never skip each other. */
-  private boolean answers(ClaimLink link, Author peer, long sentMono) {
+  private boolean expectsReceipt(ClaimLink link, Author peer, long sentMono) {
     boolean skipped =
-        node.now.monoMillis() >= skippedFromMono.getOrDefault(peer, Long.MAX_VALUE)
+        node.now.monoMillis() >= skipStartMonoByPeer.getOrDefault(peer, Long.MAX_VALUE)
             && link.peers().has(peer, Trait.CATCHING_UP)
             && !backlog.wasSkipped(link, sentMono);
     return !skipped
-        && !silent.containsKey(peer)
-        && (link.small() || link.peers().has(peer, Trait.ANSWERS_CLAIMS));
+        && !unconfirmedClaimByPeer.containsKey(peer)
+        && (link.isSmallGroup() || link.peers().has(peer, Trait.ANSWERS_CLAIMS));
   }
 
   /** Whether a peer may not yet know that this node is back, and so may not wait for it. */
-  private boolean isNewcomer(Author peer, long sentMono) {
+  private boolean mayBeUnawareOfThisNode(Author peer, long sentMono) {
     return distances
         .route(peer)
         .flatMap(route -> node.engine.claimLink(route.link()))
         .map(ClaimLink::catchUp)
         .filter(
-            up -> up.unsure() || sentMono < up.endedMono() + distances.of(peer).roundTripMillis())
+            up ->
+                up.isInProgress()
+                    || sentMono < up.endedMono() + distances.distanceTo(peer).roundTripMillis())
         .isPresent();
   }
 
   /** Returns until when to wait for unknown candidates that may be behind slow links. */
-  private long strangersMono(TaskView task, long sentMono) {
-    Optional<LinkName> cameOver = backlog.origin(task.id().key()).flatMap(BacklogGate.Origin::link);
+  private long unknownPeersDeadlineMono(TaskView task, long sentMono) {
+    Optional<LinkName> originLink =
+        backlog.origin(task.id().key()).flatMap(BacklogGate.Origin::link);
     long settled = sentMono;
     for (ClaimLink link : node.engine.claimLinks()) {
-      if (!link.up() || candidates.isAtHome(task)) {
+      if (!link.isUp() || candidates.isAtCreatorSite(task)) {
         continue;
       }
       // Until then a gateway may not have reported the other sites, nor every radio peer spoken.
@@ -208,10 +211,10 @@ final class ClaimSettling {
       if (!link.limits().metered()) {
         settled = Math.max(settled, introducedMono);
       }
-      if (link.slow()) {
-        boolean fromStranger =
-            cameOver.filter(link.name()::equals).isPresent() && !isKnown(task.creator());
-        if (fromStranger || hasStrangers(link)) {
+      if (link.isSlow()) {
+        boolean fromUnknownPeer =
+            originLink.filter(link.name()::equals).isPresent() && !isKnown(task.creator());
+        if (fromUnknownPeer || hasUnknownPeers(link)) {
           Distance across = new Distance(Distance.Reach.OTHER_SITE, link.delayMillis());
           settled = Math.max(settled, roundTripMono(across, sentMono));
         }
@@ -220,21 +223,21 @@ final class ClaimSettling {
     return settled;
   }
 
-  private boolean hasStrangers(ClaimLink link) {
-    boolean justUp = link.catchUp().unsure() && !link.catchUp().compared();
+  private boolean hasUnknownPeers(ClaimLink link) {
+    boolean justUp = link.catchUp().isInProgress() && !link.catchUp().hasReconciled();
     boolean unreported =
         link.limits().radio()
             && link.peers().authors().stream()
                 .anyMatch(
                     peer ->
-                        !isKnown(peer) && node.board.peer(peer).filter(Peer::hasLeft).isEmpty());
+                        !isKnown(peer) && node.board.peer(peer).filter(Peer::isShutDown).isEmpty());
     return unreported
         || (distances.isRemote()
-            && (justUp || !candidates.present().stream().allMatch(this::isKnown)));
+            && (justUp || !candidates.presentPeers().stream().allMatch(this::isKnown)));
   }
 
   private boolean isKnown(Author peer) {
-    return distances.route(peer).isPresent() && candidates.present().contains(peer);
+    return distances.route(peer).isPresent() && candidates.presentPeers().contains(peer);
   }
 
   /**
@@ -250,7 +253,7 @@ final class ClaimSettling {
     boolean unconfirmed =
         distances
             .slowLineTo(peer)
-            .filter(link -> link.up() && !link.isConfirmed(claim))
+            .filter(link -> link.isUp() && !link.isConfirmed(claim))
             .isPresent();
     boolean unreceived =
         distances
@@ -260,7 +263,7 @@ final class ClaimSettling {
     if (unconfirmed || unreceived) {
       return latestMono;
     }
-    return Math.min(latestMono, distances.slowEntryMono() + SlowLine.DELAY_MILLIS);
+    return Math.min(latestMono, distances.lastSlowEntryMono() + SlowLine.DELAY_MILLIS);
   }
 
   /**
@@ -274,10 +277,12 @@ final class ClaimSettling {
     }
     long queuedMono = settled;
     for (ClaimLink link : node.engine.claimLinks()) {
-      if (link.up() && link.slow() && link.mayMiss(sentMono, node.now.monoMillis())) {
+      if (link.isUp()
+          && link.isSlow()
+          && link.mayLackEntriesBefore(sentMono, node.now.monoMillis())) {
         queuedMono = Math.max(queuedMono, settled + CatchUp.giveUpMillis(node.settings.sync()));
       }
-      if (link.up() && link.limits().radio()) {
+      if (link.isUp() && link.limits().radio()) {
         unsentMono = link.hasUnsent() ? node.now.monoMillis() : unsentMono;
         queuedMono = Math.max(queuedMono, unsentMono + distance.roundTripMillis());
         queuedMono = Math.max(queuedMono, link.lastEntryMono() + link.delayMillis());
@@ -287,19 +292,19 @@ final class ClaimSettling {
   }
 
   /** Sends a receipt for a direct peer's claim if that peer is waiting for one from this node. */
-  void answer(TaskView task, Author claimer, ClaimLink link) {
-    if (link.slow() || distances.fastLinkTo(claimer).filter(link::equals).isEmpty()) {
+  void sendReceiptIfAwaited(TaskView task, Author claimer, ClaimLink link) {
+    if (link.isSlow() || distances.fastLinkTo(claimer).filter(link::equals).isEmpty()) {
       return;
     }
     boolean competes =
-        new Labels(node.settings.labels()).lacking(task).isEmpty()
+        new Labels(node.settings.labels()).firstMissing(task).isEmpty()
             || node.settings.profile().filter(profile -> !profile.partial()).isEmpty();
     boolean awaited =
         candidates.outranks(task, claimer).test(node.self)
             || node.now.monoMillis()
-                < caughtUpMono.getOrDefault(claimer, Long.MIN_VALUE)
+                < caughtUpMonoByPeer.getOrDefault(claimer, Long.MIN_VALUE)
                     + 2 * node.settings.leaseMillis()
-            || skippedFromMono.containsKey(claimer);
+            || skipStartMonoByPeer.containsKey(claimer);
     if ((competes && awaited) || isWitness(task, claimer)) {
       link.sendReceipt(node.now.monoMillis());
     }
@@ -307,7 +312,7 @@ final class ClaimSettling {
 
   /** Whether this node has the highest rank among the claimer's neighbours, as far as it knows. */
   private boolean isWitness(TaskView task, Author claimer) {
-    return candidates.present().stream()
+    return candidates.presentPeers().stream()
         .filter(
             other ->
                 !other.equals(claimer)

@@ -25,54 +25,56 @@ public final class Distances {
    * @param link the link of the first hop
    * @param next the peer itself, or the gateway that reported it
    */
-  record Route(LinkName link, Author next, Distance distance, long heardMono) {}
+  record Route(LinkName link, Author next, Distance distance, long updatedMono) {}
 
   private final NodeContext node;
-  private final SortedMap<Author, Route> routes = new TreeMap<>();
+  private final SortedMap<Author, Route> routeByPeer = new TreeMap<>();
 
   /**
    * The peers that last reported having only slow links. On a radio link, only status beacons
    * report this.
    */
-  private final SortedSet<Author> remote = new TreeSet<>();
+  private final SortedSet<Author> remotePeers = new TreeSet<>();
 
-  private long slowEntryMono = Long.MIN_VALUE / 2;
+  private long lastSlowEntryMono = Long.MIN_VALUE / 2;
 
   Distances(NodeContext node) {
     this.node = node;
   }
 
   void resume(Distances earlier) {
-    routes.putAll(earlier.routes);
-    remote.addAll(earlier.remote);
+    routeByPeer.putAll(earlier.routeByPeer);
+    remotePeers.addAll(earlier.remotePeers);
   }
 
   /** Updates the route to a peer from its newest live beacon. */
-  void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
-    boolean mayTell = !link.limits().radio() || beacon.health().isPresent();
-    if (beacon.manner().has(Message.Beacon.Trait.HAS_FAST_LINK)) {
-      remote.remove(sender);
-    } else if (mayTell && isSlow(link, beacon)) {
-      remote.add(sender);
+  void onBeacon(ClaimLink link, Author sender, Message.Beacon beacon) {
+    boolean carriesTraits = !link.limits().radio() || beacon.health().isPresent();
+    if (beacon.linkUsage().has(Message.Beacon.Trait.HAS_FAST_LINK)) {
+      remotePeers.remove(sender);
+    } else if (carriesTraits && isSlow(link, beacon)) {
+      remotePeers.add(sender);
     }
-    offer(sender, new Route(link.name(), sender, hop(link, sender, beacon), node.now.monoMillis()));
+    offer(
+        sender,
+        new Route(link.name(), sender, hopDistance(link, sender, beacon), node.now.monoMillis()));
   }
 
   /**
    * Learns the route to a peer on a slow line from its retained beacon, because its first live
    * beacon may take minutes.
    */
-  public void retained(ClaimLink link, Author sender, Message.Beacon beacon) {
-    if (beacon.manner().has(Message.Beacon.Trait.SLOW_LINE) && route(sender).isEmpty()) {
-      heard(link, sender, beacon);
+  public void onRetainedBeacon(ClaimLink link, Author sender, Message.Beacon beacon) {
+    if (beacon.linkUsage().has(Message.Beacon.Trait.SLOW_LINE) && route(sender).isEmpty()) {
+      onBeacon(link, sender, beacon);
     }
   }
 
   /** Updates the route to a node from a gateway's report. */
-  public void reported(
-      ClaimLink link, Author gateway, Message.Beacon beacon, Message.Beacon.Far far) {
-    Distance whole = hop(link, gateway, beacon).then(far.distance());
-    offer(far.author(), new Route(link.name(), gateway, whole, node.now.monoMillis()));
+  public void onRelayedReport(
+      ClaimLink link, Author gateway, Message.Beacon beacon, Message.Beacon.RelayedReport report) {
+    Distance total = hopDistance(link, gateway, beacon).plus(report.distance());
+    offer(report.author(), new Route(link.name(), gateway, total, node.now.monoMillis()));
   }
 
   /**
@@ -80,30 +82,30 @@ public final class Distances {
    * This node reaches that peer over another link, and the sender of the feed does not hear it
    * directly.
    */
-  public boolean mayBeEcho(LinkName feed, Message.Beacon.Far far) {
-    long delay = far.distance().delayMillis();
+  public boolean mayBeEcho(LinkName feed, Message.Beacon.RelayedReport report) {
+    long delay = report.distance().delayMillis();
     boolean direct =
-        far.distance().reach() == Distance.Reach.LOCAL
+        report.distance().reach() == Distance.Reach.LOCAL
             || delay <= ClaimLink.METERED_DELAY_MILLIS
             || delay == SlowLine.DELAY_MILLIS;
     return !direct
-        && route(far.author())
-            .filter(route -> !route.link().equals(feed) && works(far.author(), route))
+        && route(report.author())
+            .filter(route -> !route.link().equals(feed) && isUsable(report.author(), route))
             .isPresent();
   }
 
   private static boolean isSlow(ClaimLink link, Message.Beacon beacon) {
-    return link.slow() || beacon.manner().feeding().reads();
+    return link.isSlow() || beacon.linkUsage().feedRole().readsFeed();
   }
 
-  private Distance hop(ClaimLink link, Author sender, Message.Beacon beacon) {
+  private Distance hopDistance(ClaimLink link, Author sender, Message.Beacon beacon) {
     if (!isSlow(link, beacon)) {
       return new Distance(Distance.Reach.LOCAL, link.delayMillis());
     }
-    boolean reads = beacon.manner().feeding().reads();
-    boolean site = !remote.contains(sender) || (link.limits().metered() && !reads);
+    boolean reads = beacon.linkUsage().feedRole().readsFeed();
+    boolean site = !remotePeers.contains(sender) || (link.limits().metered() && !reads);
     long delay = Math.max(link.delayMillis(), reads ? ClaimLink.METERED_DELAY_MILLIS : 0);
-    if (beacon.manner().has(Message.Beacon.Trait.SLOW_LINE)) {
+    if (beacon.linkUsage().has(Message.Beacon.Trait.SLOW_LINE)) {
       delay = Math.max(delay, SlowLine.DELAY_MILLIS);
     }
     return new Distance(site ? Distance.Reach.OTHER_SITE : Distance.Reach.REMOTE, delay);
@@ -114,52 +116,52 @@ public final class Distances {
    * longer works.
    */
   private void offer(Author peer, Route route) {
-    Route before = routes.get(peer);
+    Route before = routeByPeer.get(peer);
     if (before == null
         ? node.board.peer(peer).isPresent()
         : route.distance().compareTo(before.distance()) < 0
             || (route.link().equals(before.link()) && route.next().equals(before.next()))
-            || !works(peer, before)) {
-      routes.put(peer, route);
+            || !isUsable(peer, before)) {
+      routeByPeer.put(peer, route);
     }
   }
 
-  private boolean works(Author peer, Route route) {
+  private boolean isUsable(Author peer, Route route) {
     long mono = node.now.monoMillis();
-    return node.engine.reach().hears(route.link(), route.next(), mono)
+    return node.engine.reachability().isReachable(route.link(), route.next(), mono)
         && (route.next().equals(peer)
-            || mono - route.heardMono() <= node.settings.healthMaxAgeMillis());
+            || mono - route.updatedMono() <= node.settings.healthMaxAgeMillis());
   }
 
   /** Returns the route to a peer; empty if it is not known. */
   Optional<Route> route(Author peer) {
-    return Optional.ofNullable(routes.get(peer));
+    return Optional.ofNullable(routeByPeer.get(peer));
   }
 
-  public Distance of(Author peer) {
+  public Distance distanceTo(Author peer) {
     return route(peer).map(Route::distance).orElse(Distance.UNKNOWN);
   }
 
   /** Whether messages to a peer may need a minute, as over a slow line anywhere on the way. */
   public boolean isSlowToReach(Author peer) {
-    return of(peer).delayMillis() >= SlowLine.DELAY_MILLIS;
+    return distanceTo(peer).delayMillis() >= SlowLine.DELAY_MILLIS;
   }
 
   /** Records that an author's new entry arrived on a link. */
-  public void arrived(Author author) {
+  public void onEntryArrived(Author author) {
     if (isSlowToReach(author)) {
-      slowEntryMono = node.now.monoMillis();
+      lastSlowEntryMono = node.now.monoMillis();
     }
   }
 
   /** Returns when the last entry arrived whose author is slow to reach. */
-  long slowEntryMono() {
-    return slowEntryMono;
+  long lastSlowEntryMono() {
+    return lastSlowEntryMono;
   }
 
   /** Whether the last known route to a node uses only fast links. */
   boolean isLocal(Author author) {
-    return author.equals(node.self) || of(author).reach() == Distance.Reach.LOCAL;
+    return author.equals(node.self) || distanceTo(author).reach() == Distance.Reach.LOCAL;
   }
 
   /** Returns the fast link on which a peer's own messages arrive. */
@@ -167,7 +169,7 @@ public final class Distances {
     return route(peer)
         .filter(route -> route.next().equals(peer) && isLocal(peer))
         .flatMap(route -> node.engine.claimLink(route.link()))
-        .filter(ClaimLink::up);
+        .filter(ClaimLink::isUp);
   }
 
   /** Returns the first link of the route to a peer, if that link is on a slow line. */
@@ -183,7 +185,7 @@ public final class Distances {
   }
 
   private boolean beginsWithSlowNeighbour(Route route) {
-    return !node.engine.reach().isFed(route.link())
+    return !node.engine.reachability().readsFeed(route.link())
         && node.engine
             .claimLink(route.link())
             .filter(link -> link.peers().has(route.next(), Message.Beacon.Trait.SLOW_LINE))
@@ -194,28 +196,29 @@ public final class Distances {
    * Whether a peer behind a radio may still be running, even if it is not listed as present. Radio
    * status beacons can get lost.
    */
-  public boolean mayBeOnAir(Author peer) {
-    return of(peer).crossesRadio()
+  public boolean mayBeBehindRadio(Author peer) {
+    return distanceTo(peer).crossesRadio()
         && node.board
             .peer(peer)
-            .filter(known -> !known.hasLeft())
+            .filter(known -> !known.isShutDown())
             .filter(
                 known ->
-                    Math.abs(node.now.wallMillis() - known.heardWallMillis())
-                        < LeaseTable.RADIO_MILLIS)
+                    Math.abs(node.now.wallMillis() - known.lastSeenWallMillis())
+                        < LeaseTable.RADIO_LEASE_MILLIS)
             .isPresent();
   }
 
-  /** Returns the nodes of other sites that {@link #mayBeOnAir}. */
-  List<Author> sitesOnAir() {
-    return routes.keySet().stream()
-        .filter(peer -> of(peer).reach() == Distance.Reach.OTHER_SITE && mayBeOnAir(peer))
+  /** Returns the nodes of other sites that {@link #mayBeBehindRadio}. */
+  List<Author> sitesBehindRadio() {
+    return routeByPeer.keySet().stream()
+        .filter(
+            peer -> distanceTo(peer).reach() == Distance.Reach.OTHER_SITE && mayBeBehindRadio(peer))
         .toList();
   }
 
   /** Whether at least one link is up and all such links are slow. */
   boolean isRemote() {
-    List<ClaimLink> up = node.engine.claimLinks().stream().filter(ClaimLink::up).toList();
-    return !up.isEmpty() && up.stream().allMatch(link -> link.slow());
+    List<ClaimLink> up = node.engine.claimLinks().stream().filter(ClaimLink::isUp).toList();
+    return !up.isEmpty() && up.stream().allMatch(link -> link.isSlow());
   }
 }

@@ -11,10 +11,10 @@ import java.util.TreeMap;
  * values. Has no side effects.
  */
 public final class Labels {
-  private final SortedMap<String, String> own;
+  private final SortedMap<String, String> valueByName;
 
-  Labels(SortedMap<String, String> own) {
-    this.own = new TreeMap<>(own);
+  Labels(SortedMap<String, String> valueByName) {
+    this.valueByName = new TreeMap<>(valueByName);
   }
 
   /** Returns the labels of a peer; empty if its profile does not show them all. */
@@ -24,17 +24,17 @@ public final class Labels {
         .map(
             profile -> {
               Labels labels = new Labels(profile.labels());
-              labels.own.putIfAbsent("node", peer.name());
+              labels.valueByName.putIfAbsent("node", peer.name());
               return labels;
             });
   }
 
   /** Returns the first required label that the node lacks, as {@code name=value}. */
-  public Optional<String> lacking(TaskView task) {
+  public Optional<String> firstMissing(TaskView task) {
     for (String label : task.body().labels()) {
-      int cut = label.indexOf('=');
-      String name = label.substring(0, Math.max(0, cut));
-      if (cut < 0 || !label.substring(cut + 1).equals(own.get(name))) {
+      int separator = label.indexOf('=');
+      String name = label.substring(0, Math.max(0, separator));
+      if (separator < 0 || !label.substring(separator + 1).equals(valueByName.get(name))) {
         return Optional.of(label);
       }
     }

@@ -23,8 +23,8 @@ public final class RestoreGate {
   private final BacklogGate backlog;
 
   // In-memory state.
-  private boolean doubted;
-  private long firstSyncByMono;
+  private boolean mayLackEntries;
+  private long firstSyncDeadlineMono;
   private boolean holding;
 
   public RestoreGate(NodeContext node, BacklogGate backlog) {
@@ -34,22 +34,23 @@ public final class RestoreGate {
 
   /** Takes over the state of the instance that this one replaces. */
   public void resume(RestoreGate earlier) {
-    if (!doubted) {
-      doubted = earlier.doubted;
-      firstSyncByMono = earlier.firstSyncByMono;
+    if (!mayLackEntries) {
+      mayLackEntries = earlier.mayLackEntries;
+      firstSyncDeadlineMono = earlier.firstSyncDeadlineMono;
     }
   }
 
   /** Call when this node opens an epoch because its log may lack entries that it wrote. */
-  public void doubt() {
-    doubted = backlog.hasRivals();
-    firstSyncByMono = node.now.monoMillis() + (node.settings.links().isEmpty() ? 0 : limitMillis());
+  public void onPossibleRestore() {
+    mayLackEntries = backlog.hasCompetitors();
+    firstSyncDeadlineMono =
+        node.now.monoMillis() + (node.settings.links().isEmpty() ? 0 : timeoutMillis());
   }
 
   /** Returns why a task may not start yet. Does not apply to the tasks of this node's rules. */
-  public Optional<Reason> holds(TaskView task) {
-    return holding && !node.own.wroteSinceStart(task.create())
-        ? Optional.of(WaitCode.WAIT_RESTORED.reason().withSpan("limit", limitMillis()))
+  public Optional<Reason> waitReason(TaskView task) {
+    return holding && !node.ownLog.wroteSinceStart(task.create())
+        ? Optional.of(WaitCode.WAIT_RESTORED.reason().withSpan("limit", timeoutMillis()))
         : Optional.empty();
   }
 
@@ -61,12 +62,15 @@ public final class RestoreGate {
   /** Updates the gate from the state of the links. Returns whether it opened or closed. */
   public boolean update() {
     boolean before = holding;
-    if (doubted) {
+    if (mayLackEntries) {
       List<CatchUp> links = node.engine.claimLinks().stream().map(ClaimLink::catchUp).toList();
-      boolean arriving = backlog.readsFile() || links.stream().anyMatch(CatchUp::behind);
+      boolean arriving = backlog.isImporting() || links.stream().anyMatch(CatchUp::isBehind);
       // A node that gave up waiting still holds its tasks when a link brings the backlog later.
-      doubted = arriving || links.stream().noneMatch(link -> link.compared() && !link.lacks());
-      holding = doubted && (arriving || node.now.monoMillis() < firstSyncByMono);
+      mayLackEntries =
+          arriving
+              || links.stream()
+                  .noneMatch(link -> link.hasReconciled() && !link.hasMissingEntries());
+      holding = mayLackEntries && (arriving || node.now.monoMillis() < firstSyncDeadlineMono);
     }
     return holding != before;
   }
@@ -74,14 +78,14 @@ public final class RestoreGate {
   /** Returns when {@link #update} has something to do although nothing arrives. */
   public long wakeMono(long nowMono) {
     return holding
-        ? LongStream.of(firstSyncByMono, backlog.fileUntilMono())
+        ? LongStream.of(firstSyncDeadlineMono, backlog.importDeadlineMono())
             .filter(mono -> mono > nowMono)
             .min()
             .orElse(NEVER)
         : NEVER;
   }
 
-  private long limitMillis() {
+  private long timeoutMillis() {
     return CatchUp.giveUpMillis(node.settings.sync());
   }
 }

@@ -18,89 +18,93 @@ public final class ContinuityCheck {
 
   private final Author self;
   private final Restored restored;
-  private final ContinuityFound found;
+  private final ContinuityFound storedContinuity;
   private final long nowWallMillis;
 
   public ContinuityCheck(
-      Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
+      Author self, Restored restored, ContinuityFound storedContinuity, long nowWallMillis) {
     this.self = self;
     this.restored = restored;
-    this.found = found;
+    this.storedContinuity = storedContinuity;
     this.nowWallMillis = nowWallMillis;
   }
 
   /** Returns why the store may not be what this node wrote last; empty if its log may continue. */
-  public Optional<ContinuityBreak> judge() {
-    if (found.kept().isEmpty()) {
-      return withoutRecord();
+  public Optional<ContinuityBreak> findBreak() {
+    if (storedContinuity.savedRecord().isEmpty()) {
+      return checkWithoutRecord();
     }
     // A new key begins a new log, so the old log's record no longer matters.
-    return found.kept().get().author().equals(self) ? judge(found.kept().get()) : Optional.empty();
+    return storedContinuity.savedRecord().get().author().equals(self)
+        ? findBreak(storedContinuity.savedRecord().get())
+        : Optional.empty();
   }
 
   /**
    * Checks a store that has no readable continuity record. A missing record is harmless if this
    * node has no entries, since no sequence number can be reused.
    */
-  private Optional<ContinuityBreak> withoutRecord() {
-    if (found.damaged()) {
-      return broken(ContinuityBreak.Kind.RESTORED, found.detail());
-    } else if (!ownEntries()) {
+  private Optional<ContinuityBreak> checkWithoutRecord() {
+    if (storedContinuity.damaged()) {
+      return newBreak(ContinuityBreak.Kind.RESTORED, storedContinuity.detail());
+    } else if (!hasOwnEntries()) {
       return Optional.empty();
     } else if (restored.counter(Write.Counter.Name.EPOCH) == 0) {
       return lostEpoch();
     }
-    return broken(ContinuityBreak.Kind.RESTORED, "the file continuity is missing beside the store");
+    return newBreak(
+        ContinuityBreak.Kind.RESTORED, "the file continuity is missing beside the store");
   }
 
-  private Optional<ContinuityBreak> judge(Continuity kept) {
-    return switch (found.place()) {
-      case OTHER_MACHINE, COPIED -> broken(ContinuityBreak.Kind.COPIED, found.detail());
-      case PUT_BACK -> broken(ContinuityBreak.Kind.RESTORED, found.detail());
-      case SAME -> inPlace(kept);
+  private Optional<ContinuityBreak> findBreak(Continuity saved) {
+    return switch (storedContinuity.place()) {
+      case OTHER_MACHINE, COPIED ->
+          newBreak(ContinuityBreak.Kind.COPIED, storedContinuity.detail());
+      case PUT_BACK -> newBreak(ContinuityBreak.Kind.RESTORED, storedContinuity.detail());
+      case SAME -> checkUnmovedRecord(saved);
     };
   }
 
-  private Optional<ContinuityBreak> inPlace(Continuity kept) {
+  private Optional<ContinuityBreak> checkUnmovedRecord(Continuity saved) {
     long nonce = restored.counter(Write.Counter.Name.NONCE);
     long epoch = restored.counter(Write.Counter.Name.EPOCH);
     long seq = restored.counter(Write.Counter.Name.OWN_SEQ);
-    if (nonce == 0 && epoch == 0 && !ownEntries()) {
-      return broken(
+    if (nonce == 0 && epoch == 0 && !hasOwnEntries()) {
+      return newBreak(
           ContinuityBreak.Kind.LOST_PARTS,
-          "the store is empty but this node wrote " + written(kept));
+          "the store is empty but this node wrote " + describeLogEnd(saved));
     } else if (epoch == 0) {
       return lostEpoch();
-    } else if (kept.nonce() != nonce
-        && kept.nonce() != restored.counter(Write.Counter.Name.NONCE_BEFORE)) {
-      return broken(
+    } else if (saved.nonce() != nonce
+        && saved.nonce() != restored.counter(Write.Counter.Name.NONCE_BEFORE)) {
+      return newBreak(
           ContinuityBreak.Kind.RESTORED,
           "the store and the file continuity beside it are of different times");
-    } else if (kept.epoch() == epoch && seq < kept.ownSeq()) {
-      return broken(
+    } else if (saved.epoch() == epoch && seq < saved.ownSeq()) {
+      return newBreak(
           ContinuityBreak.Kind.LOST_PARTS,
-          "the store ends at entry " + seq + " but this node wrote " + written(kept));
+          "the store ends at entry " + seq + " but this node wrote " + describeLogEnd(saved));
     }
     return Optional.empty();
   }
 
   private Optional<ContinuityBreak> lostEpoch() {
-    return broken(
+    return newBreak(
         ContinuityBreak.Kind.LOST_PARTS,
         "the store was damaged and no longer knows what this node wrote last");
   }
 
-  private static String written(Continuity kept) {
-    return "up to entry " + kept.ownSeq() + " of epoch " + Long.toHexString(kept.epoch());
+  private static String describeLogEnd(Continuity saved) {
+    return "up to entry " + saved.ownSeq() + " of epoch " + Long.toHexString(saved.epoch());
   }
 
-  private boolean ownEntries() {
+  private boolean hasOwnEntries() {
     return restored.counter(Write.Counter.Name.OWN_SEQ) > 0
         || restored.logs().stream()
             .anyMatch(log -> log.log().author().equals(self) && log.count() > 0);
   }
 
-  private Optional<ContinuityBreak> broken(ContinuityBreak.Kind kind, String detail) {
+  private Optional<ContinuityBreak> newBreak(ContinuityBreak.Kind kind, String detail) {
     return Optional.of(new ContinuityBreak(kind, nowWallMillis, detail));
   }
 
@@ -108,14 +112,17 @@ public final class ContinuityCheck {
    * Returns the highest session that peers may know. They ignore lower ones, and a restored node
    * cannot count on a retained beacon to learn of those after its backup.
    */
-  static long sessionFloor(Author self, Restored restored, ContinuityFound found) {
+  static long sessionFloor(Author self, Restored restored, ContinuityFound storedContinuity) {
     long stored =
         Math.max(
             restored.counter(Write.Counter.Name.SESSION),
-            found.kept().map(Continuity::session).orElse(0L));
+            storedContinuity.savedRecord().map(Continuity::session).orElse(0L));
     boolean fromBackup =
-        found.place() != ContinuityFound.Place.SAME
-            && found.kept().filter(kept -> kept.author().equals(self)).isPresent();
+        storedContinuity.place() != ContinuityFound.Place.SAME
+            && storedContinuity
+                .savedRecord()
+                .filter(saved -> saved.author().equals(self))
+                .isPresent();
     return fromBackup ? stored + SKIPPED_SESSIONS : stored;
   }
 }

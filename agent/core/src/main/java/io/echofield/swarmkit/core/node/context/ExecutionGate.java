@@ -23,13 +23,13 @@ public interface ExecutionGate {
    *
    * @param wallMillis the time by the clock of the task's creator; an invalid time if unknown
    */
-  Verdict judge(Asked asked, Author self, Roster roster, long wallMillis);
+  Verdict judge(Request request, Author self, Roster roster, long wallMillis);
 
   /**
    * Decides whether a run without a task may start. It is treated like a task of this node with no
    * approval and no expiry.
    */
-  default Verdict judgeOwn(
+  default Verdict judgeWithoutTask(
       ActionName action,
       SortedMap<String, String> parameters,
       boolean parallel,
@@ -50,7 +50,7 @@ public interface ExecutionGate {
    * Returns the latest attempts that were handed to a process which outlives this one, as resumed
    * jobs. They may have ended long ago.
    */
-  default List<Job.RunRemedy> resumable() {
+  default List<Job.RunAction> resumableJobs() {
     return List.of();
   }
 
@@ -60,7 +60,7 @@ public interface ExecutionGate {
   }
 
   /** Whether each action of this rule needs its own approval. */
-  default boolean asksForEach(String rule) {
+  default boolean needsApprovalPerAction(String rule) {
     return false;
   }
 
@@ -79,29 +79,29 @@ public interface ExecutionGate {
    * @param approved whether this generation has a valid approval
    * @param rule the name of the task's rule; empty if it has none
    */
-  record Asked(
+  record Request(
       TaskView task,
       ActionName action,
       SortedMap<String, String> parameters,
       boolean approved,
       Optional<String> rule) {
-    public Asked {
+    public Request {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
 
     /** Returns a request for the task's own action. */
-    public static Asked of(TaskView task) {
-      return new Asked(
+    public static Request of(TaskView task) {
+      return new Request(
           task, task.body().action(), task.spec().parameters(), task.approved(), Optional.empty());
     }
 
     /** Returns a request for one step of the named rule. */
-    public static Asked step(TaskView task, String rule, ActionName action) {
-      return new Asked(task, action, new TreeMap<>(), task.approved(), Optional.of(rule));
+    public static Request step(TaskView task, String rule, ActionName action) {
+      return new Request(task, action, new TreeMap<>(), task.approved(), Optional.of(rule));
     }
 
-    public Asked asApproved() {
-      return new Asked(task, action, parameters, true, rule);
+    public Request asApproved() {
+      return new Request(task, action, parameters, true, rule);
     }
   }
 

@@ -14,24 +14,29 @@ import java.util.TreeMap;
  * Settings that apply to all remediation rules.
  *
  * @param verifyMillis how long the effect of an action is awaited, 1,000 to 86,400,000
- * @param boot random number that changes with each start of the machine; 0: not known
- * @param outward readings that show whether other machines are reachable. Rules on them may repair
- *     this node's network even when all others are silent.
- * @param all the rate limit for the repairs of all rules combined
- * @param alerts the alert text of each action that raises an alert when a rule runs it
+ * @param bootId random number that changes with each start of the machine; 0: not known
+ * @param connectivityReadings readings that show whether other machines are reachable. Rules on
+ *     them may repair this node's network even when all others are silent.
+ * @param totalAllowance the rate limit for the repairs of all rules combined
+ * @param alertTextByAction the alert text of each action that raises an alert when a rule runs it
  */
 public record HealingSettings(
     long verifyMillis,
-    long boot,
-    List<String> outward,
-    Allowance all,
-    SortedMap<ActionName, String> alerts) {
-  public static final HealingSettings USUAL =
-      new HealingSettings(Healer.VERIFY_MILLIS, 0, List.of(), ActionHistory.NODE, new TreeMap<>());
+    long bootId,
+    List<String> connectivityReadings,
+    Allowance totalAllowance,
+    SortedMap<ActionName, String> alertTextByAction) {
+  public static final HealingSettings DEFAULT =
+      new HealingSettings(
+          Healer.DEFAULT_VERIFY_MILLIS,
+          0,
+          List.of(),
+          ActionHistory.DEFAULT_NODE_LIMIT,
+          new TreeMap<>());
 
   public HealingSettings {
-    outward = List.copyOf(outward);
-    alerts = Collections.unmodifiableSortedMap(new TreeMap<>(alerts));
+    connectivityReadings = List.copyOf(connectivityReadings);
+    alertTextByAction = Collections.unmodifiableSortedMap(new TreeMap<>(alertTextByAction));
     if (verifyMillis < 1_000 || verifyMillis > 86_400_000) {
       throw new IllegalArgumentException(
           "an action must have 1 s to 24 h to show that it helps but has "

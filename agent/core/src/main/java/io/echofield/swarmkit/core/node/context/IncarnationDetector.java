@@ -33,8 +33,8 @@ import java.util.TreeSet;
  * <p>Only valid signatures count. Two things show that a duplicate node runs <em>now</em>. First,
  * beacons: a process takes the highest session that it has seen plus 1. A session as high as this
  * process's own, or higher, was therefore chosen by a process that knew of it, and not by a dead
- * one whose messages a broker retained; {@value #STRIKES} of them are proof. Second, entries
- * stamped after this process started, unless the clocks differ by more than {@link
+ * one whose messages a broker retained; {@value #SESSION_CONFLICT_THRESHOLD} of them are proof.
+ * Second, entries stamped after this process started, unless the clocks differ by more than {@link
  * HybridClock#AHEAD_MAX_MILLIS}. Messages that this process sent itself are recognised by their
  * hash. Not thread-safe.
  */
@@ -46,15 +46,15 @@ public final class IncarnationDetector {
   public static final Reading DUPLICATE =
       new Reading("duplicate_node", 1_000, HealthState.CRITICAL);
 
-  /** How many higher sessions within {@link #QUIET_MILLIS} prove a duplicate node. */
-  static final int STRIKES = 3;
+  /** How many higher sessions within {@link #DUPLICATE_TIMEOUT_MILLIS} prove a duplicate node. */
+  static final int SESSION_CONFLICT_THRESHOLD = 3;
 
   /**
    * A duplicate node counts as gone this long after its last message. Longer than the pause between
    * two new sessions ({@code Sessions.BUMP_WINDOW_MILLIS}), so that the warning stays on while both
    * run.
    */
-  public static final long QUIET_MILLIS = 900_000;
+  public static final long DUPLICATE_TIMEOUT_MILLIS = 900_000;
 
   /** How much later than this process's start an entry must be stamped to prove a duplicate. */
   static final long START_MARGIN_MILLIS = 2_000;
@@ -63,35 +63,35 @@ public final class IncarnationDetector {
    * Number of sent beacons remembered, about half an hour's worth on two links. Older ones are not
    * compared.
    */
-  static final int SENT_MAX = 256;
+  static final int SENT_BEACONS_MAX = 256;
 
   private static final int HASH_BYTES = 8;
-  private static final int BRANCHES_LOOKED_AT = 16;
+  private static final int FORKS_EXAMINED_MAX = 16;
 
   // Set at construction.
-  private final OwnLog own;
+  private final OwnLog ownLog;
   private final Ledger ledger;
   private final boolean newStore;
   private final long enteredWallMillis;
   private final SortedSet<LogId> knownAtStart = new TreeSet<>();
 
   // In-memory state.
-  private final Map<Bytes, Message.Stamp> sent = BoundedMap.fifo(SENT_MAX);
-  private final List<Long> strikesMono = new ArrayList<>();
-  private final List<ContinuityBreak> sightings = new ArrayList<>();
+  private final Map<Bytes, Message.Stamp> sentStampByHash = BoundedMap.fifo(SENT_BEACONS_MAX);
+  private final List<Long> sessionConflictsMono = new ArrayList<>();
+  private final List<ContinuityBreak> detectedBreaks = new ArrayList<>();
 
   /** When this process started, or its duplicate ended. */
   private long aloneSinceWallMillis;
 
-  private Optional<Long> lastSignMono = Optional.empty();
+  private Optional<Long> lastDuplicateMono = Optional.empty();
 
   /**
    * @param enteredWallMillis when the node moved to this swarm with a new ledger; older entries are
    *     from an earlier membership
    */
-  IncarnationDetector(OwnLog own, Ledger ledger, Restored restored, long enteredWallMillis) {
+  IncarnationDetector(OwnLog ownLog, Ledger ledger, Restored restored, long enteredWallMillis) {
     this.enteredWallMillis = enteredWallMillis;
-    this.own = own;
+    this.ownLog = ownLog;
     this.ledger = ledger;
     this.newStore = restored.arrivals() == 0;
     restored.logs().forEach(log -> knownAtStart.add(log.log()));
@@ -101,17 +101,17 @@ public final class IncarnationDetector {
    * Records the start of this process; call before any write. {@code clock} is the latest timestamp
    * in the store.
    */
-  public void started(HybridTime clock, Now now) {
+  public void onStart(HybridTime clock, Now now) {
     aloneSinceWallMillis = Math.max(clock.wallMillis(), now.wallMillis());
   }
 
-  public void clockSet(ClockStep step) {
-    aloneSinceWallMillis = step.moved(aloneSinceWallMillis);
+  public void onClockStep(ClockStep step) {
+    aloneSinceWallMillis = step.adjust(aloneSinceWallMillis);
   }
 
   /** Remembers a beacon that this process sent. */
-  public void sent(Message.Stamp stamp, Bytes frame) {
-    sent.put(hash(frame), stamp);
+  public void onBeaconSent(Message.Stamp stamp, Bytes frame) {
+    sentStampByHash.put(hash(frame), stamp);
   }
 
   /**
@@ -119,69 +119,69 @@ public final class IncarnationDetector {
    *
    * @param latest the newest stamp of this process
    */
-  public boolean foreign(Message.Stamp stamp, Message.Stamp latest, Bytes frame) {
+  public boolean isFromOtherProcess(Message.Stamp stamp, Message.Stamp latest, Bytes frame) {
     if (stamp.compareTo(latest) > 0) {
       return true;
     }
-    Optional<Message.Stamp> oldest = sent.values().stream().findFirst();
+    Optional<Message.Stamp> oldest = sentStampByHash.values().stream().findFirst();
     return oldest.filter(first -> stamp.compareTo(first) >= 0).isPresent()
-        && !sent.containsKey(hash(frame));
+        && !sentStampByHash.containsKey(hash(frame));
   }
 
   /**
-   * Handles a beacon that another process signed with this node's key. {@code leap} says whether
-   * its session is at least the current one.
+   * Handles a beacon that another process signed with this node's key. {@code sessionConflict} says
+   * whether its session is at least the current one.
    */
-  public void beacon(boolean leap, Now now) {
-    strikesMono.removeIf(at -> now.monoMillis() - at > QUIET_MILLIS);
-    if (leap && strikesMono.size() < STRIKES) {
-      strikesMono.add(now.monoMillis());
+  public void onForeignBeacon(boolean sessionConflict, Now now) {
+    sessionConflictsMono.removeIf(at -> now.monoMillis() - at > DUPLICATE_TIMEOUT_MILLIS);
+    if (sessionConflict && sessionConflictsMono.size() < SESSION_CONFLICT_THRESHOLD) {
+      sessionConflictsMono.add(now.monoMillis());
     }
-    if (elsewhere(now) || strikesMono.size() >= STRIKES) {
-      sign("beacons that another process signed with this node's key", now);
+    if (hasDuplicate(now) || sessionConflictsMono.size() >= SESSION_CONFLICT_THRESHOLD) {
+      recordDuplicate("beacons that another process signed with this node's key", now);
     }
   }
 
   /** Handles the shutdown notice of another process. Its last entries may still arrive. */
-  public void left(Now now) {
+  public void onForeignShutdown(Now now) {
     aloneSinceWallMillis = Math.max(aloneSinceWallMillis, now.wallMillis());
-    strikesMono.clear();
-    lastSignMono = Optional.empty();
+    sessionConflictsMono.clear();
+    lastDuplicateMono = Optional.empty();
   }
 
   /** Handles an entry that was signed with this node's key and not written by this process. */
-  public void entry(Entry entry, Now now) {
-    String what =
+  public void onForeignEntry(Entry entry, Now now) {
+    String evidence =
         Texts.format(
             "entry %d of epoch %s, signed by this node's key",
             entry.seq(), Integer.toHexString(entry.log().epoch()));
     long stamped = entry.hlc().wallMillis();
-    boolean younger =
+    boolean writtenSinceStart =
         stamped > aloneSinceWallMillis + START_MARGIN_MILLIS
             && stamped <= now.wallMillis() + HybridClock.AHEAD_MAX_MILLIS;
-    if (younger) {
-      sign(what + ", which was written since this agent started", now);
+    if (writtenSinceStart) {
+      recordDuplicate(evidence + ", which was written since this agent started", now);
     } else if (!knownAtStart.contains(entry.log())) {
       knownAtStart.add(entry.log());
       if (stamped > enteredWallMillis) {
-        sightings.add(new ContinuityBreak(kindOf(entry.log()), now.wallMillis(), what));
+        detectedBreaks.add(new ContinuityBreak(kindOf(entry.log()), now.wallMillis(), evidence));
       }
     }
   }
 
   /** Call when more entries of a log of this author are verified. */
-  public void proven(LogState log, Now now) {
-    if (!log.log().equals(own.id())) {
+  public void onVerified(LogState log, Now now) {
+    if (!log.log().equals(ownLog.id())) {
       ledger
           .reader()
-          .log(log.log(), log.provenSeq(), log.provenSeq(), BRANCHES_LOOKED_AT)
-          .forEach(stored -> entry(stored.entry(), now));
+          .log(log.log(), log.verifiedSeq(), log.verifiedSeq(), FORKS_EXAMINED_MAX)
+          .forEach(stored -> onForeignEntry(stored.entry(), now));
     }
   }
 
   /** Call when a head signature of the current log is from another incarnation. */
-  public void contradicted(long seq, Now now) {
-    sightings.add(
+  public void onLogConflict(long seq, Now now) {
+    detectedBreaks.add(
         new ContinuityBreak(
             ContinuityBreak.Kind.RESTORED,
             now.wallMillis(),
@@ -190,22 +190,25 @@ public final class IncarnationDetector {
   }
 
   /** Whether a duplicate node is running. */
-  public boolean elsewhere(Now now) {
-    return lastSignMono.filter(at -> now.monoMillis() - at <= QUIET_MILLIS).isPresent();
+  public boolean hasDuplicate(Now now) {
+    return lastDuplicateMono
+        .filter(at -> now.monoMillis() - at <= DUPLICATE_TIMEOUT_MILLIS)
+        .isPresent();
   }
 
   /** Returns and clears the continuity breaks detected since the last call, oldest first. */
-  public List<ContinuityBreak> takeSightings() {
-    List<ContinuityBreak> taken = List.copyOf(sightings);
-    sightings.clear();
+  public List<ContinuityBreak> drainBreaks() {
+    List<ContinuityBreak> taken = List.copyOf(detectedBreaks);
+    detectedBreaks.clear();
     return taken;
   }
 
-  private void sign(String what, Now now) {
-    if (!elsewhere(now)) {
-      sightings.add(new ContinuityBreak(ContinuityBreak.Kind.ELSEWHERE, now.wallMillis(), what));
+  private void recordDuplicate(String evidence, Now now) {
+    if (!hasDuplicate(now)) {
+      detectedBreaks.add(
+          new ContinuityBreak(ContinuityBreak.Kind.ELSEWHERE, now.wallMillis(), evidence));
     }
-    lastSignMono = Optional.of(now.monoMillis());
+    lastDuplicateMono = Optional.of(now.monoMillis());
   }
 
   /**
@@ -213,7 +216,7 @@ public final class IncarnationDetector {
    * from an earlier incarnation of this folder.
    */
   private ContinuityBreak.Kind kindOf(LogId log) {
-    for (StoredEntry first : ledger.reader().log(log, 1, 1, BRANCHES_LOOKED_AT)) {
+    for (StoredEntry first : ledger.reader().log(log, 1, 1, FORKS_EXAMINED_MAX)) {
       if (first.entry().body() instanceof Body.EpochStart start
           && start.earlier().stream().anyMatch(this::branchedFromHere)) {
         return ContinuityBreak.Kind.COPIED;
@@ -222,8 +225,8 @@ public final class IncarnationDetector {
     return newStore ? ContinuityBreak.Kind.LOST_PARTS : ContinuityBreak.Kind.RESTORED;
   }
 
-  private boolean branchedFromHere(Body.EpochStart.Earlier earlier) {
-    return earlier.epoch() == own.id().epoch() && earlier.seq() <= own.lastSeq();
+  private boolean branchedFromHere(Body.EpochStart.EarlierEpoch earlier) {
+    return earlier.epoch() == ownLog.id().epoch() && earlier.seq() <= ownLog.lastSeq();
   }
 
   private static Bytes hash(Bytes frame) {

@@ -8,19 +8,19 @@ import io.echofield.swarmkit.core.text.Reason;
 /** What to do next for a due task. */
 public sealed interface NextStep {
   /** Nothing to do before the task changes. */
-  record Rests() implements NextStep {}
+  record Idle() implements NextStep {}
 
   /** The task waits, and is re-examined when anything that it may depend on changes. */
   record Waits(Reason reason) implements NextStep {}
 
   /** The task waits until this action is approved. */
-  record Asks(Reason reason, ActionName action) implements NextStep {}
+  record WaitsForApproval(Reason reason, ActionName action) implements NextStep {}
 
   /** The task waits, and is re-examined at the given time at the latest. */
   record WaitsUntil(Reason reason, long mono) implements NextStep {}
 
   /** Wait for an earlier task that is not done. */
-  record Behind(Reason reason, TaskId earlier) implements NextStep {}
+  record WaitsForPrerequisite(Reason reason, TaskId prerequisite) implements NextStep {}
 
   /**
    * The task starts once no other action is running, and is re-examined at the given time at the

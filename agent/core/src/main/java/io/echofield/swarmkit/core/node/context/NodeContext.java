@@ -28,12 +28,12 @@ public final class NodeContext {
   public final Ledger ledger;
   public final Proofs proofs;
   public final HybridClock clock;
-  public final OwnLog own;
+  public final OwnLog ownLog;
   public final IncarnationDetector incarnations;
   public final SyncEngine engine;
   public final HealthBoard board;
   public final Rejections rejections = new Rejections();
-  public final StoreMode mode = new StoreMode();
+  public final StoreMode storeMode = new StoreMode();
   public final ResourceLimits limits = new ResourceLimits();
   public final OutcomeBuilder out = new OutcomeBuilder();
 
@@ -45,14 +45,16 @@ public final class NodeContext {
       NodeSettings settings,
       NodeParts parts,
       Restored restored,
-      ContinuityFound found,
+      ContinuityFound storedContinuity,
       SyncHost host) {
     this.parts = parts;
     this.settings = settings;
     self = parts.signer().author();
     roster = new RosterState(parts.hash(), parts.verifier(), parts.authorityKey(), parts.signer());
-    restored.peers().forEach(peer -> roster.learn(peer.publicKey()));
-    restored.logs().forEach(log -> log.signature().ifPresent(sig -> roster.learn(sig.publicKey())));
+    restored.peers().forEach(peer -> roster.learnKey(peer.publicKey()));
+    restored
+        .logs()
+        .forEach(log -> log.signature().ifPresent(sig -> roster.learnKey(sig.publicKey())));
     ledger =
         new Ledger(
             parts.hash(),
@@ -64,10 +66,13 @@ public final class NodeContext {
             restored.floor().floor());
     proofs = new Proofs(parts.hash(), ledger, roster, parts.verifier(), parts.signer());
     clock = new HybridClock(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)));
-    own = new OwnLog(parts, ledger, proofs, clock, restored);
-    incarnations = new IncarnationDetector(own, ledger, restored, found.enteredWallMillis());
+    ownLog = new OwnLog(parts, ledger, proofs, clock, restored);
+    incarnations =
+        new IncarnationDetector(ownLog, ledger, restored, storedContinuity.enteredWallMillis());
     long session =
-        Math.min(ContinuityCheck.sessionFloor(self, restored, found) + 1, SyncEngine.SESSION_MAX);
+        Math.min(
+            ContinuityCheck.sessionFloor(self, restored, storedContinuity) + 1,
+            SyncEngine.SESSION_MAX);
     out.counter(Write.Counter.Name.SESSION, session);
     engine =
         new SyncEngine(

@@ -22,8 +22,8 @@ import java.util.TreeMap;
  * @param links configured links
  * @param labels this node's labels, which tasks may require
  * @param leaseMillis how long a claim on an any-node task is respected without a renewal; equal on
- *     all nodes of a swarm, and at least {@value #BEACONS_A_LEASE} beacon intervals, so that a few
- *     lost beacons lose no lease
+ *     all nodes of a swarm, and at least {@value #BEACONS_PER_LEASE} beacon intervals, so that a
+ *     few lost beacons lose no lease
  * @param version the program version that peers see; empty: none
  * @param profile labels, mode and actions that peers see; empty: none
  */
@@ -44,16 +44,16 @@ public record NodeSettings(
   public static final String NODE_LABEL = "node";
 
   /** Shortest lease, in beacon intervals of the slowest link. */
-  public static final int BEACONS_A_LEASE = 4;
+  public static final int BEACONS_PER_LEASE = 4;
 
   /** The default lease, unless beacons are rarer than usual. */
   public static final long LEASE_MILLIS = 60_000;
 
   /** Maximum lease duration: four times the maximum beacon interval. */
-  public static final long LEASE_MILLIS_MAX = BEACONS_A_LEASE * 86_400_000L;
+  public static final long LEASE_MILLIS_MAX = BEACONS_PER_LEASE * 86_400_000L;
 
   /** Returns the node name if a task's only label is {@code node=NAME}. */
-  public static Optional<String> namedBy(List<String> labels) {
+  public static Optional<String> nodeNamedBy(List<String> labels) {
     return labels.stream()
         .filter(label -> labels.size() == 1 && label.matches(NODE_LABEL + "=.+"))
         .map(label -> label.substring(NODE_LABEL.length() + 1))
@@ -69,7 +69,7 @@ public record NodeSettings(
       throw new IllegalArgumentException(
           "health interval must be 0.1 s to 24 h but was " + Spans.exact(healthMillis));
     }
-    long leaseMin = BEACONS_A_LEASE * sync.beaconMillis();
+    long leaseMin = BEACONS_PER_LEASE * sync.beaconMillis();
     if (leaseMillis < leaseMin || leaseMillis > LEASE_MILLIS_MAX) {
       throw new IllegalArgumentException(
           "a lease must last for "
@@ -85,7 +85,7 @@ public record NodeSettings(
   /**
    * Returns the default lease: {@link #LEASE_MILLIS}, or longer if the beacon interval requires it.
    */
-  public static long usualLeaseMillis(long beaconMillis) {
-    return Math.max(LEASE_MILLIS, BEACONS_A_LEASE * beaconMillis);
+  public static long defaultLeaseMillis(long beaconMillis) {
+    return Math.max(LEASE_MILLIS, BEACONS_PER_LEASE * beaconMillis);
   }
 }

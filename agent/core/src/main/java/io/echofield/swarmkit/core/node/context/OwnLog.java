@@ -37,7 +37,7 @@ public final class OwnLog {
   private static final int LOOK_BACK_SEQS = 4_096;
 
   /** Maximum number of older head signatures cached as belonging to this incarnation. */
-  private static final int OWN_MAX = 1_024;
+  private static final int OWN_SIGNATURES_MAX = 1_024;
 
   // Set at construction.
   private final Signer signer;
@@ -56,7 +56,7 @@ public final class OwnLog {
   // The hash chain value of the log; empty if it is uncertain which entries this node wrote.
   private Optional<Bytes> chain;
   // Older head signatures that are known to cover a prefix of this chain.
-  private final Set<HeadSig> own = BoundedMap.recent(OWN_MAX);
+  private final Set<HeadSig> ownSignatures = BoundedMap.recentSet(OWN_SIGNATURES_MAX);
 
   OwnLog(NodeParts parts, Ledger ledger, Proofs proofs, HybridClock clock, Restored restored) {
     this.signer = parts.signer();
@@ -108,18 +108,20 @@ public final class OwnLog {
    * Whether a valid head signature of the current epoch is from another incarnation: it covers more
    * entries than this one wrote, or other ones. Signatures far behind are not compared.
    */
-  public boolean contradictedBy(HeadSig genuine) {
-    if (genuine.seq() >= lastSeq) {
-      return genuine.seq() > lastSeq || chain.filter(genuine.chain()::equals).isEmpty();
+  public boolean conflictsWith(HeadSig signature) {
+    if (signature.seq() >= lastSeq) {
+      return signature.seq() > lastSeq || chain.filter(signature.chain()::equals).isEmpty();
     }
-    if (lastSeq - genuine.seq() > LOOK_BACK_SEQS || chain.isEmpty() || own.contains(genuine)) {
+    if (lastSeq - signature.seq() > LOOK_BACK_SEQS
+        || chain.isEmpty()
+        || ownSignatures.contains(signature)) {
       return false;
     }
-    boolean elsewhere = proofs.leadsElsewhere(genuine, lastSeq, chain.get());
-    if (!elsewhere) {
-      own.add(genuine);
+    boolean diverges = proofs.divergesFrom(signature, lastSeq, chain.get());
+    if (!diverges) {
+      ownSignatures.add(signature);
     }
-    return elsewhere;
+    return diverges;
   }
 
   /** Returns the epoch as an unsigned 32-bit number, never 0. */
@@ -154,32 +156,34 @@ public final class OwnLog {
   /**
    * Opens a new epoch; its first entry lists where the earlier ones ended.
    *
-   * @param known an earlier epoch and the sequence number that it reached, even if the ledger holds
-   *     fewer of its entries
+   * @param earlierEpoch an earlier epoch and the sequence number that it reached, even if the
+   *     ledger holds fewer of its entries
    */
   public Entry newEpoch(
-      Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known, long wallMillis) {
+      Body.EpochStart.Cause cause,
+      Optional<Body.EpochStart.EarlierEpoch> earlierEpoch,
+      long wallMillis) {
     SortedMap<LogId, Long> ends = new TreeMap<>();
     for (LogState state : LogState.of(author(), ledger.logs())) {
       ends.put(state.log(), state.log().equals(id()) ? lastSeq : state.maxSeq());
     }
-    known.ifPresent(
+    earlierEpoch.ifPresent(
         end -> ends.merge(new LogId(author(), end.epoch()), end.seq(), (a, b) -> Math.max(a, b)));
-    List<Body.EpochStart.Earlier> earlier = new ArrayList<>();
+    List<Body.EpochStart.EarlierEpoch> earlier = new ArrayList<>();
     // List the latest epoch first, because not all epochs may fit.
     Optional.ofNullable(ends.remove(id())).ifPresent(seq -> addEnd(earlier, id(), seq));
     ends.forEach((log, seq) -> addEnd(earlier, log, seq));
     epoch = freshEpoch();
     lastSeq = 0;
     startSeq = 0;
-    own.clear();
+    ownSignatures.clear();
     chain = Optional.of(SwarmHash.CHAIN_START);
     return compose(Bytes.EMPTY, new Body.EpochStart(earlier, cause), wallMillis);
   }
 
-  private static void addEnd(List<Body.EpochStart.Earlier> earlier, LogId log, long seq) {
+  private static void addEnd(List<Body.EpochStart.EarlierEpoch> earlier, LogId log, long seq) {
     if (seq > 0 && earlier.size() < Body.EpochStart.EARLIER_MAX) {
-      earlier.add(new Body.EpochStart.Earlier(log.epoch(), seq));
+      earlier.add(new Body.EpochStart.EarlierEpoch(log.epoch(), seq));
     }
   }
 

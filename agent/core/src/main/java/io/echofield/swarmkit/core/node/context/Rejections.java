@@ -18,44 +18,45 @@ public final class Rejections {
 
   private static final String OTHER = "other";
 
-  private final SortedMap<String, Long> counts = new TreeMap<>();
-  private final SortedMap<String, Long> lastWall = new TreeMap<>();
+  private final SortedMap<String, Long> countByReason = new TreeMap<>();
+  private final SortedMap<String, Long> lastWallMillisByReason = new TreeMap<>();
 
   /** For each key-related reason, the senders and the time of their last rejected frame. */
-  private final SortedMap<String, SortedMap<Author, Long>> senders = new TreeMap<>();
+  private final SortedMap<String, SortedMap<Author, Long>> sendersByReason = new TreeMap<>();
 
   private long nowWall;
 
   /** Sets the timestamp for subsequent rejections. */
-  public void at(long wallMillis) {
+  public void setTime(long wallMillis) {
     nowWall = wallMillis;
   }
 
-  public void clockSet(ClockStep step) {
-    lastWall.replaceAll((reason, last) -> step.moved(last));
-    senders.values().forEach(each -> each.replaceAll((author, last) -> step.moved(last)));
+  public void onClockStep(ClockStep step) {
+    lastWallMillisByReason.replaceAll((reason, last) -> step.adjust(last));
+    sendersByReason.values().forEach(each -> each.replaceAll((author, last) -> step.adjust(last)));
   }
 
   public void count(String reason) {
-    String key = counts.containsKey(reason) || counts.size() < REASONS_MAX ? reason : OTHER;
-    counts.merge(key, 1L, Long::sum);
-    lastWall.put(key, nowWall);
+    String key =
+        countByReason.containsKey(reason) || countByReason.size() < REASONS_MAX ? reason : OTHER;
+    countByReason.merge(key, 1L, Long::sum);
+    lastWallMillisByReason.put(key, nowWall);
   }
 
   /** Records the sender of a rejected message. */
-  public void sentBy(Author author, String reason) {
-    SortedMap<Author, Long> known = senders.computeIfAbsent(reason, any -> new TreeMap<>());
+  public void recordSender(Author author, String reason) {
+    SortedMap<Author, Long> known = sendersByReason.computeIfAbsent(reason, any -> new TreeMap<>());
     if (known.size() < SENDERS_MAX || known.containsKey(author)) {
       known.put(author, nowWall);
     }
   }
 
   /** Removes a sender from the records because its messages are accepted again. */
-  public void recovered(Author author) {
-    senders.forEach(
+  public void clearSender(Author author) {
+    sendersByReason.forEach(
         (reason, known) -> {
           if (known.remove(author) != null && known.isEmpty()) {
-            lastWall.remove(reason);
+            lastWallMillisByReason.remove(reason);
           }
         });
   }
@@ -64,19 +65,19 @@ public final class Rejections {
    * Returns the recorded senders whose messages were rejected for a reason since the given time.
    */
   public List<Author> senders(String reason, long wallMillis) {
-    return senders.getOrDefault(reason, Collections.emptySortedMap()).entrySet().stream()
+    return sendersByReason.getOrDefault(reason, Collections.emptySortedMap()).entrySet().stream()
         .filter(sender -> sender.getValue() >= wallMillis)
         .map(Map.Entry::getKey)
         .toList();
   }
 
   /** Whether a message was refused for this reason since a time. */
-  public boolean since(String reason, long wallMillis) {
-    return lastWall.getOrDefault(reason, Long.MIN_VALUE) >= wallMillis;
+  public boolean occurredSince(String reason, long wallMillis) {
+    return lastWallMillisByReason.getOrDefault(reason, Long.MIN_VALUE) >= wallMillis;
   }
 
   /** Returns the count of each reason, in the order of reasons. */
   public SortedMap<String, Long> counts() {
-    return Collections.unmodifiableSortedMap(counts);
+    return Collections.unmodifiableSortedMap(countByReason);
   }
 }

@@ -36,13 +36,13 @@ public final class ResourceLimits {
   private static final long WAITING_TASKS_MIN = 1_000;
 
   /** The status of each resource that is degraded or worse. */
-  private final SortedMap<Resource, Judged> high = new TreeMap<>();
+  private final SortedMap<Resource, Status> statusByResource = new TreeMap<>();
 
-  private record Judged(Usage usage, HealthState state, boolean full) {}
+  private record Status(Usage usage, HealthState state, boolean full) {}
 
   /** Whether {@link #set} would change a reading. */
-  public boolean isNews(Usage usage) {
-    Judged last = high.get(usage.resource());
+  public boolean changesReading(Usage usage) {
+    Status last = statusByResource.get(usage.resource());
     return last == null
         ? usage.percent() >= Usage.DEGRADED_PERCENT
         : usage.percent() != last.usage().percent();
@@ -50,7 +50,8 @@ public final class ResourceLimits {
 
   /** Records a measurement; returns whether the state of a reading changed. */
   public boolean set(Usage usage) {
-    Judged last = high.getOrDefault(usage.resource(), new Judged(usage, HealthState.OK, false));
+    Status last =
+        statusByResource.getOrDefault(usage.resource(), new Status(usage, HealthState.OK, false));
     HealthState state = HealthState.OK;
     if (reaches(usage, Usage.CRITICAL_PERCENT, last.state() == HealthState.CRITICAL)) {
       state = HealthState.CRITICAL;
@@ -59,31 +60,31 @@ public final class ResourceLimits {
     }
     boolean full = reaches(usage, Usage.FULL_PERCENT, last.full());
     if (state == HealthState.OK) {
-      high.remove(usage.resource());
+      statusByResource.remove(usage.resource());
     } else {
-      high.put(usage.resource(), new Judged(usage, state, full));
+      statusByResource.put(usage.resource(), new Status(usage, state, full));
     }
     return state != last.state() || full != last.full();
   }
 
-  private static boolean reaches(Usage usage, int percent, boolean before) {
-    return usage.percent() >= (before ? percent - Usage.MARGIN_POINTS : percent);
+  private static boolean reaches(Usage usage, int percent, boolean wasReached) {
+    return usage.percent() >= (wasReached ? percent - Usage.HYSTERESIS_POINTS : percent);
   }
 
   /** Returns the usage of a resource if it is degraded or worse. */
-  public Optional<Usage> high(Resource resource) {
-    return Optional.ofNullable(high.get(resource)).map(Judged::usage);
+  public Optional<Usage> highUsage(Resource resource) {
+    return Optional.ofNullable(statusByResource.get(resource)).map(Status::usage);
   }
 
   public boolean isFull(Resource resource) {
-    return high.containsKey(resource) && high.get(resource).full();
+    return statusByResource.containsKey(resource) && statusByResource.get(resource).full();
   }
 
   /** Returns the usage of a resource that is at its limit; empty if new tasks are accepted. */
   public Optional<Usage> full() {
-    return high.isEmpty()
+    return statusByResource.isEmpty()
         ? Optional.empty()
-        : high.values().stream().filter(Judged::full).map(Judged::usage).findFirst();
+        : statusByResource.values().stream().filter(Status::full).map(Status::usage).findFirst();
   }
 
   /** Returns the number of waiting tasks if they are so many that cancelling them frees heap. */
@@ -92,16 +93,16 @@ public final class ResourceLimits {
   }
 
   /** Whether a health report shows that its node refuses new tasks. */
-  public static boolean showsFull(HealthReport report) {
+  public static boolean reportsFull(HealthReport report) {
     return Stream.of(Resource.values())
-        .anyMatch(resource -> report.critical().contains(resource.fullReading()));
+        .anyMatch(resource -> report.criticalNames().contains(resource.fullReading()));
   }
 
   /** Whether the ledger may accept an entry that another process wrote. */
   public boolean admits(Entry entry, Ledger ledger) {
     if (full().isEmpty()
         || entry.body() instanceof Body.RosterItem
-        || FloorNotes.isOne(entry)
+        || FloorNotes.isFloorNote(entry)
         || ledger.floor().forgets(entry)) {
       return true;
     } else if (ledger.log(entry.log()).held().ranges().size() > GAPS_MAX) {
@@ -109,18 +110,18 @@ public final class ResourceLimits {
     }
     boolean internal =
         entry.body() instanceof Body.Create create
-            && InternalTasks.has(create.action(), TaskStatus.DONE);
+            && InternalTasks.isInternal(create.action(), TaskStatus.DONE);
     return internal || entry.key().filter(key -> ledger.reader().live(key).isEmpty()).isEmpty();
   }
 
   /** Returns the readings for the node's health; none while all is well. */
   public List<Reading> readings() {
     List<Reading> readings = new ArrayList<>();
-    high.forEach(
-        (resource, judged) -> {
-          long percent = Math.min(Usage.FULL_PERCENT, judged.usage().percent());
-          readings.add(new Reading(resource.percentReading(), percent * 1_000, judged.state()));
-          if (judged.full()) {
+    statusByResource.forEach(
+        (resource, status) -> {
+          long percent = Math.min(Usage.FULL_PERCENT, status.usage().percent());
+          readings.add(new Reading(resource.percentReading(), percent * 1_000, status.state()));
+          if (status.full()) {
             readings.add(new Reading(resource.fullReading(), 1_000, HealthState.CRITICAL));
           }
         });
@@ -129,6 +130,6 @@ public final class ResourceLimits {
 
   /** Takes over the state of the instance that this one replaces. */
   public void resume(ResourceLimits earlier) {
-    high.putAll(earlier.high);
+    statusByResource.putAll(earlier.statusByResource);
   }
 }

@@ -11,10 +11,10 @@ import java.util.Optional;
  */
 public final class StoreMode {
   private Optional<ReadOnly> readOnly = Optional.empty();
-  private long deferred;
+  private long deferredCount;
 
-  public void set(Optional<ReadOnly> now) {
-    readOnly = now;
+  public void set(Optional<ReadOnly> reason) {
+    readOnly = reason;
   }
 
   public boolean writable() {
@@ -28,15 +28,15 @@ public final class StoreMode {
 
   /** Counts an entry or head signature that could not be stored now. */
   public void defer() {
-    deferred++;
+    deferredCount++;
   }
 
   /** Returns how often {@link #defer} was called since the process started. */
-  public long deferred() {
-    return deferred;
+  public long deferredCount() {
+    return deferredCount;
   }
 
   public void resume(StoreMode earlier) {
-    deferred = earlier.deferred;
+    deferredCount = earlier.deferredCount;
   }
 }

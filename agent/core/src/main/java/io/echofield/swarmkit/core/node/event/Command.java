@@ -44,7 +44,7 @@ public sealed interface Command {
 
     Reply.Result startRun(StartRun startRun);
 
-    Reply.Result showRun(ShowRun show);
+    Reply.Result publishRun(PublishRun show);
 
     Reply.Result recordRun(RecordRun recordRun);
 
@@ -56,13 +56,13 @@ public sealed interface Command {
 
     Reply.Result importEntries(ImportEntries importEntries);
 
-    Reply.Result takeCarried(TakeCarried carried);
+    Reply.Result importBundle(ImportBundle bundle);
 
     Reply.Result forgetPeer(ForgetPeer forgetPeer);
 
     Reply.Result checkNow(CheckNow checkNow);
 
-    Reply.Result goodbye(Goodbye goodbye);
+    Reply.Result shutdown(Shutdown shutdown);
   }
 
   /**
@@ -109,7 +109,7 @@ public sealed interface Command {
      * Returns a command that recreates a task for another machine or swarm. It keeps the salt, so
      * that a repeated request or a group still finds the task.
      */
-    public static AddTask again(
+    public static AddTask copyOf(
         TaskView task, Optional<Author> target, List<String> labels, Optional<TaskId> after) {
       Spec spec = task.spec();
       return new AddTask(
@@ -133,10 +133,10 @@ public sealed interface Command {
   /**
    * Add several tasks and a note that lists them, all or nothing.
    *
-   * @param listedOn the task that gets the note
+   * @param listingTask the task that gets the note
    * @param note builds the note's text from the keys of the new tasks
    */
-  record AddTasks(List<AddTask> tasks, TaskKey listedOn, Function<List<TaskKey>, String> note)
+  record AddTasks(List<AddTask> tasks, TaskKey listingTask, Function<List<TaskKey>, String> note)
       implements Command {
     public AddTasks {
       tasks = List.copyOf(tasks);
@@ -226,10 +226,10 @@ public sealed interface Command {
    * Create a running task with this note for a script that {@link StartRun} started, so that all
    * nodes see it and operators can cancel it.
    */
-  record ShowRun(TaskId id, String note) implements Command {
+  record PublishRun(TaskId id, String note) implements Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
-      return visitor.showRun(this);
+      return visitor.publishRun(this);
     }
   }
 
@@ -303,21 +303,22 @@ public sealed interface Command {
    * Merge one part of a bundle, a file that another node exported.
    *
    * @param link the link that read the bundle; empty if none did
-   * @param maker the node that wrote the file
-   * @param makerName the exporter's name in the file; may be empty
-   * @param madeWallMillis when the file was written, by the exporter's clock; 0 if that is unknown
+   * @param exporter the node that wrote the file
+   * @param exporterName the exporter's name in the file; may be empty
+   * @param exportedWallMillis when the file was written, by the exporter's clock; 0 if that is
+   *     unknown
    * @param heads the exporter's log heads, which come after the entries
    */
-  record TakeCarried(
+  record ImportBundle(
       Optional<LinkName> link,
-      Author maker,
-      String makerName,
-      long madeWallMillis,
+      Author exporter,
+      String exporterName,
+      long exportedWallMillis,
       List<Entry> entries,
       List<HeadSig> proofs,
       List<Message.Heads> heads)
       implements Command {
-    public TakeCarried {
+    public ImportBundle {
       entries = List.copyOf(entries);
       proofs = List.copyOf(proofs);
       heads = List.copyOf(heads);
@@ -325,7 +326,7 @@ public sealed interface Command {
 
     @Override
     public Reply.Result accept(Visitor visitor) {
-      return visitor.takeCarried(this);
+      return visitor.importBundle(this);
     }
   }
 
@@ -350,10 +351,10 @@ public sealed interface Command {
    *
    * @param planned whether a person asked for it; otherwise its peers expect the node back
    */
-  record Goodbye(boolean planned) implements Command {
+  record Shutdown(boolean planned) implements Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
-      return visitor.goodbye(this);
+      return visitor.shutdown(this);
     }
   }
 }

@@ -6,20 +6,21 @@ import java.util.Optional;
  * The continuity record that was found beside the store when it was opened.
  *
  * @param damaged whether there is a record that cannot be read
- * @param kept the record; empty if there is none or it is damaged
+ * @param savedRecord the record; empty if there is none or it is damaged
  * @param place whether the record is still where it was written
  * @param detail what differs, for operators; empty if nothing does
  * @param enteredWallMillis when this node last moved to its swarm, with a new ledger; 0: never
  */
 public record ContinuityFound(
     boolean damaged,
-    Optional<Continuity> kept,
+    Optional<Continuity> savedRecord,
     Place place,
     String detail,
     long enteredWallMillis) {
   /** Creates the result for a node that has never moved to another swarm. */
-  public ContinuityFound(boolean damaged, Optional<Continuity> kept, Place place, String detail) {
-    this(damaged, kept, place, detail, 0);
+  public ContinuityFound(
+      boolean damaged, Optional<Continuity> savedRecord, Place place, String detail) {
+    this(damaged, savedRecord, place, detail, 0);
   }
 
   /** Where a record is, compared with where it was written. */
@@ -34,7 +35,7 @@ public record ContinuityFound(
     OTHER_MACHINE
   }
 
-  public static ContinuityFound nothing() {
+  public static ContinuityFound none() {
     return new ContinuityFound(false, Optional.empty(), Place.SAME, "");
   }
 
@@ -43,7 +44,7 @@ public record ContinuityFound(
   }
 
   /** Returns a copy with the time at which the node moved to its swarm. */
-  public ContinuityFound entered(long wallMillis) {
-    return new ContinuityFound(damaged, kept, place, detail, wallMillis);
+  public ContinuityFound withEnteredTime(long wallMillis) {
+    return new ContinuityFound(damaged, savedRecord, place, detail, wallMillis);
   }
 }

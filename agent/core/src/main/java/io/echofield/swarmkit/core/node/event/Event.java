@@ -35,19 +35,19 @@ public sealed interface Event {
 
     void linkSlowed(LinkSlowed linkSlowed);
 
-    void carries(Carries carries);
+    void relayedMembersChanged(RelayedMembersChanged event);
 
     void linkPaced(LinkPaced linkPaced);
 
     void frame(FrameReceived frame);
 
-    void vanished(PeerVanished vanished);
+    void peerVanished(PeerVanished vanished);
 
-    void shown(NodeShown shown);
+    void healthDocumentReceived(HealthDocumentReceived event);
 
-    void checked(CheckFinished checked);
+    void checkFinished(CheckFinished event);
 
-    void remedied(RemedyFinished remedied);
+    void actionFinished(ActionFinished event);
 
     void command(CommandReceived command);
 
@@ -55,7 +55,7 @@ public sealed interface Event {
 
     void storeWritable(StoreWritable writable);
 
-    void measured(UsageMeasured measured);
+    void usageMeasured(UsageMeasured measured);
   }
 
   /** Time passed. */
@@ -90,9 +90,9 @@ public sealed interface Event {
   /**
    * A metered link must reduce its traffic.
    *
-   * @param times the multiplier for the intervals of periodic messages; 1 is normal
+   * @param intervalFactor the multiplier for the intervals of periodic messages; 1 is normal
    */
-  record LinkSlowed(Now now, LinkName link, int times) implements Event {
+  record LinkSlowed(Now now, LinkName link, int intervalFactor) implements Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.linkSlowed(this);
@@ -100,14 +100,14 @@ public sealed interface Event {
   }
 
   /** Sets the members whose last reports this node relays regardless of their age. */
-  record Carries(Now now, List<Author> members) implements Event {
-    public Carries {
+  record RelayedMembersChanged(Now now, List<Author> members) implements Event {
+    public RelayedMembersChanged {
       members = List.copyOf(members);
     }
 
     @Override
     public void accept(Visitor visitor) {
-      visitor.carries(this);
+      visitor.relayedMembersChanged(this);
     }
   }
 
@@ -122,10 +122,10 @@ public sealed interface Event {
   /**
    * A link was added at run time, possibly one that is not in the settings. It is not up yet.
    *
-   * @param spare whether the link is a fallback for other links, so that entries delivered on them
-   *     are not pending on it
+   * @param fallback whether the link is a fallback for other links, so that entries delivered on
+   *     them are not pending on it
    */
-  record LinkAdded(Now now, LinkName link, boolean spare) implements Event {
+  record LinkAdded(Now now, LinkName link, boolean fallback) implements Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.linkAdded(this);
@@ -172,7 +172,7 @@ public sealed interface Event {
   record PeerVanished(Now now, LinkName link, NodeId node, long session) implements Event {
     @Override
     public void accept(Visitor visitor) {
-      visitor.vanished(this);
+      visitor.peerVanished(this);
     }
   }
 
@@ -182,12 +182,12 @@ public sealed interface Event {
    * @param document empty if the topic was cleared
    * @param retained whether it was published before the link came up
    */
-  record NodeShown(
+  record HealthDocumentReceived(
       Now now, LinkName link, NodeId node, Optional<HealthDocument> document, boolean retained)
       implements Event {
     @Override
     public void accept(Visitor visitor) {
-      visitor.shown(this);
+      visitor.healthDocumentReceived(this);
     }
   }
 
@@ -195,28 +195,28 @@ public sealed interface Event {
    * The checks of a cycle returned, or a late one did.
    *
    * @param findings the last findings of each check
-   * @param fresh the findings that are new, which the rules evaluate
-   * @param faults checks that failed to run, one line each
+   * @param newFindings the findings that are new, which the rules evaluate
+   * @param checkErrors checks that failed to run, one line each
    * @param late whether a check returned after its cycle had ended
-   * @param begunMono the latest time at which the checks with new findings started
+   * @param startMono the latest time at which the checks with new findings started
    * @param complete whether all checks have returned
    */
   record CheckFinished(
       Now now,
       Findings findings,
-      Findings fresh,
-      List<String> faults,
+      Findings newFindings,
+      List<String> checkErrors,
       boolean late,
-      long begunMono,
+      long startMono,
       boolean complete)
       implements Event {
     public CheckFinished {
-      faults = List.copyOf(faults);
+      checkErrors = List.copyOf(checkErrors);
     }
 
     @Override
     public void accept(Visitor visitor) {
-      visitor.checked(this);
+      visitor.checkFinished(this);
     }
   }
 
@@ -225,15 +225,15 @@ public sealed interface Event {
    * it when the store is writable again.
    *
    * @param text what was done; or a line on why it failed, and below it what the action printed
-   * @param untried whether nothing was done because the action's object does not exist
+   * @param targetMissing whether nothing was done because the action's object does not exist
    */
-  record RemedyFinished(
-      Now now, TaskKey task, int gen, int term, boolean done, String text, boolean untried)
+  record ActionFinished(
+      Now now, TaskKey task, int gen, int term, boolean done, String text, boolean targetMissing)
       implements Event {
 
     @Override
     public void accept(Visitor visitor) {
-      visitor.remedied(this);
+      visitor.actionFinished(this);
     }
   }
 
@@ -260,7 +260,7 @@ public sealed interface Event {
   record UsageMeasured(Now now, Usage usage) implements Event {
     @Override
     public void accept(Visitor visitor) {
-      visitor.measured(this);
+      visitor.usageMeasured(this);
     }
   }
 

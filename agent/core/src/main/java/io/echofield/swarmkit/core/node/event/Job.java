@@ -15,7 +15,7 @@ public sealed interface Job {
   record RunChecks() implements Job {}
 
   /** End the script of a job, which then reports its own end. May be repeated. */
-  record Stop(RunRemedy run) implements Job {}
+  record Stop(RunAction run) implements Job {}
 
   /**
    * Run an action, whose start is already durable. At most one job runs in each {@link #lane}.
@@ -24,7 +24,7 @@ public sealed interface Job {
    *     awaited
    * @param parallel whether it is a script that runs concurrently with other orders
    */
-  record RunRemedy(
+  record RunAction(
       TaskId task,
       int gen,
       int term,
@@ -36,9 +36,9 @@ public sealed interface Job {
       boolean parallel)
       implements Job {
     /** The term of a run without a task; those of tasks begin with 1. */
-    public static final int NO_TASK = 0;
+    public static final int NO_TASK_TERM = 0;
 
-    public RunRemedy {
+    public RunAction {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
 
@@ -63,12 +63,12 @@ public sealed interface Job {
     }
 
     /** Returns the job that awaits this one's result. */
-    public RunRemedy asResumed() {
-      return new RunRemedy(task, gen, term, action, parameters, dryRun, order, true, parallel);
+    public RunAction asResumed() {
+      return new RunAction(task, gen, term, action, parameters, dryRun, order, true, parallel);
     }
 
     /** Whether both jobs belong to the same attempt, even if one is resumed. */
-    public boolean isSameAttempt(RunRemedy other) {
+    public boolean isSameAttempt(RunAction other) {
       return task.equals(other.task) && gen == other.gen && term == other.term;
     }
   }

@@ -8,11 +8,11 @@ import java.util.Optional;
  * continuity record beside them, send and reply, start the jobs, and sleep until {@code
  * wakeAtMonoMillis} or the next event.
  *
- * @param kept the new continuity record; empty: the earlier one stays
+ * @param continuity the new continuity record; empty: the earlier one stays
  */
 public record Outcome(
     List<Write> writes,
-    Optional<Continuity> kept,
+    Optional<Continuity> continuity,
     List<Send> sends,
     List<Reply> replies,
     List<Job> jobs,

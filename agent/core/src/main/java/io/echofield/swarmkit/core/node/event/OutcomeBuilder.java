@@ -24,12 +24,12 @@ public final class OutcomeBuilder {
 
   // Ledger writes.
   private final List<Write> appends = new ArrayList<>();
-  private final SortedMap<String, Write> replacing = new TreeMap<>();
+  private final SortedMap<String, Write> ledgerWriteByKey = new TreeMap<>();
   private int liveIds;
   // Other writes, which are held back while the store is read-only.
-  private final SortedMap<String, Write> remembered = new TreeMap<>();
+  private final SortedMap<String, Write> stateWriteByKey = new TreeMap<>();
   // Effects that follow the commit.
-  private Optional<Continuity> kept = Optional.empty();
+  private Optional<Continuity> continuity = Optional.empty();
   private final List<Send> sends = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
   private final List<Job> jobs = new ArrayList<>();
@@ -43,54 +43,54 @@ public final class OutcomeBuilder {
   }
 
   public void floor(Write.PutFloor write) {
-    replacing.put("floor", write);
+    ledgerWriteByKey.put("floor", write);
   }
 
   public void live(Write.Live write) {
-    Write before = replacing.put("live " + write.task(), write);
+    Write before = ledgerWriteByKey.put("live " + write.task(), write);
     liveIds += write.entries().size();
     liveIds -= before instanceof Write.Live live ? live.entries().size() : 0;
   }
 
   public void log(Write.Log write) {
-    replacing.put("log " + write.state().log(), write);
+    ledgerWriteByKey.put("log " + write.state().log(), write);
   }
 
   public void digest(Write.Digest write) {
-    replacing.put("digest", write);
+    ledgerWriteByKey.put("digest", write);
   }
 
   public void due(TaskKey task, boolean due) {
-    replacing.put("due " + task, new Write.Due(task, due));
+    ledgerWriteByKey.put("due " + task, new Write.Due(task, due));
   }
 
   public void cursor(Write.Cursor write) {
-    remembered.put("cursor " + write.link(), write);
+    stateWriteByKey.put("cursor " + write.link(), write);
   }
 
   public void peer(Write.PutPeer write) {
-    remembered.put("peer " + write.peer().author(), write);
+    stateWriteByKey.put("peer " + write.peer().author(), write);
   }
 
   public void forget(Write.ForgetPeer write) {
-    remembered.put("peer " + write.author(), write);
+    stateWriteByKey.put("peer " + write.author(), write);
   }
 
   public void counter(Write.Counter.Name name, long value) {
-    remembered.put("counter " + name, new Write.Counter(name, value));
+    stateWriteByKey.put("counter " + name, new Write.Counter(name, value));
   }
 
   public void healing(Write.Healing write) {
-    remembered.put("healing", write);
+    stateWriteByKey.put("healing", write);
   }
 
   /** Whether this event may cause no further ledger writes. */
-  public boolean full() {
+  public boolean isFull() {
     return liveIds > LIVE_IDS_MAX;
   }
 
-  public void keep(Continuity record) {
-    kept = Optional.of(record);
+  public void saveContinuity(Continuity record) {
+    continuity = Optional.of(record);
   }
 
   public void send(Send send) {
@@ -111,20 +111,20 @@ public final class OutcomeBuilder {
    * @param writable whether the store is writable
    * @throws IllegalStateException if the ledger changed while the store was read-only
    */
-  public Outcome take(long wakeAtMonoMillis, boolean writable) {
+  public Outcome buildAndReset(long wakeAtMonoMillis, boolean writable) {
     List<Write> writes = new ArrayList<>(appends);
-    writes.addAll(replacing.values());
+    writes.addAll(ledgerWriteByKey.values());
     if (writable) {
-      writes.addAll(remembered.values());
-      remembered.clear();
+      writes.addAll(stateWriteByKey.values());
+      stateWriteByKey.clear();
     } else if (!writes.isEmpty()) {
       throw new IllegalStateException("the ledger changed in a read-only store: " + writes.get(0));
     }
-    Outcome outcome = new Outcome(writes, kept, sends, replies, jobs, wakeAtMonoMillis);
+    Outcome outcome = new Outcome(writes, continuity, sends, replies, jobs, wakeAtMonoMillis);
     appends.clear();
-    replacing.clear();
+    ledgerWriteByKey.clear();
     liveIds = 0;
-    kept = Optional.empty();
+    continuity = Optional.empty();
     sends.clear();
     replies.clear();
     jobs.clear();

@@ -18,7 +18,7 @@ public record RelayedNode(
     NodeId node, long wallMillis, long session, Optional<HealthReport> report, String version) {
 
   /** Returns the document as readers see it if this gateway writes it. */
-  public HealthDocument via(NodeId gateway) {
+  public HealthDocument toDocument(NodeId gateway) {
     return HealthDocument.of(
         Optional.of(gateway),
         wallMillis,

@@ -42,10 +42,10 @@ public record Restored(
   }
 
   /** Returns a copy with the cursors of these links only. */
-  public Restored withLinks(Predicate<LinkName> kept) {
-    SortedMap<LinkName, Long> some = new TreeMap<>(cursors);
-    some.keySet().removeIf(kept.negate());
-    return new Restored(logs, live, due, some, peers, counters, arrivals, healing, floor);
+  public Restored withLinks(Predicate<LinkName> filter) {
+    SortedMap<LinkName, Long> filtered = new TreeMap<>(cursors);
+    filtered.keySet().removeIf(filter.negate());
+    return new Restored(logs, live, due, filtered, peers, counters, arrivals, healing, floor);
   }
 
   /** Returns a counter's value; 0 if it was never written. */

@@ -24,7 +24,7 @@ public sealed interface Send {
   record OfTailFilters(LinkName link, List<TailFilter> filters) implements Send {}
 
   /** Publishes the health document of a node for which this node is the gateway. */
-  record OfFarNode(LinkName link, RelayedNode node) implements Send {}
+  record OfRelayedNode(LinkName link, RelayedNode node) implements Send {}
 
   /** Deletes the health document that a gateway published for another node. */
   record OfClearedHealth(LinkName link, NodeId node) implements Send {}

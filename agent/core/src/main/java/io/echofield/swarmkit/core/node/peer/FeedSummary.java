@@ -29,7 +29,7 @@ import java.util.TreeSet;
  */
 public final class FeedSummary {
   /** Interval between scans for peers that have gone silent. */
-  private static final long LOOK_MILLIS = 30_000;
+  private static final long SCAN_INTERVAL_MILLIS = 30_000;
 
   /**
    * Time after a link comes up during which no peer is reported as lost. This node may have been
@@ -38,39 +38,40 @@ public final class FeedSummary {
   private static final long SETTLE_MILLIS = 60_000;
 
   /** Tolerance when comparing the end times of two pauses, which are reported in whole minutes. */
-  private static final long PAUSE_MILLIS = 300_000;
+  private static final long PAUSE_TOLERANCE_MILLIS = 300_000;
 
   /** A recovery is reported when it has lasted this long, so that a flapping node costs little. */
-  private static final long RECOVERED_MILLIS = 60_000;
+  private static final long RECOVERY_DELAY_MILLIS = 60_000;
 
   /**
    * Interval for repeating unchanged reports, as a multiple of the maximum age of a health report.
    */
-  private static final int AGAIN = 4;
+  private static final int REPEAT_FACTOR = 4;
 
   // Set at construction.
   private final HealthBoard board;
   private final SyncEngine engine;
-  private final long againMillis;
-  private final long changeMillis;
+  private final long repeatMillis;
+  private final long minorChangeMillis;
 
   /** What was reported last, for each link that is up; used only while this node sends a feed. */
-  private final SortedMap<LinkName, Told> links = new TreeMap<>();
+  private final SortedMap<LinkName, FeedState> feedStateByLink = new TreeMap<>();
 
   /** The peers whose last beacon said that they also send a feed. */
-  private final SortedSet<Author> rivals = new TreeSet<>();
+  private final SortedSet<Author> otherFeedSenders = new TreeSet<>();
 
-  private long lookMono;
+  private long nextScanMono;
 
-  private record Told(int max, long upMono, SortedMap<Author, Last> nodes) {}
+  private record FeedState(
+      int reportsMax, long upMono, SortedMap<Author, LastReport> lastReportByPeer) {}
 
-  private record Last(News news, long atMono) {}
+  private record LastReport(PeerStatus status, long atMono) {}
 
   /** A node to report on; {@code reportedMono}: when it was reported last. */
-  private record Due(Peer peer, News news, long reportedMono) {}
+  private record DueReport(Peer peer, PeerStatus status, long reportedMono) {}
 
   /** The fields of a report whose changes are sent before the periodic repetition. */
-  private record News(
+  private record PeerStatus(
       String name,
       Optional<HealthState> state,
       List<String> critical,
@@ -82,11 +83,11 @@ public final class FeedSummary {
      * Whether the change must be sent to feed readers immediately rather than with the next regular
      * beacon.
      */
-    boolean urges(News before) {
+    boolean isUrgentChange(PeerStatus before) {
       return goodbye != before.goodbye
           || suspect != before.suspect
           || turn != before.turn
-          || Math.abs(pauseEndMillis - before.pauseEndMillis) > PAUSE_MILLIS
+          || Math.abs(pauseEndMillis - before.pauseEndMillis) > PAUSE_TOLERANCE_MILLIS
           || isCritical() != before.isCritical()
           || !before.critical.containsAll(critical);
     }
@@ -95,14 +96,17 @@ public final class FeedSummary {
       return state.filter(HealthState.CRITICAL::equals).isPresent();
     }
 
-    static News of(Peer peer, boolean suspect) {
-      return new News(
+    static PeerStatus of(Peer peer, boolean suspect) {
+      return new PeerStatus(
           peer.name(),
           peer.report().map(HealthReport::state),
-          peer.report().map(HealthReport::brief).map(HealthReport::critical).orElse(List.of()),
+          peer.report()
+              .map(HealthReport::shortened)
+              .map(HealthReport::criticalNames)
+              .orElse(List.of()),
           peer.report().map(Turn::of).orElse(Turn.NONE),
           peer.report().map(HealthReport::pauseEndMillis).orElse(OptionalLong.empty()).orElse(0),
-          peer.goodbye(),
+          peer.sentShutdownNotice(),
           suspect);
     }
   }
@@ -110,29 +114,31 @@ public final class FeedSummary {
   public FeedSummary(NodeSettings settings, HealthBoard board, SyncEngine engine) {
     this.board = board;
     this.engine = engine;
-    this.againMillis = AGAIN * settings.healthMaxAgeMillis();
-    this.changeMillis = settings.healthMaxAgeMillis();
+    this.repeatMillis = REPEAT_FACTOR * settings.healthMaxAgeMillis();
+    this.minorChangeMillis = settings.healthMaxAgeMillis();
   }
 
   public void linkUp(LinkName link, LinkLimits limits, long nowMono) {
-    links.put(link, new Told(limits.farNodes(), nowMono, new TreeMap<>()));
+    feedStateByLink.put(link, new FeedState(limits.farNodes(), nowMono, new TreeMap<>()));
   }
 
   public void linkDown(LinkName link) {
-    links.remove(link);
+    feedStateByLink.remove(link);
   }
 
   /** Marks all peers for reporting again, for example because a feed reader has just connected. */
-  public void introduced(LinkName link) {
-    Told told = links.get(link);
-    if (told != null) {
-      told.nodes().clear();
+  public void resendAll(LinkName link) {
+    FeedState feedState = feedStateByLink.get(link);
+    if (feedState != null) {
+      feedState.lastReportByPeer().clear();
     }
   }
 
   /** Returns when {@link #pump} has something to do. */
   public long dueMono() {
-    return links.keySet().stream().anyMatch(engine.reach()::feeds) ? lookMono : Long.MAX_VALUE;
+    return feedStateByLink.keySet().stream().anyMatch(engine.reachability()::publishesFeed)
+        ? nextScanMono
+        : Long.MAX_VALUE;
   }
 
   /**
@@ -140,98 +146,102 @@ public final class FeedSummary {
    * peers are reported again, because its sender may have been stalled or disconnected and have
    * reported running nodes as lost.
    */
-  public void heard(LinkName link, Author sender, Message.Beacon.Feeding feeding) {
-    if (feeding == Message.Beacon.Feeding.SENDS && engine.reach().feeds(link)) {
-      rivals.add(sender);
-    } else if (rivals.remove(sender)) {
-      introduced(link);
+  public void onBeacon(LinkName link, Author sender, Message.Beacon.FeedRole feeding) {
+    if (feeding == Message.Beacon.FeedRole.SENDS && engine.reachability().publishesFeed(link)) {
+      otherFeedSenders.add(sender);
+    } else if (otherFeedSenders.remove(sender)) {
+      resendAll(link);
     }
   }
 
   /** Finds nodes that fell silent. */
   public void pump(Now now) {
     if (now.monoMillis() >= dueMono()) {
-      lookMono = now.monoMillis() + LOOK_MILLIS;
-      board.peers().forEach(peer -> changed(peer.author(), now));
+      nextScanMono = now.monoMillis() + SCAN_INTERVAL_MILLIS;
+      board.peers().forEach(peer -> onPeerChanged(peer.author(), now));
     }
   }
 
   /** Schedules a feed beacon if a peer's status has changed enough. */
-  void changed(Author author, Now now) {
-    for (Map.Entry<LinkName, Told> link : links.entrySet()) {
-      if (engine.reach().feeds(link.getKey())) {
-        board.peer(author).ifPresent(peer -> changed(link.getKey(), link.getValue(), peer, now));
+  void onPeerChanged(Author author, Now now) {
+    for (Map.Entry<LinkName, FeedState> link : feedStateByLink.entrySet()) {
+      if (engine.reachability().publishesFeed(link.getKey())) {
+        board
+            .peer(author)
+            .ifPresent(peer -> onPeerChanged(link.getKey(), link.getValue(), peer, now));
       }
     }
   }
 
-  private void changed(LinkName link, Told told, Peer peer, Now now) {
-    Last last = told.nodes().get(peer.author());
-    if (last != null && news(peer, now).urges(last.news())) {
-      engine.announce().feedSoon(link, now.monoMillis());
+  private void onPeerChanged(LinkName link, FeedState feedState, Peer peer, Now now) {
+    LastReport last = feedState.lastReportByPeer().get(peer.author());
+    if (last != null && statusOf(peer, now).isUrgentChange(last.status())) {
+      engine.announcements().scheduleFeedBeacon(link, now.monoMillis());
     } else if (last != null && hasNewState(peer, last, now)) {
-      engine.announce().feedState(link, now.monoMillis());
+      engine.announcements().scheduleFeedStateUpdate(link, now.monoMillis());
     }
   }
 
-  private static boolean isUnwell(Peer peer) {
+  private static boolean isUnhealthy(Peer peer) {
     return peer.report().filter(report -> report.state() != HealthState.OK).isPresent();
   }
 
-  private boolean hasNewState(Peer peer, Last last, Now now) {
-    return !peer.report().map(HealthReport::state).equals(last.news().state())
-        && (isUnwell(peer)
+  private boolean hasNewState(Peer peer, LastReport last, Now now) {
+    return !peer.report().map(HealthReport::state).equals(last.status().state())
+        && (isUnhealthy(peer)
             || board
                 .view(peer.author(), now.wallMillis())
-                .filter(view -> now.wallMillis() - view.sinceWallMillis() >= RECOVERED_MILLIS)
+                .filter(view -> now.wallMillis() - view.sinceWallMillis() >= RECOVERY_DELAY_MILLIS)
                 .isPresent());
   }
 
-  private News news(Peer peer, Now now) {
-    return News.of(peer, isLost(peer, now));
+  private PeerStatus statusOf(Peer peer, Now now) {
+    return PeerStatus.of(peer, isLost(peer, now));
   }
 
   /** Whether a node seems to be gone; the readers of the feed cannot see that themselves. */
   private boolean isLost(Peer peer, Now now) {
-    return !peer.hasLeft()
+    return !peer.isShutDown()
         && board
             .view(peer.author(), now.wallMillis())
-            .filter(view -> !view.state().isThere())
+            .filter(view -> !view.state().isReachable())
             .isPresent();
   }
 
   /** Returns the reports for a beacon that is sent in the feed of this link now. */
-  public List<Message.Beacon.Far> reports(LinkName link, Now now) {
-    Told told = links.get(link);
-    if (told == null || told.max() == 0) {
+  public List<Message.Beacon.RelayedReport> reports(LinkName link, Now now) {
+    FeedState feedState = feedStateByLink.get(link);
+    if (feedState == null || feedState.reportsMax() == 0) {
       return List.of();
     }
-    boolean settles = now.monoMillis() - told.upMono() < SETTLE_MILLIS;
-    List<Due> due = new ArrayList<>();
+    boolean justConnected = now.monoMillis() - feedState.upMono() < SETTLE_MILLIS;
+    List<DueReport> due = new ArrayList<>();
     for (Peer peer : board.peers()) {
-      News news = news(peer, now);
-      Last last = told.nodes().get(peer.author());
-      boolean wanted = last == null || isDue(news, last, now) || hasNewState(peer, last, now);
-      if (wanted && !(settles && news.suspect())) {
-        due.add(new Due(peer, news, last == null ? Long.MIN_VALUE : last.atMono()));
+      PeerStatus status = statusOf(peer, now);
+      LastReport last = feedState.lastReportByPeer().get(peer.author());
+      boolean wanted = last == null || isDue(status, last, now) || hasNewState(peer, last, now);
+      if (wanted && !(justConnected && status.suspect())) {
+        due.add(new DueReport(peer, status, last == null ? Long.MIN_VALUE : last.atMono()));
       }
     }
-    due.sort(Comparator.comparing(Due::reportedMono));
-    if (due.size() > told.max()) {
-      engine.announce().feedSoon(link, now.monoMillis());
+    due.sort(Comparator.comparing(DueReport::reportedMono));
+    if (due.size() > feedState.reportsMax()) {
+      engine.announcements().scheduleFeedBeacon(link, now.monoMillis());
     }
-    List<Message.Beacon.Far> reports = new ArrayList<>();
-    for (Due each : due.subList(0, Math.min(told.max(), due.size()))) {
-      told.nodes().put(each.peer().author(), new Last(each.news(), now.monoMillis()));
-      reports.add(RelayedNodeMonitor.far(each.peer(), each.news().suspect(), now));
+    List<Message.Beacon.RelayedReport> reports = new ArrayList<>();
+    for (DueReport each : due.subList(0, Math.min(feedState.reportsMax(), due.size()))) {
+      feedState
+          .lastReportByPeer()
+          .put(each.peer().author(), new LastReport(each.status(), now.monoMillis()));
+      reports.add(RelayedNodeMonitor.toRelayedReport(each.peer(), each.status().suspect(), now));
     }
     return reports;
   }
 
-  private boolean isDue(News news, Last last, Now now) {
+  private boolean isDue(PeerStatus status, LastReport last, Now now) {
     long age = now.monoMillis() - last.atMono();
-    return age >= againMillis
-        || (age >= changeMillis && !last.news().equals(news))
-        || news.urges(last.news());
+    return age >= repeatMillis
+        || (age >= minorChangeMillis && !last.status().equals(status))
+        || status.isUrgentChange(last.status());
   }
 }

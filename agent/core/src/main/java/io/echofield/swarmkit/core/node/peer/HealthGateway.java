@@ -32,13 +32,13 @@ public final class HealthGateway {
    * Delay before this node publishes a peer's health, so that the peer or its current gateway can
    * do so first.
    */
-  private static final long WAIT_MILLIS = 5_000;
+  private static final long PUBLISH_DELAY_MILLIS = 5_000;
 
   /** Maximum jitter added to the publishing delay, derived from the node's key. */
-  private static final int SPREAD_MILLIS = 15_000;
+  private static final int JITTER_MILLIS = 15_000;
 
   /** Extra delay that lets a newly connected relay hear the peer again and publish its health. */
-  private static final long RELAY_MILLIS = 60_000;
+  private static final long RELAY_GRACE_MILLIS = 60_000;
 
   /** Shortest time between two scans for silent peers. The node never wakes up just to scan. */
   private static final long SCAN_MILLIS = 5_000;
@@ -55,10 +55,10 @@ public final class HealthGateway {
   private final long waitMillis;
 
   // In-memory state.
-  private final SortedMap<LinkName, HealthTopics> links = new TreeMap<>();
-  private final SortedSet<NodeId> heardOf = new TreeSet<>();
-  private final NavigableSet<NodeId> changed = new TreeSet<>();
-  private final SortedSet<NodeId> waiting = new TreeSet<>();
+  private final SortedMap<LinkName, HealthTopics> topicsByLink = new TreeMap<>();
+  private final SortedSet<NodeId> peersSeenSinceStart = new TreeSet<>();
+  private final NavigableSet<NodeId> changedPeers = new TreeSet<>();
+  private final SortedSet<NodeId> scheduledPeers = new TreeSet<>();
   private long scanMono = Long.MIN_VALUE;
   private long dueMono = HealthTopic.NEVER;
 
@@ -68,14 +68,15 @@ public final class HealthGateway {
   public HealthGateway(NodeContext node) {
     this.node = node;
     this.self = node.settings.node();
-    this.waitMillis = WAIT_MILLIS + Math.floorMod(node.self.toString().hashCode(), SPREAD_MILLIS);
+    this.waitMillis =
+        PUBLISH_DELAY_MILLIS + Math.floorMod(node.self.toString().hashCode(), JITTER_MILLIS);
   }
 
   /** Takes over the state of the instance that this one replaces, whose connections stay open. */
   public void resume(HealthGateway earlier) {
-    links.putAll(earlier.links);
-    links.values().forEach(topics -> topics.linkDown(false));
-    heardOf.addAll(earlier.heardOf);
+    topicsByLink.putAll(earlier.topicsByLink);
+    topicsByLink.values().forEach(topics -> topics.linkDown(false));
+    peersSeenSinceStart.addAll(earlier.peersSeenSinceStart);
   }
 
   public void linkUp(LinkName link, LinkLimits limits, long nowMono) {
@@ -83,8 +84,8 @@ public final class HealthGateway {
     if (limits.radio()) {
       radios.add(link);
     } else if (limits.retained() && limits.medium() == LinkLimits.Medium.LAN) {
-      boolean documents = !node.settings.sync().withoutDocuments().contains(link);
-      links.computeIfAbsent(link, any -> new HealthTopics(self)).linkUp(documents, nowMono);
+      boolean documents = !node.settings.sync().linksWithoutDocuments().contains(link);
+      topicsByLink.computeIfAbsent(link, any -> new HealthTopics(self)).linkUp(documents, nowMono);
     }
   }
 
@@ -95,7 +96,7 @@ public final class HealthGateway {
 
   public void linkRemoved(LinkName link) {
     radios.remove(link);
-    links.remove(link);
+    topicsByLink.remove(link);
   }
 
   public boolean isRadio(LinkName link) {
@@ -103,33 +104,33 @@ public final class HealthGateway {
   }
 
   /** Handles a peer's beacon. Call after updating the health board. */
-  public void heard(LinkName link, Author sender) {
+  public void onBeacon(LinkName link, Author sender) {
     node.board
         .peer(sender)
         .flatMap(this::name)
         .ifPresent(
             name -> {
-              topics(link).ifPresent(topics -> topics.beacon(name));
-              reported(name);
+              topics(link).ifPresent(topics -> topics.onBeacon(name));
+              onReport(name);
             });
   }
 
   /** Handles a report that a member relayed. Call after updating the health board. */
-  public void reported(Author peer) {
-    node.board.peer(peer).flatMap(this::name).ifPresent(this::reported);
+  public void onReport(Author peer) {
+    node.board.peer(peer).flatMap(this::name).ifPresent(this::onReport);
   }
 
-  private void reported(NodeId name) {
-    changed.add(name);
-    if (heardOf.size() < HealthBoard.PEERS_MAX) {
-      heardOf.add(name);
+  private void onReport(NodeId name) {
+    changedPeers.add(name);
+    if (peersSeenSinceStart.size() < HealthBoard.PEERS_MAX) {
+      peersSeenSinceStart.add(name);
     }
   }
 
   /** Handles a message on the health topic of another node. */
-  public void seen(Event.NodeShown shown) {
-    topics(shown.link()).ifPresent(topics -> topics.seen(shown));
-    changed.add(shown.node());
+  public void onDocument(Event.HealthDocumentReceived event) {
+    topics(event.link()).ifPresent(topics -> topics.onDocument(event));
+    changedPeers.add(event.node());
   }
 
   /** Returns when {@link #pump} has something to do. */
@@ -140,53 +141,56 @@ public final class HealthGateway {
   /** Writes the documents that are due. */
   public void pump(long nowMono) {
     if (nowMono >= dueMono) {
-      changed.addAll(waiting);
-      waiting.clear();
+      changedPeers.addAll(scheduledPeers);
+      scheduledPeers.clear();
       dueMono = HealthTopic.NEVER;
     }
-    if (nowMono >= scanMono && !links.isEmpty()) {
-      node.board.peers().forEach(peer -> name(peer).ifPresent(changed::add));
-      scanMono = nowMono + SCAN_MILLIS + SCAN_MILLIS_PER_PEER * changed.size();
+    if (nowMono >= scanMono && !topicsByLink.isEmpty()) {
+      node.board.peers().forEach(peer -> name(peer).ifPresent(changedPeers::add));
+      scanMono = nowMono + SCAN_MILLIS + SCAN_MILLIS_PER_PEER * changedPeers.size();
     }
-    changed.forEach(this::update);
-    changed.clear();
+    changedPeers.forEach(this::update);
+    changedPeers.clear();
   }
 
   private void update(NodeId name) {
     Optional<PeerView> view =
         node.board.viewByName(name, node.now.wallMillis()).filter(this::isMember);
-    for (Map.Entry<LinkName, HealthTopics> link : links.entrySet()) {
+    for (Map.Entry<LinkName, HealthTopics> link : topicsByLink.entrySet()) {
       if (view.isPresent() && link.getValue().isWritable()) {
-        link.getValue().of(name).ifPresent(topic -> update(link.getKey(), topic, name, view.get()));
+        link.getValue()
+            .topicOf(name)
+            .ifPresent(topic -> update(link.getKey(), topic, name, view.get()));
       }
     }
   }
 
   private void update(LinkName link, HealthTopic topic, NodeId name, PeerView view) {
     long nowMono = node.now.monoMillis();
-    HealthTopics topics = links.get(link);
+    HealthTopics topics = topicsByLink.get(link);
     if (isConfidential(name, view, topics)) {
       topic.cancel();
-      if (topic.current().flatMap(HealthDocument::via).isPresent() && isMarked(view)) {
-        topics.cleared(name, nowMono);
+      if (topic.current().flatMap(HealthDocument::via).isPresent() && isMarkedConfidential(view)) {
+        topics.onCleared(name, nowMono);
         node.out.send(new Send.OfClearedHealth(link, name));
       }
       return;
     }
-    topic.writerReachable(isWriterReachable(link, topic, view), nowMono);
+    topic.setWriterReachable(isWriterReachable(link, topic, view), nowMono);
     Optional<RelayedNode> wanted =
         document(name, view, topic).filter(document -> isNeeded(link, topic, document, view));
-    if (wanted.isEmpty() || handsOver(link, topic, view)) {
+    if (wanted.isEmpty() || hasMovedToOtherGateway(link, topic, view)) {
       topic.cancel();
       return;
     }
     long fromMono = topic.current().isEmpty() ? Math.max(nowMono, topics.settledMono()) : nowMono;
-    long atMono = Math.max(fromMono, topic.plan(fromMono + delayMillis(link, topic, view)));
+    long atMono =
+        Math.max(fromMono, topic.scheduleWrite(fromMono + delayMillis(link, topic, view)));
     if (atMono <= nowMono) {
-      topic.wrote(wanted.get().via(self), nowMono);
-      node.out.send(new Send.OfFarNode(link, wanted.get()));
+      topic.onPublished(wanted.get().toDocument(self), nowMono);
+      node.out.send(new Send.OfRelayedNode(link, wanted.get()));
     } else {
-      waiting.add(name);
+      scheduledPeers.add(name);
       dueMono = Math.min(dueMono, atMono);
     }
   }
@@ -195,15 +199,16 @@ public final class HealthGateway {
   private Optional<RelayedNode> document(NodeId name, PeerView view, HealthTopic topic) {
     Peer peer = view.peer().orElseThrow();
     Optional<Long> reportMillis = peer.report().map(report -> report.time().wallMillis());
-    if (view.state().isThere()) {
+    if (view.state().isReachable()) {
       return reportMillis.map(
           at -> new RelayedNode(name, at, peer.session(), peer.report(), peer.version()));
     }
     boolean starting =
-        peer.report().isEmpty() && node.engine.reach().hears(peer.author(), node.now.monoMillis());
+        peer.report().isEmpty()
+            && node.engine.reachability().isReachable(peer.author(), node.now.monoMillis());
     // A peer that is known only from the store may have been forgotten on another node.
-    boolean bygone = topic.current().isEmpty() && !heardOf.contains(name);
-    if (bygone || ((isOnRadio(view) || starting) && !peer.hasLeft())) {
+    boolean onlyInStore = topic.current().isEmpty() && !peersSeenSinceStart.contains(name);
+    if (onlyInStore || ((isOnRadio(view) || starting) && !peer.isShutDown())) {
       return Optional.empty();
     }
     return reportMillis
@@ -213,35 +218,35 @@ public final class HealthGateway {
 
   private boolean isNeeded(LinkName link, HealthTopic topic, RelayedNode document, PeerView view) {
     long nowMono = node.now.monoMillis();
-    long quietMillis = node.now.wallMillis() - view.peer().orElseThrow().heardWallMillis();
+    long quietMillis = node.now.wallMillis() - view.peer().orElseThrow().lastSeenWallMillis();
     long heardMono = nowMono - Math.abs(quietMillis);
     long reportedMono = nowMono - Math.abs(node.now.wallMillis() - view.reportedWallMillis());
-    long renewMillis = node.engine.reach().documentMillis(link, false);
-    long patienceMillis =
-        node.engine.reach().silenceMillisMax(radios.isEmpty() ? link : radios.first());
-    return !links.get(link).wasClearedSince(document.node(), heardMono)
+    long renewMillis = node.engine.reachability().documentMillis(link, false);
+    long silenceTimeoutMillis =
+        node.engine.reachability().silenceMillisMax(radios.isEmpty() ? link : radios.first());
+    return !topicsByLink.get(link).wasClearedSince(document.node(), heardMono)
         && topic.isOutdated(
-            new HealthTopic.Knowledge(
-                document.via(self),
+            new HealthTopic.PeerInfo(
+                document.toDocument(self),
                 heardMono,
                 reportedMono,
                 view.via().isPresent(),
                 renewMillis,
-                patienceMillis),
+                silenceTimeoutMillis),
             nowMono);
   }
 
   /** Whether a peer has moved from the range of this node's radio to that of another gateway. */
-  private boolean handsOver(LinkName link, HealthTopic topic, PeerView view) {
+  private boolean hasMovedToOtherGateway(LinkName link, HealthTopic topic, PeerView view) {
     return isOnRadio(view)
         && topic.current().map(HealthDocument::state).equals(view.report().map(HealthReport::state))
         && view.via()
-            .filter(via -> node.engine.reach().hears(link, via, node.now.monoMillis()))
+            .filter(via -> node.engine.reachability().isReachable(link, via, node.now.monoMillis()))
             .isPresent();
   }
 
   private boolean isOnRadio(PeerView view) {
-    return radios.stream().anyMatch(radio -> hears(radio, view));
+    return radios.stream().anyMatch(radio -> isReachableOn(radio, view));
   }
 
   /**
@@ -250,27 +255,27 @@ public final class HealthGateway {
    */
   private long delayMillis(LinkName link, HealthTopic topic, PeerView view) {
     boolean vacant = topic.current().map(HealthDocument::offline).orElse(true);
-    if (vacant && view.state().isThere() && mayRelayWrite(link, view)) {
-      return waitMillis + RELAY_MILLIS;
-    } else if (topic.isMine()) {
-      return view.state().isThere() ? 0 : WAIT_MILLIS;
+    if (vacant && view.state().isReachable() && mayRelayWrite(link, view)) {
+      return waitMillis + RELAY_GRACE_MILLIS;
+    } else if (topic.isOwnDocument()) {
+      return view.state().isReachable() ? 0 : PUBLISH_DELAY_MILLIS;
     }
-    return waitMillis + (view.via().isPresent() ? SPREAD_MILLIS : 0);
+    return waitMillis + (view.via().isPresent() ? JITTER_MILLIS : 0);
   }
 
   /** Whether the member that relayed a peer's report may be a gateway on this link itself. */
   private boolean mayRelayWrite(LinkName link, PeerView view) {
     return view.via()
-        .flatMap(via -> node.board.viewIfThere(via, node.now.wallMillis()))
-        .filter(relay -> hears(link, relay) && !isMetered(link, relay))
+        .flatMap(via -> node.board.viewIfReachable(via, node.now.wallMillis()))
+        .filter(relay -> isReachableOn(link, relay) && !isMetered(link, relay))
         .flatMap(PeerView::peer)
         .filter(Peer::marksConfidential)
         .isPresent();
   }
 
   private boolean isWriterReachable(LinkName link, HealthTopic topic, PeerView peer) {
-    if (topic.isMine()) {
-      return peer.state().isThere();
+    if (topic.isOwnDocument()) {
+      return peer.state().isReachable();
     }
     Optional<NodeId> gateway = topic.current().flatMap(HealthDocument::via);
     Optional<PeerView> writer =
@@ -279,29 +284,34 @@ public final class HealthGateway {
                 .viewByName(gateway.get(), node.now.wallMillis())
                 .filter(view -> !isMetered(link, view))
             : Optional.of(peer);
-    return writer.filter(view -> view.state().isThere() && hears(link, view)).isPresent();
+    return writer
+        .filter(view -> view.state().isReachable() && isReachableOn(link, view))
+        .isPresent();
   }
 
   /**
    * Whether a peer has set {@code documents: false}. Earlier releases neither send nor relay that
    * mark; with them, a beacon without a document on a broker is the only sign.
    */
-  private boolean isConfidential(NodeId name, PeerView view, HealthTopics here) {
+  private boolean isConfidential(NodeId name, PeerView view, HealthTopics linkTopics) {
     boolean certain =
         view.peer().orElseThrow().marksConfidential()
             && view.via().flatMap(node.board::peer).map(Peer::marksConfidential).orElse(true);
-    return isMarked(view)
+    return isMarkedConfidential(view)
         || (!certain
-            && links.values().stream()
-                .anyMatch(link -> link.isWithheld(name) && (link.equals(here) || link.isBroker())));
+            && topicsByLink.values().stream()
+                .anyMatch(
+                    link ->
+                        link.withholdsDocument(name)
+                            && (link.equals(linkTopics) || link.isBroker())));
   }
 
-  private static boolean isMarked(PeerView view) {
+  private static boolean isMarkedConfidential(PeerView view) {
     return view.report().filter(HealthReport::confidential).isPresent();
   }
 
   private boolean isMember(PeerView view) {
-    return node.roster.open()
+    return node.roster.isOpen()
         || (node.roster.member(node.self).isPresent()
             && view.author().flatMap(node.roster::member).isPresent());
   }
@@ -314,12 +324,14 @@ public final class HealthGateway {
         .isPresent();
   }
 
-  private boolean hears(LinkName link, PeerView view) {
-    return node.engine.reach().hears(link, view.author().orElseThrow(), node.now.monoMillis());
+  private boolean isReachableOn(LinkName link, PeerView view) {
+    return node.engine
+        .reachability()
+        .isReachable(link, view.author().orElseThrow(), node.now.monoMillis());
   }
 
   private Optional<HealthTopics> topics(LinkName link) {
-    return Optional.ofNullable(links.get(link));
+    return Optional.ofNullable(topicsByLink.get(link));
   }
 
   /**

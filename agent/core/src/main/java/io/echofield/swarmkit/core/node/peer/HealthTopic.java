@@ -23,25 +23,25 @@ final class HealthTopic {
   private static final long STALE_MILLIS = 1_900_000;
 
   /** Two documents within this time may have reached the broker in either order. */
-  private static final long CROSSING_MILLIS = 10_000;
+  private static final long RACE_WINDOW_MILLIS = 10_000;
 
   /**
    * What this node knows about the peer.
    *
    * @param document the document that this node would publish
-   * @param heardMono when the peer sent its newest known message
+   * @param lastMessageMono when the peer sent its newest known message
    * @param reportedMono when the peer sent its newest known report
    * @param relayed whether another member relayed the report, in which case it may be older
    * @param renewMillis the age at which this node renews its own document about the peer
-   * @param patienceMillis how long a running node may be silent on any link of this node
+   * @param silenceTimeoutMillis how long a running node may be silent on any link of this node
    */
-  record Knowledge(
+  record PeerInfo(
       HealthDocument document,
-      long heardMono,
+      long lastMessageMono,
       long reportedMono,
       boolean relayed,
       long renewMillis,
-      long patienceMillis) {}
+      long silenceTimeoutMillis) {}
 
   // Set at construction.
   private final NodeId self;
@@ -59,8 +59,8 @@ final class HealthTopic {
   private boolean stored;
 
   // State of this node's own writes.
-  private Optional<HealthDocument> disputed = Optional.empty();
-  private long crossingUntilMono = LONG_AGO;
+  private Optional<HealthDocument> overwrittenDocument = Optional.empty();
+  private long raceWindowEndMono = LONG_AGO;
   private long dueMono = NEVER;
 
   HealthTopic(NodeId self) {
@@ -77,17 +77,17 @@ final class HealthTopic {
   }
 
   /** Whether this node wrote the current document, perhaps before a restart. */
-  boolean isMine() {
+  boolean isOwnDocument() {
     return current.filter(document -> document.isVia(self)).isPresent();
   }
 
   /** Handles a document received from the broker. */
-  void seen(HealthDocument document, boolean wasRetained, long nowMono) {
+  void onReceived(HealthDocument document, boolean wasRetained, long nowMono) {
     if (current.filter(document::equals).isPresent() && !document.offline()) {
       return; // The same document again: an echo, or a bridge has reconnected.
     }
-    Optional<HealthDocument> own = isMine() ? current : disputed;
-    disputed = own.filter(mine -> disputes(mine, document, nowMono));
+    Optional<HealthDocument> own = isOwnDocument() ? current : overwrittenDocument;
+    overwrittenDocument = own.filter(mine -> mustRepublish(mine, document, nowMono));
     // An old document does not show that its writer is alive, unless the writer publishes it a
     // second time.
     boolean old = !document.offline() && document.second() <= newestSecond;
@@ -97,9 +97,9 @@ final class HealthTopic {
   }
 
   /** Records a document that this node has published. */
-  void wrote(HealthDocument document, long nowMono) {
-    crossingUntilMono = disputed.isPresent() ? LONG_AGO : nowMono + CROSSING_MILLIS;
-    disputed = Optional.empty();
+  void onPublished(HealthDocument document, long nowMono) {
+    raceWindowEndMono = overwrittenDocument.isPresent() ? LONG_AGO : nowMono + RACE_WINDOW_MILLIS;
+    overwrittenDocument = Optional.empty();
     writerReachableMono = nowMono;
     replace(document, false, nowMono);
   }
@@ -120,8 +120,8 @@ final class HealthTopic {
    * Whether this node must write again after another document has followed its own. If two
    * documents cross, each writer sees only that of the other, and both would give way.
    */
-  private boolean disputes(HealthDocument mine, HealthDocument other, long nowMono) {
-    boolean crossed = nowMono < crossingUntilMono && mine.offline() != other.offline();
+  private boolean mustRepublish(HealthDocument mine, HealthDocument other, long nowMono) {
+    boolean crossed = nowMono < raceWindowEndMono && mine.offline() != other.offline();
     if (other.via().isEmpty()) {
       return crossed;
     } else if (mine.offline() || other.isVia(self)) {
@@ -134,7 +134,7 @@ final class HealthTopic {
   }
 
   /** Records whether the source of the current document is reachable. */
-  void writerReachable(boolean reachable, long nowMono) {
+  void setWriterReachable(boolean reachable, long nowMono) {
     writerReachable = reachable;
     if (reachable) {
       writerReachableMono = nowMono;
@@ -143,60 +143,66 @@ final class HealthTopic {
   }
 
   /** Whether the document is missing, or this node should replace it. */
-  boolean isOutdated(Knowledge known, long nowMono) {
+  boolean isOutdated(PeerInfo peer, long nowMono) {
     if (current.isEmpty()
-        || disputed.filter(mine -> !mine.offline() || !known.document().offline()).isPresent()) {
+        || overwrittenDocument
+            .filter(mine -> !mine.offline() || !peer.document().offline())
+            .isPresent()) {
       return true;
     }
-    HealthDocument shown = current.get();
-    boolean heardSince = known.heardMono() > sinceMono;
-    if (!known.document().offline()) {
+    HealthDocument published = current.get();
+    boolean heardSince = peer.lastMessageMono() > sinceMono;
+    if (!peer.document().offline()) {
       // Replace another writer's "offline" only after a newer message from the peer. Otherwise this
       // node may just be slower to notice the failure.
-      return shown.offline() ? isMine() || heardSince : needsRenewal(shown, known, nowMono);
-    } else if (shown.offline()) {
-      return known.document().second() > shown.second() && (shown.via().isPresent() || heardSince);
+      return published.offline()
+          ? isOwnDocument() || heardSince
+          : needsRenewal(published, peer, nowMono);
+    } else if (published.offline()) {
+      return peer.document().second() > published.second()
+          && (published.via().isPresent() || heardSince);
     }
-    return isAbandoned(known, nowMono)
-        || nowMono - sinceMono > Math.max(2 * STALE_MILLIS, known.patienceMillis());
+    return isAbandoned(peer, nowMono)
+        || nowMono - sinceMono > Math.max(2 * STALE_MILLIS, peer.silenceTimeoutMillis());
   }
 
-  private boolean needsRenewal(HealthDocument shown, Knowledge known, long nowMono) {
-    HealthDocument wanted = known.document();
+  private boolean needsRenewal(HealthDocument published, PeerInfo peer, long nowMono) {
+    HealthDocument wanted = peer.document();
     long ageMillis = nowMono - sinceMono;
-    boolean otherState = wanted.state() != shown.state();
+    boolean otherState = wanted.state() != published.state();
     // Timestamps alone do not show which report is newer: the peer's clock may be unset or set
     // back.
     boolean reportedSince =
-        known.reportedMono() > sinceMono + CROSSING_MILLIS
-            && (!known.relayed() || wanted.second() == shown.second());
-    boolean newer = reportedSince || wanted.second() > shown.second();
-    boolean otherReport = otherState || newer || wanted.second() != shown.second();
-    if (isMine()) {
-      return otherState || (otherReport && (retained || ageMillis >= known.renewMillis()));
+        peer.reportedMono() > sinceMono + RACE_WINDOW_MILLIS
+            && (!peer.relayed() || wanted.second() == published.second());
+    boolean newer = reportedSince || wanted.second() > published.second();
+    boolean otherReport = otherState || newer || wanted.second() != published.second();
+    if (isOwnDocument()) {
+      return otherState || (otherReport && (retained || ageMillis >= peer.renewMillis()));
     } else if (otherState && newer) {
       return true;
     }
     return otherReport
-        && (isAbandoned(known, nowMono)
-            ? known.heardMono() > Math.max(sinceMono, writerReachableMono)
-            : shown.via().isPresent() && known.heardMono() > sinceMono + STALE_MILLIS);
+        && (isAbandoned(peer, nowMono)
+            ? peer.lastMessageMono() > Math.max(sinceMono, writerReachableMono)
+            : published.via().isPresent() && peer.lastMessageMono() > sinceMono + STALE_MILLIS);
   }
 
   /**
    * Whether the current document's writer is gone. A writer that has not been seen yet is given
    * time to send a beacon.
    */
-  private boolean isAbandoned(Knowledge known, long nowMono) {
-    long patienceMillis = retained ? known.patienceMillis() * 2 / 5 : known.patienceMillis();
+  private boolean isAbandoned(PeerInfo peer, long nowMono) {
+    long silenceTimeoutMillis =
+        retained ? peer.silenceTimeoutMillis() * 2 / 5 : peer.silenceTimeoutMillis();
     return !writerReachable
-        && (writerReachableMono != LONG_AGO || nowMono - sinceMono > patienceMillis);
+        && (writerReachableMono != LONG_AGO || nowMono - sinceMono > silenceTimeoutMillis);
   }
 
   /**
    * Plans a write, unless an earlier one is planned; returns its time. A new document cancels it.
    */
-  long plan(long atMono) {
+  long scheduleWrite(long atMono) {
     dueMono = Math.min(dueMono, atMono);
     return dueMono;
   }

@@ -26,12 +26,12 @@ final class HealthTopics {
   private final NodeId self;
 
   // State that survives a reconnect.
-  private final SortedSet<NodeId> withheld = new TreeSet<>();
-  private final SortedMap<NodeId, Long> clearedMono = new TreeMap<>();
-  private boolean broker;
+  private final SortedSet<NodeId> peersWithoutDocument = new TreeSet<>();
+  private final SortedMap<NodeId, Long> clearedMonoByPeer = new TreeMap<>();
+  private boolean isBroker;
 
   // State of the current connection.
-  private final SortedMap<NodeId, HealthTopic> topics = new TreeMap<>();
+  private final SortedMap<NodeId, HealthTopic> topicByPeer = new TreeMap<>();
   private boolean writable;
   private long settledMono;
 
@@ -45,7 +45,7 @@ final class HealthTopics {
    */
   void linkUp(boolean documents, long nowMono) {
     writable = documents;
-    broker |= !documents;
+    isBroker |= !documents;
     settledMono = nowMono + SETTLE_MILLIS;
   }
 
@@ -55,7 +55,7 @@ final class HealthTopics {
    */
   void linkDown(boolean broken) {
     if (broken) {
-      topics.clear();
+      topicByPeer.clear();
     }
     writable = false;
   }
@@ -66,7 +66,7 @@ final class HealthTopics {
 
   /** Whether the link is known to deliver documents. An HTTP link delivers none. */
   boolean isBroker() {
-    return broker;
+    return isBroker;
   }
 
   /** Returns the time after which a topic with no received document can be assumed to be empty. */
@@ -75,54 +75,54 @@ final class HealthTopics {
   }
 
   /** Returns the topic of a peer; empty if there are too many. */
-  Optional<HealthTopic> of(NodeId peer) {
+  Optional<HealthTopic> topicOf(NodeId peer) {
     return Optional.ofNullable(
-        topics.computeIfAbsent(
-            peer, any -> topics.size() < TOPICS_MAX ? new HealthTopic(self) : null));
+        topicByPeer.computeIfAbsent(
+            peer, any -> topicByPeer.size() < TOPICS_MAX ? new HealthTopic(self) : null));
   }
 
-  void seen(Event.NodeShown shown) {
-    long nowMono = shown.now().monoMillis();
-    broker = true;
-    if (shown.retained()) {
+  void onDocument(Event.HealthDocumentReceived event) {
+    long nowMono = event.now().monoMillis();
+    isBroker = true;
+    if (event.retained()) {
       settledMono = nowMono + SETTLE_MILLIS;
     }
-    if (shown.document().isEmpty()) {
-      cleared(shown.node(), nowMono);
+    if (event.document().isEmpty()) {
+      onCleared(event.node(), nowMono);
       return;
     }
-    of(shown.node())
-        .ifPresent(topic -> topic.seen(shown.document().get(), shown.retained(), nowMono));
-    if (isStored(shown.node())) {
-      withheld.remove(shown.node());
-      clearedMono.remove(shown.node());
+    topicOf(event.node())
+        .ifPresent(topic -> topic.onReceived(event.document().get(), event.retained(), nowMono));
+    if (isStored(event.node())) {
+      peersWithoutDocument.remove(event.node());
+      clearedMonoByPeer.remove(event.node());
     }
   }
 
-  void cleared(NodeId peer, long nowMono) {
-    if (topics.remove(peer) != null && clearedMono.size() < TOPICS_MAX) {
-      clearedMono.put(peer, nowMono);
+  void onCleared(NodeId peer, long nowMono) {
+    if (topicByPeer.remove(peer) != null && clearedMonoByPeer.size() < TOPICS_MAX) {
+      clearedMonoByPeer.put(peer, nowMono);
     }
   }
 
   /** Whether somebody cleared the topic at this time or later, as {@code node forget} does. */
   boolean wasClearedSince(NodeId peer, long mono) {
-    return clearedMono.getOrDefault(peer, Long.MIN_VALUE) >= mono;
+    return clearedMonoByPeer.getOrDefault(peer, Long.MIN_VALUE) >= mono;
   }
 
   /** Records a live or retained beacon of a peer on this link. */
-  void beacon(NodeId peer) {
-    if (!isStored(peer) && withheld.size() < TOPICS_MAX) {
-      withheld.add(peer);
+  void onBeacon(NodeId peer) {
+    if (!isStored(peer) && peersWithoutDocument.size() < TOPICS_MAX) {
+      peersWithoutDocument.add(peer);
     }
   }
 
   /** Whether a peer has used this link without publishing its document. */
-  boolean isWithheld(NodeId peer) {
-    return withheld.contains(peer);
+  boolean withholdsDocument(NodeId peer) {
+    return peersWithoutDocument.contains(peer);
   }
 
   private boolean isStored(NodeId peer) {
-    return topics.containsKey(peer) && topics.get(peer).isStored();
+    return topicByPeer.containsKey(peer) && topicByPeer.get(peer).isStored();
   }
 }

@@ -18,78 +18,82 @@ import java.util.TreeMap;
  * shows the minutes that it is ahead of their median, or behind it if negative.
  *
  * <p>Reports may be delayed by a health cycle and a slow link, so the reading appears only from
- * {@value #OFF_MILLIS} ms on. With a single peer there is none, since either clock could be wrong,
- * unless this one is not set. Not thread-safe.
+ * {@value #OFFSET_THRESHOLD_MILLIS} ms on. With a single peer there is none, since either clock
+ * could be wrong, unless this one is not set. Not thread-safe.
  */
 public final class PeerClocks {
   public static final String READING = "clock_off_min";
-  static final long OFF_MILLIS = 1_800_000;
+  static final long OFFSET_THRESHOLD_MILLIS = 1_800_000;
 
   /** Maximum age of a clock offset that is still used. */
-  private static final long TOLD_MILLIS = 900_000;
+  private static final long OFFSET_AGE_MILLIS_MAX = 900_000;
 
   /** A running peer sends a beacon within this time after this node has connected. */
   private static final long CONFIRM_MILLIS = 180_000;
 
-  private record Difference(long aheadMillis, long mono) {}
+  private record ClockOffset(long aheadMillis, long mono) {}
 
-  private record Retained(HealthReport report, long mono) {}
+  private record RetainedReport(HealthReport report, long mono) {}
 
-  private final SortedMap<Author, Difference> peers = new TreeMap<>();
-  private final SortedMap<Author, Retained> retained = new TreeMap<>();
-  private boolean wasOff;
+  private final SortedMap<Author, ClockOffset> offsetByPeer = new TreeMap<>();
+  private final SortedMap<Author, RetainedReport> retainedReportByPeer = new TreeMap<>();
+  private boolean wasSkewed;
 
   /**
    * Records the clock offset shown by a fresh report. Returns whether the clock reading appears or
    * disappears.
    */
-  public boolean heard(Author author, HealthReport report, Now now) {
-    retained.remove(author);
-    if (!WallTime.isPossible(report.time().wallMillis())) {
-      peers.remove(author); // A peer's unset clock says nothing about this node's.
+  public boolean onReport(Author author, HealthReport report, Now now) {
+    retainedReportByPeer.remove(author);
+    if (!WallTime.isPlausible(report.time().wallMillis())) {
+      offsetByPeer.remove(author); // A peer's unset clock says nothing about this node's.
       return false;
     }
     long ahead = now.wallMillis() - report.time().wallMillis();
-    peers.put(author, new Difference(ahead, now.monoMillis()));
-    return (Math.abs(ahead) >= OFF_MILLIS) != wasOff && offMillis(now).isPresent() != wasOff;
+    offsetByPeer.put(author, new ClockOffset(ahead, now.monoMillis()));
+    return (Math.abs(ahead) >= OFFSET_THRESHOLD_MILLIS) != wasSkewed
+        && significantOffsetMillis(now).isPresent() != wasSkewed;
   }
 
   /** Stores a retained report, which may be of any age. */
-  public void retained(Author author, HealthReport report, Now now) {
-    retained.put(author, new Retained(report, now.monoMillis()));
+  public void onRetainedReport(Author author, HealthReport report, Now now) {
+    retainedReportByPeer.put(author, new RetainedReport(report, now.monoMillis()));
   }
 
   /**
    * Returns a peer's retained report once a live beacon without a report has confirmed that it is
    * current (X-46).
    */
-  public Optional<HealthReport> confirmed(Author author, Now now) {
-    return Optional.ofNullable(retained.remove(author))
+  public Optional<HealthReport> confirmRetained(Author author, Now now) {
+    return Optional.ofNullable(retainedReportByPeer.remove(author))
         .filter(one -> now.monoMillis() - one.mono() < CONFIRM_MILLIS)
-        .map(Retained::report);
+        .map(RetainedReport::report);
   }
 
   /** Forgets all differences after this node's clock was set. */
-  public void clockSet() {
-    peers.clear();
+  public void onClockStep() {
+    offsetByPeer.clear();
   }
 
   /** Returns how far this clock is ahead of the peers', if the offset is large enough to report. */
-  private OptionalLong offMillis(Now now) {
-    peers.values().removeIf(difference -> now.monoMillis() - difference.mono() > TOLD_MILLIS);
-    List<Long> ahead = peers.values().stream().map(Difference::aheadMillis).sorted().toList();
-    long middle = middle(ahead);
+  private OptionalLong significantOffsetMillis(Now now) {
+    offsetByPeer
+        .values()
+        .removeIf(difference -> now.monoMillis() - difference.mono() > OFFSET_AGE_MILLIS_MAX);
+    List<Long> ahead =
+        offsetByPeer.values().stream().map(ClockOffset::aheadMillis).sorted().toList();
+    long median = median(ahead);
 
-    int peersMin = WallTime.isPossible(now.wallMillis()) ? 2 : 1;
-    return ahead.size() < peersMin || Math.abs(middle) < OFF_MILLIS
+    int peersMin = WallTime.isPlausible(now.wallMillis()) ? 2 : 1;
+    return ahead.size() < peersMin || Math.abs(median) < OFFSET_THRESHOLD_MILLIS
         ? OptionalLong.empty()
-        : OptionalLong.of(middle);
+        : OptionalLong.of(median);
   }
 
-  public Findings found(Now now) {
-    retained.values().removeIf(one -> now.monoMillis() - one.mono() >= CONFIRM_MILLIS);
-    OptionalLong off = offMillis(now);
-    wasOff = off.isPresent();
+  public Findings findings(Now now) {
+    retainedReportByPeer.values().removeIf(one -> now.monoMillis() - one.mono() >= CONFIRM_MILLIS);
+    OptionalLong off = significantOffsetMillis(now);
+    wasSkewed = off.isPresent();
     if (off.isEmpty()) {
       return Findings.of(List.of());
     }
@@ -101,7 +105,7 @@ public final class PeerClocks {
   }
 
   /** Returns the median; of two, the one closer to this node's clock. */
-  private static long middle(List<Long> ascending) {
+  private static long median(List<Long> ascending) {
     if (ascending.isEmpty()) {
       return 0;
     }

@@ -32,24 +32,24 @@ public final class PeerTracker {
   private static final long PEER_WRITE_MILLIS = 300_000;
 
   private final NodeContext node;
-  private final Predicate<LinkName> radio;
-  private final Map<Author, Long> peerWrittenMono = new TreeMap<>();
+  private final Predicate<LinkName> isRadio;
+  private final Map<Author, Long> lastWriteMonoByPeer = new TreeMap<>();
   private int rosterItems;
   private long rosterVersion;
   private SortedSet<Author> revoked = new TreeSet<>();
 
-  /** Creates a tracker. {@code radio} tests whether a link is a radio. */
-  public PeerTracker(NodeContext node, Predicate<LinkName> radio) {
+  /** Creates a tracker. {@code isRadio} tests whether a link is a radio. */
+  public PeerTracker(NodeContext node, Predicate<LinkName> isRadio) {
     this.node = node;
-    this.radio = radio;
+    this.isRadio = isRadio;
   }
 
   /** Drops the peers that a new roster removed, and expects the new members. */
-  public void followRoster() {
-    if (rosterItems == node.roster.items()) {
+  public void syncWithRoster() {
+    if (rosterItems == node.roster.itemCount()) {
       return;
     }
-    rosterItems = node.roster.items();
+    rosterItems = node.roster.itemCount();
     if (rosterVersion != node.roster.version() || !revoked.equals(node.roster.revoked().keySet())) {
       dropRemoved();
     }
@@ -61,10 +61,11 @@ public final class PeerTracker {
     revoked = new TreeSet<>(node.roster.revoked().keySet());
     SortedSet<String> names = new TreeSet<>();
     revoked.forEach(
-        author -> node.roster.formerMember(author).ifPresent(was -> names.add(was.name().text())));
+        author ->
+            node.roster.formerMember(author).ifPresent(former -> names.add(former.name().text())));
     node.roster.members().forEach(member -> names.remove(member.name().text()));
     for (Author author : node.board.remove(revoked, names)) {
-      peerWrittenMono.remove(author);
+      lastWriteMonoByPeer.remove(author);
       node.out.forget(new Write.ForgetPeer(author));
     }
     SortedMap<Author, EnrolledMember> others = new TreeMap<>();
@@ -74,17 +75,17 @@ public final class PeerTracker {
         others.put(member.author(), new EnrolledMember(member.name().text(), since));
       }
     }
-    node.board.members(others, node.ledger::hasLogOf);
+    node.board.setMembers(others, node.ledger::hasLogOf);
   }
 
-  public void clockSet(ClockStep step) {
-    node.board.clockSet(step).forEach(this::remember);
+  public void onClockStep(ClockStep step) {
+    node.board.onClockStep(step).forEach(this::persist);
   }
 
   /** Forgets a node until it sends a live message; returns whether it was known. */
   public boolean forget(Author author) {
     Optional<Peer> tombstone = node.board.forget(author);
-    tombstone.ifPresent(this::remember);
+    tombstone.ifPresent(this::persist);
     return tombstone.isPresent();
   }
 
@@ -97,7 +98,7 @@ public final class PeerTracker {
    * @param received the frame that brought the beacon
    * @return whether the beacon is newer than all earlier ones of its sender
    */
-  public boolean heard(
+  public boolean onBeacon(
       Author sender,
       Message.Beacon beacon,
       boolean goodbye,
@@ -110,8 +111,8 @@ public final class PeerTracker {
     }
     Optional<Peer> before = node.board.peer(sender);
     // A retained beacon may predate a system suspend, which shifted all recorded times.
-    long known = goodbye ? 0 : before.map(Peer::heardWallMillis).orElse(0L);
-    Peer news =
+    long known = goodbye ? 0 : before.map(Peer::lastSeenWallMillis).orElse(0L);
+    Peer update =
         new Peer(
             sender,
             name(sender, beacon.name()),
@@ -119,43 +120,43 @@ public final class PeerTracker {
             beacon.stamp().session(),
             beacon.stamp().counter(),
             beacon.health(),
-            Math.max(heardWallMillis(beacon, retained), Math.min(known, node.now.wallMillis())),
+            Math.max(sentWallMillis(beacon, retained), Math.min(known, node.now.wallMillis())),
             goodbye,
             beacon.version(),
             profile);
-    Optional<Peer> after = node.board.offer(news);
+    Optional<Peer> after = node.board.offer(update);
     if (after.isEmpty() && !retained) {
-      after = node.board.correct(news, signed, node.now.wallMillis());
+      after = node.board.offerIgnoringStamp(update, signed, node.now.wallMillis());
     }
-    after.filter(peer -> worthWriting(before, peer)).ifPresent(this::remember);
-    long deafMillis = node.engine.reach().deafMillis(received.link());
+    after.filter(peer -> shouldPersist(before, peer)).ifPresent(this::persist);
+    long unsubscribedMillis = node.engine.reachability().expectedSilenceMillis(received.link());
     // A feed does not lose messages, so half the normal timeout is enough.
-    boolean fed = received.channel() == Channel.FEED;
-    long announced = beacon.manner().nextSeconds() * 1_000L / (fed ? 2 : 1);
-    long promisedMillis = fed ? announced : Math.max(announced, deafMillis);
+    boolean viaFeed = received.channel() == Channel.FEED;
+    long announced = beacon.linkUsage().nextBeaconSeconds() * 1_000L / (viaFeed ? 2 : 1);
+    long promisedMillis = viaFeed ? announced : Math.max(announced, unsubscribedMillis);
     if (!retained) {
-      node.board.heardLive(sender, radio.test(received.link()), promisedMillis);
+      node.board.onLiveMessage(sender, isRadio.test(received.link()), promisedMillis);
     } else if (promisedMillis > 0) {
-      boolean seldom = deafMillis > 0 || beacon.manner().feeding().reads();
-      node.board.heardRetained(sender, seldom);
+      boolean seldom = unsubscribedMillis > 0 || beacon.linkUsage().feedRole().readsFeed();
+      node.board.onRetainedMessage(sender, seldom);
     }
     return after.isPresent();
   }
 
   /** Records that a node has stopped sending its feed. Another feed reports on it from now on. */
-  public void followed(Author sender) {
-    node.board.followed(sender);
+  public void onFeedEnded(Author sender) {
+    node.board.trackViaFeed(sender);
   }
 
   /**
    * Records that a feed message arrived, which confirms that the nodes that it omits are unchanged.
    */
-  public void confirmed() {
-    node.board.confirm(node.now.wallMillis());
+  public void onFeedMessage() {
+    node.board.onFeedAlive(node.now.wallMillis());
   }
 
   /** Whether a node sent this profile before. */
-  public boolean knows(Author author, NodeProfile profile) {
+  public boolean hasProfile(Author author, NodeProfile profile) {
     return node.board.peer(author).flatMap(Peer::profile).filter(profile::equals).isPresent();
   }
 
@@ -163,40 +164,45 @@ public final class PeerTracker {
    * Updates a peer's record from a report that another member relayed.
    *
    * @param goodbye whether the sender reports, with its signature, that the node shut down
-   * @param fed whether the report arrived in the feed, which replaces all direct messages
+   * @param viaFeed whether the report arrived in the feed, which replaces all direct messages
    */
-  public void reportedBy(
+  public void onRelayedReport(
       Author member,
       Message.Beacon beacon,
-      Message.Beacon.Far far,
+      Message.Beacon.RelayedReport relayed,
       boolean goodbye,
       boolean retained,
-      boolean fed) {
-    if (retained && node.board.isForgotten(far.author())) {
+      boolean viaFeed) {
+    if (retained && node.board.isForgotten(relayed.author())) {
       return;
-    } else if (far.suspect() && isOld(member, beacon.stamp()) && isOld(far.author(), far.stamp())) {
+    } else if (relayed.suspect()
+        && isOld(member, beacon.stamp())
+        && isOld(relayed.author(), relayed.stamp())) {
       return; // A later beacon overtook this one, and a feed does not repeat that a node is back.
     }
-    Peer news =
+    Peer update =
         new Peer(
-            far.author(),
-            name(far.author(), far.name()),
-            node.roster.publicKey(far.author()).orElse(Bytes.EMPTY),
-            far.stamp().session(),
-            far.stamp().counter(),
-            far.health()
-                .map(report -> staysConfidential(far, member) ? report.asConfidential() : report),
-            heardWallMillis(beacon, retained) - far.ageSeconds() * 1_000,
+            relayed.author(),
+            name(relayed.author(), relayed.name()),
+            node.roster.publicKey(relayed.author()).orElse(Bytes.EMPTY),
+            relayed.stamp().session(),
+            relayed.stamp().counter(),
+            relayed
+                .health()
+                .map(
+                    report ->
+                        staysConfidential(relayed, member) ? report.asConfidential() : report),
+            sentWallMillis(beacon, retained) - relayed.ageSeconds() * 1_000,
             goodbye,
-            far.version(),
+            relayed.version(),
             Optional.empty());
-    Optional<Peer> before = node.board.peer(far.author());
+    Optional<Peer> before = node.board.peer(relayed.author());
     node.board
-        .offerFar(news, member, far.suspect(), fed, node.now.wallMillis())
-        .filter(peer -> worthWriting(before, peer))
-        .ifPresent(this::remember);
-    if (!retained && !far.suspect()) {
-      node.board.heardOf(far.author(), fed);
+        .offerRelayed(update, member, relayed.suspect(), viaFeed, node.now.wallMillis())
+        .filter(peer -> shouldPersist(before, peer))
+        .ifPresent(this::persist);
+    if (!retained && !relayed.suspect()) {
+      node.board.onRelayedMessage(relayed.author(), viaFeed);
     }
   }
 
@@ -204,13 +210,13 @@ public final class PeerTracker {
    * Whether a relayed report must keep the peer's confidential flag, which earlier releases drop
    * when relaying.
    */
-  private boolean staysConfidential(Message.Beacon.Far far, Author member) {
+  private boolean staysConfidential(Message.Beacon.RelayedReport relayed, Author member) {
     return node.board
-        .peer(far.author())
+        .peer(relayed.author())
         .filter(known -> known.report().filter(HealthReport::confidential).isPresent())
         .filter(
             known ->
-                known.session() == far.stamp().session()
+                known.session() == relayed.stamp().session()
                     || node.board.peer(member).filter(Peer::marksConfidential).isEmpty())
         .isPresent();
   }
@@ -224,7 +230,7 @@ public final class PeerTracker {
   }
 
   /** Returns when a beacon was sent: now if it is live, else the time of its report. */
-  private long heardWallMillis(Message.Beacon beacon, boolean retained) {
+  private long sentWallMillis(Message.Beacon beacon, boolean retained) {
     return retained
         ? beacon
             .health()
@@ -233,17 +239,17 @@ public final class PeerTracker {
         : node.now.wallMillis();
   }
 
-  private void remember(Peer peer) {
-    peerWrittenMono.put(peer.author(), node.now.monoMillis());
+  private void persist(Peer peer) {
+    lastWriteMonoByPeer.put(peer.author(), node.now.monoMillis());
     node.out.peer(new Write.PutPeer(peer));
   }
 
-  private boolean worthWriting(Optional<Peer> before, Peer after) {
-    Long written = peerWrittenMono.get(after.author());
+  private boolean shouldPersist(Optional<Peer> before, Peer after) {
+    Long written = lastWriteMonoByPeer.get(after.author());
     return before.isEmpty()
         || written == null
         || before.get().session() != after.session()
-        || before.get().goodbye() != after.goodbye()
+        || before.get().sentShutdownNotice() != after.sentShutdownNotice()
         || !before.get().name().equals(after.name())
         || !before.get().publicKey().equals(after.publicKey())
         || !before.get().version().equals(after.version())

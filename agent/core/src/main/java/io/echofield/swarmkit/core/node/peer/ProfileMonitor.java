@@ -9,18 +9,18 @@ import java.util.function.Supplier;
 /** Keeps this node's profile current, and sends a changed one to the peers. Not thread-safe. */
 public final class ProfileMonitor {
   /** Minimum interval between checks of the profile. The node never wakes up just for this. */
-  private static final long LOOK_MILLIS = 2_000;
+  private static final long POLL_INTERVAL_MILLIS = 2_000;
 
   // Set at construction.
   private final Optional<Supplier<NodeProfile>> source;
   private final SyncEngine engine;
   // In-memory state.
   private Optional<NodeProfile> profile;
-  private long lookMono = Long.MIN_VALUE;
+  private long nextPollMono = Long.MIN_VALUE;
 
   public ProfileMonitor(
-      Optional<NodeProfile> first, Optional<Supplier<NodeProfile>> source, SyncEngine engine) {
-    this.profile = first;
+      Optional<NodeProfile> initial, Optional<Supplier<NodeProfile>> source, SyncEngine engine) {
+    this.profile = initial;
     this.source = source;
     this.engine = engine;
   }
@@ -29,13 +29,13 @@ public final class ProfileMonitor {
     return profile;
   }
 
-  public void timePassed(Now now) {
-    if (source.isPresent() && now.monoMillis() >= lookMono) {
-      lookMono = now.monoMillis() + LOOK_MILLIS;
+  public void pollIfDue(Now now) {
+    if (source.isPresent() && now.monoMillis() >= nextPollMono) {
+      nextPollMono = now.monoMillis() + POLL_INTERVAL_MILLIS;
       Optional<NodeProfile> newer = source.map(Supplier::get);
       if (!newer.equals(profile)) {
         profile = newer;
-        engine.announce().profileChanged(now.monoMillis());
+        engine.announcements().onProfileChanged(now.monoMillis());
       }
     }
   }

@@ -26,57 +26,58 @@ import java.util.function.Predicate;
 /**
  * Relays to each link the reports of nodes that are reachable only on other links (X-45), omitting
  * those that another member has already relayed there. A node with a single link relays only the
- * members set by {@link #carry} (N-12). Not thread-safe.
+ * members set by {@link #setAlwaysRelayed} (N-12). Not thread-safe.
  */
 public final class RelayedNodeMonitor {
   /**
    * How often an unchanged report is repeated within the maximum report age. Each hop can add one
    * such interval to a report's age.
    */
-  private static final int AGAIN_PARTS = 5;
+  private static final int REPEATS_PER_MAX_AGE = 5;
 
   // Set at construction.
   private final NodeSettings settings;
   private final HealthBoard board;
   private final SyncEngine engine;
   private final FeedSummary feeds;
-  private final Predicate<Author> onAir;
+  private final Predicate<Author> mayBeBehindRadio;
 
   // The links that have been up since the process started.
   private final SortedSet<LinkName> links = new TreeSet<>();
 
   // The members whose reports are always relayed; empty until they are first set.
-  private Optional<SortedSet<Author>> carried = Optional.empty();
+  private Optional<SortedSet<Author>> alwaysRelayed = Optional.empty();
 
   // State of each link that is up.
-  private final SortedMap<LinkName, Audience> audiences = new TreeMap<>();
+  private final SortedMap<LinkName, Audience> audienceByLink = new TreeMap<>();
 
   /**
    * The members on a link.
    *
-   * @param max the maximum number of relayed reports per beacon
+   * @param reportsMax the maximum number of relayed reports per beacon
    * @param members the session of each member that has sent a beacon on the link
    * @param reports the last report about each node on the link
    */
   private record Audience(
-      int max, SortedMap<Author, Long> members, SortedMap<Author, LastReport> reports) {}
+      int reportsMax, SortedMap<Author, Long> members, SortedMap<Author, LastReport> reports) {}
 
   /** The last report on a node on a link: by itself, by this node, or by another member. */
-  private record LastReport(Knowledge knowledge, News news, Reporter reporter, long atMono) {}
+  private record LastReport(
+      ReportVersion version, PeerStatus status, Reporter reporter, long atMono) {}
 
   /** How new a report is. A node that missed a beacon has an older report under the same stamp. */
-  private record Knowledge(Message.Stamp stamp, long reportMillis)
-      implements Comparable<Knowledge> {
-    static Knowledge of(Peer peer) {
+  private record ReportVersion(Message.Stamp stamp, long reportMillis)
+      implements Comparable<ReportVersion> {
+    static ReportVersion of(Peer peer) {
       return of(new Message.Stamp(peer.session(), peer.counter()), peer.report());
     }
 
-    static Knowledge of(Message.Stamp stamp, Optional<HealthReport> report) {
-      return new Knowledge(stamp, report.map(last -> last.time().wallMillis()).orElse(0L));
+    static ReportVersion of(Message.Stamp stamp, Optional<HealthReport> report) {
+      return new ReportVersion(stamp, report.map(last -> last.time().wallMillis()).orElse(0L));
     }
 
     @Override
-    public int compareTo(Knowledge other) {
+    public int compareTo(ReportVersion other) {
       int byStamp = stamp.compareTo(other.stamp);
       return byStamp != 0 ? byStamp : Long.compare(reportMillis, other.reportMillis);
     }
@@ -89,52 +90,53 @@ public final class RelayedNodeMonitor {
   }
 
   /** The part of a report whose changes are sent immediately. */
-  private record News(
+  private record PeerStatus(
       String name,
       Optional<HealthState> state,
       List<String> critical,
       boolean goodbye,
       boolean suspect) {
-    static News of(Peer peer, boolean suspect) {
-      return of(peer.name(), peer.report(), peer.goodbye(), suspect);
+    static PeerStatus of(Peer peer, boolean suspect) {
+      return of(peer.name(), peer.report(), peer.sentShutdownNotice(), suspect);
     }
 
-    static News of(String name, Optional<HealthReport> report, boolean goodbye, boolean suspect) {
-      return new News(
+    static PeerStatus of(
+        String name, Optional<HealthReport> report, boolean goodbye, boolean suspect) {
+      return new PeerStatus(
           name,
           report.map(HealthReport::state),
-          report.map(HealthReport::brief).map(HealthReport::critical).orElse(List.of()),
+          report.map(HealthReport::shortened).map(HealthReport::criticalNames).orElse(List.of()),
           goodbye,
           suspect);
     }
   }
 
   /**
-   * Creates a monitor. {@code onAir} tests whether a silent node behind a radio may still be
-   * running.
+   * Creates a monitor. {@code mayBeBehindRadio} tests whether a silent node behind a radio may
+   * still be running.
    */
   public RelayedNodeMonitor(
       NodeSettings settings,
       HealthBoard board,
       SyncEngine engine,
       FeedSummary feeds,
-      Predicate<Author> onAir) {
+      Predicate<Author> mayBeBehindRadio) {
     this.settings = settings;
     this.board = board;
     this.engine = engine;
     this.feeds = feeds;
-    this.onAir = onAir;
+    this.mayBeBehindRadio = mayBeBehindRadio;
   }
 
   public void linkUp(LinkName link, LinkLimits limits) {
     links.add(link);
     if (limits.farNodes() > 0) {
-      audiences.put(link, new Audience(limits.farNodes(), new TreeMap<>(), new TreeMap<>()));
+      audienceByLink.put(link, new Audience(limits.farNodes(), new TreeMap<>(), new TreeMap<>()));
     }
   }
 
   public void linkDown(LinkName link) {
-    audiences.remove(link);
+    audienceByLink.remove(link);
   }
 
   /**
@@ -142,29 +144,29 @@ public final class RelayedNodeMonitor {
    * permanent gateway.
    */
   public void linkRemoved(LinkName link) {
-    if (carried.isPresent()) {
+    if (alwaysRelayed.isPresent()) {
       linkDown(link);
       links.remove(link);
     }
   }
 
   /** Sets the members whose last reports are passed on, however old they are. */
-  public void carry(List<Author> members, Now now) {
-    List<Author> added = members.stream().filter(member -> !carries(member)).toList();
-    carried = Optional.of(new TreeSet<>(members));
-    added.forEach(member -> changed(member, now));
+  public void setAlwaysRelayed(List<Author> members, Now now) {
+    List<Author> added = members.stream().filter(member -> !alwaysRelays(member)).toList();
+    alwaysRelayed = Optional.of(new TreeSet<>(members));
+    added.forEach(member -> onChanged(member, now));
   }
 
-  public boolean carries(Author member) {
-    return carried.filter(members -> members.contains(member)).isPresent();
+  public boolean alwaysRelays(Author member) {
+    return alwaysRelayed.filter(members -> members.contains(member)).isPresent();
   }
 
   /**
    * Handles a member's beacon; call after updating the health board. If the member is new on the
    * link, all reports are sent again.
    */
-  public void spoke(LinkName link, Author sender, Message.Beacon beacon, Now now) {
-    Audience audience = audiences.get(link);
+  public void onBeacon(LinkName link, Author sender, Message.Beacon beacon, Now now) {
+    Audience audience = audienceByLink.get(link);
     if (audience != null) {
       Long session = audience.members().put(sender, beacon.stamp().session());
       if (session == null || session != beacon.stamp().session()) {
@@ -174,117 +176,125 @@ public final class RelayedNodeMonitor {
           .peer(sender)
           .ifPresent(
               peer ->
-                  heard(
+                  recordReport(
                       audience,
                       sender,
                       new LastReport(
-                          Knowledge.of(beacon.stamp(), peer.report()),
-                          News.of(peer, false),
+                          ReportVersion.of(beacon.stamp(), peer.report()),
+                          PeerStatus.of(peer, false),
                           Reporter.ITSELF,
                           now.monoMillis())));
     }
-    changed(sender, now);
+    onChanged(sender, now);
   }
 
   /** Records that another member has relayed a report on a link. */
-  public void reportedBy(LinkName link, Message.Beacon.Far far, Now now) {
-    Audience audience = audiences.get(link);
+  public void onRelayedReport(LinkName link, Message.Beacon.RelayedReport relayed, Now now) {
+    Audience audience = audienceByLink.get(link);
     if (audience != null) {
-      News news = News.of(far.name(), far.health(), far.goodbye(), far.suspect());
-      heard(
+      PeerStatus status =
+          PeerStatus.of(relayed.name(), relayed.health(), relayed.goodbye(), relayed.suspect());
+      recordReport(
           audience,
-          far.author(),
+          relayed.author(),
           new LastReport(
-              Knowledge.of(far.stamp(), far.health()), news, Reporter.OTHERS, now.monoMillis()));
+              ReportVersion.of(relayed.stamp(), relayed.health()),
+              status,
+              Reporter.OTHERS,
+              now.monoMillis()));
     }
-    changed(far.author(), now);
+    onChanged(relayed.author(), now);
   }
 
-  private static void heard(Audience audience, Author of, LastReport last) {
-    LastReport before = audience.reports().get(of);
-    if (before == null || before.knowledge().compareTo(last.knowledge()) <= 0) {
-      audience.reports().put(of, last);
+  private static void recordReport(Audience audience, Author subject, LastReport last) {
+    LastReport before = audience.reports().get(subject);
+    if (before == null || before.version().compareTo(last.version()) <= 0) {
+      audience.reports().put(subject, last);
     }
   }
 
   /** Checks all peers for changes that must be relayed. */
-  public void changed(Now now) {
-    board.peers().forEach(peer -> changed(peer.author(), now));
+  public void onChanged(Now now) {
+    board.peers().forEach(peer -> onChanged(peer.author(), now));
   }
 
-  private void changed(Author author, Now now) {
-    feeds.changed(author, now);
-    if (links.size() < 2 && !carries(author)) {
+  private void onChanged(Author author, Now now) {
+    feeds.onPeerChanged(author, now);
+    if (links.size() < 2 && !alwaysRelays(author)) {
       return;
     }
     Optional<Peer> peer = board.peer(author);
-    for (Map.Entry<LinkName, Audience> link : audiences.entrySet()) {
-      if (peer.filter(p -> isNews(link.getKey(), link.getValue(), p, now)).isPresent()) {
-        engine.announce().beaconSoon(link.getKey(), now.monoMillis());
+    for (Map.Entry<LinkName, Audience> link : audienceByLink.entrySet()) {
+      if (peer.filter(p -> hasChangeToRelay(link.getKey(), link.getValue(), p, now)).isPresent()) {
+        engine.announcements().scheduleBeacon(link.getKey(), now.monoMillis());
       }
     }
   }
 
-  private boolean isNews(LinkName link, Audience audience, Peer peer, Now now) {
+  private boolean hasChangeToRelay(LinkName link, Audience audience, Peer peer, Now now) {
     LastReport last = audience.reports().get(peer.author());
-    return isLacking(link, last, peer, now)
+    return needsRelay(link, last, peer, now)
         && (last == null
             || last.reporter() == Reporter.ITSELF // Its peers on that link consider it lost.
-            || !last.news().equals(News.of(peer, board.isLost(peer, now.wallMillis()))));
+            || !last.status().equals(PeerStatus.of(peer, board.isLost(peer, now.wallMillis()))));
   }
 
   /** Returns the reports for a beacon that is sent on this link now. */
-  public List<Message.Beacon.Far> reports(LinkName link, Now now) {
-    Audience audience = audiences.get(link);
-    if (audience == null || (links.size() < 2 && carried.isEmpty())) {
+  public List<Message.Beacon.RelayedReport> reports(LinkName link, Now now) {
+    Audience audience = audienceByLink.get(link);
+    if (audience == null || (links.size() < 2 && alwaysRelayed.isEmpty())) {
       return List.of();
     }
-    long againMillis = settings.healthMaxAgeMillis() / AGAIN_PARTS;
+    long repeatMillis = settings.healthMaxAgeMillis() / REPEATS_PER_MAX_AGE;
     List<Peer> due = new ArrayList<>();
     for (Peer peer : board.peers()) {
       LastReport last = audience.reports().get(peer.author());
-      boolean again = last != null && now.monoMillis() - last.atMono() >= againMillis;
-      if (again ? isLacking(link, last, peer, now) : isNews(link, audience, peer, now)) {
+      boolean repeatDue = last != null && now.monoMillis() - last.atMono() >= repeatMillis;
+      if (repeatDue
+          ? needsRelay(link, last, peer, now)
+          : hasChangeToRelay(link, audience, peer, now)) {
         due.add(peer);
       }
     }
     due.sort(Comparator.comparing(peer -> lastReportMono(audience, peer)));
-    List<Message.Beacon.Far> far = new ArrayList<>();
-    for (Peer peer : due.subList(0, Math.min(audience.max(), due.size()))) {
+    List<Message.Beacon.RelayedReport> relayed = new ArrayList<>();
+    for (Peer peer : due.subList(0, Math.min(audience.reportsMax(), due.size()))) {
       boolean suspect = board.isLost(peer, now.wallMillis());
-      News news = News.of(peer, suspect);
+      PeerStatus status = PeerStatus.of(peer, suspect);
       audience
           .reports()
           .put(
               peer.author(),
-              new LastReport(Knowledge.of(peer), news, Reporter.THIS_NODE, now.monoMillis()));
-      far.add(far(peer, suspect, now));
+              new LastReport(ReportVersion.of(peer), status, Reporter.THIS_NODE, now.monoMillis()));
+      relayed.add(toRelayedReport(peer, suspect, now));
     }
-    return far;
+    return relayed;
   }
 
   /**
    * Whether a node is not reachable on a link, and this node has a newer report than the last one.
    */
-  private boolean isLacking(LinkName link, LastReport last, Peer peer, Now now) {
-    long age = now.wallMillis() - peer.heardWallMillis();
+  private boolean needsRelay(LinkName link, LastReport last, Peer peer, Now now) {
+    long age = now.wallMillis() - peer.lastSeenWallMillis();
     // A new peer must learn of a site even if its last status beacon was lost, so that the peer's
     // claims wait for that site (C-17).
-    boolean introduces = last == null && onAir.test(peer.author());
+    boolean introduces = last == null && mayBeBehindRadio.test(peer.author());
     boolean due =
         links.size() > 1 && (Math.abs(age) <= settings.healthMaxAgeMillis() || introduces);
-    if (!(due || carries(peer.author()))
-        || engine.reach().hears(link, peer.author(), now.monoMillis())) {
+    if (!(due || alwaysRelays(peer.author()))
+        || engine.reachability().isReachable(link, peer.author(), now.monoMillis())) {
       return false;
     }
-    if (last != null && last.reporter() == Reporter.OTHERS && engine.reach().isFed(link)) {
+    if (last != null
+        && last.reporter() == Reporter.OTHERS
+        && engine.reachability().readsFeed(link)) {
       return false; // The feed's sender already hears the peer on that link.
     }
-    int newer = last == null ? 1 : Knowledge.of(peer).compareTo(last.knowledge());
+    int newer = last == null ? 1 : ReportVersion.of(peer).compareTo(last.version());
     return newer > 0
         || (newer == 0
             && last.reporter() != Reporter.ITSELF
-            && !last.news().suspect()
+            && !last.status().suspect()
             && board.isLost(peer, now.wallMillis()));
   }
 
@@ -293,15 +303,15 @@ public final class RelayedNodeMonitor {
     return last == null ? Long.MIN_VALUE : last.atMono();
   }
 
-  static Message.Beacon.Far far(Peer peer, boolean suspect, Now now) {
-    return new Message.Beacon.Far(
+  static Message.Beacon.RelayedReport toRelayedReport(Peer peer, boolean suspect, Now now) {
+    return new Message.Beacon.RelayedReport(
         peer.author(),
         new Message.Stamp(peer.session(), peer.counter()),
-        Math.max(0, now.wallMillis() - peer.heardWallMillis()) / 1_000,
+        Math.max(0, now.wallMillis() - peer.lastSeenWallMillis()) / 1_000,
         peer.name(),
-        peer.report().map(HealthReport::brief),
+        peer.report().map(HealthReport::shortened),
         peer.version(),
-        peer.goodbye(),
+        peer.sentShutdownNotice(),
         suspect,
         Distance.UNKNOWN);
   }

@@ -10,7 +10,7 @@ public final class Announcements {
   /**
    * Delay before a change is announced in the feed, because several nodes often change together.
    */
-  private static final long FEED_NEWS_MILLIS = 1_000;
+  private static final long FEED_CHANGE_DELAY_MILLIS = 1_000;
 
   private final SessionTable links;
 
@@ -19,20 +19,26 @@ public final class Announcements {
   }
 
   /** Sends a status soon on every radio: this node's state changed, or a member vanished. */
-  public void statusSoon(long nowMono) {
-    links.up().filter(link -> link.limits.radio()).forEach(link -> link.status.changed(nowMono));
+  public void scheduleStatus(long nowMono) {
+    links
+        .activeSessions()
+        .filter(link -> link.limits.radio())
+        .forEach(link -> link.status.onChanged(nowMono));
   }
 
   /**
    * Schedules a beacon on every link except radios. Call when this node's state changed, or when a
    * broken link may make members consider it lost.
    */
-  public void beaconSoon(long nowMono) {
-    links.up().filter(link -> !link.limits.radio()).forEach(link -> link.beacon.news(nowMono));
+  public void scheduleBeacon(long nowMono) {
+    links
+        .activeSessions()
+        .filter(link -> !link.limits.radio())
+        .forEach(link -> link.beacon.scheduleUrgent(nowMono));
   }
 
   /** The most significant change in a health report. */
-  public enum HealthNews {
+  public enum HealthChange {
     /** Only values changed, but no state. */
     NONE,
     /** The state of a reading changed. */
@@ -46,82 +52,85 @@ public final class Announcements {
   }
 
   /** Announces a new health report. */
-  public void healthReported(HealthNews news, long nowMono) {
-    if (news == HealthNews.STATE || news == HealthNews.TURN) {
-      statusSoon(nowMono);
-      beaconSoon(nowMono);
-      if (news == HealthNews.TURN) {
+  public void onHealthReport(HealthChange change, long nowMono) {
+    if (change == HealthChange.STATE || change == HealthChange.TURN) {
+      scheduleStatus(nowMono);
+      scheduleBeacon(nowMono);
+      if (change == HealthChange.TURN) {
         links
-            .up()
+            .activeSessions()
             .filter(link -> link.limits.metered())
             .forEach(
                 link -> {
-                  link.beacon.now(nowMono);
-                  link.listening.attend(nowMono);
+                  link.beacon.scheduleNow(nowMono);
+                  link.listening.ensureReceiving(nowMono);
                 });
       }
-      links.feeds().forEach(feed -> feed.beacon.now(nowMono));
+      links.feedSessions().forEach(feed -> feed.beacon.scheduleNow(nowMono));
       return;
     }
     for (LinkSession link : links.values()) {
       if (link.up && !link.limits.radio()) {
-        if (news != HealthNews.NONE && !link.limits.metered()) {
-          link.beacon.now(nowMono);
-        } else if (news == HealthNews.DEGRADED) {
-          link.beacon.stateChanged(nowMono);
+        if (change != HealthChange.NONE && !link.limits.metered()) {
+          link.beacon.scheduleNow(nowMono);
+        } else if (change == HealthChange.DEGRADED) {
+          link.beacon.onStateChanged(nowMono);
         } else {
-          link.beacon.newHealth(nowMono);
+          link.beacon.onNewReadings(nowMono);
         }
       }
     }
-    if (news == HealthNews.DEGRADED) {
-      links.feeds().forEach(feed -> feed.beacon.stateChanged(nowMono));
+    if (change == HealthChange.DEGRADED) {
+      links.feedSessions().forEach(feed -> feed.beacon.onStateChanged(nowMono));
     }
   }
 
   /** Sends a beacon soon on one link, whose members may not hear the nodes that it reports. */
-  public void beaconSoon(LinkName name, long nowMono) {
-    links.ifUp(name).ifPresent(link -> link.beacon.changed(false, nowMono));
+  public void scheduleBeacon(LinkName name, long nowMono) {
+    links.getIfUp(name).ifPresent(link -> link.beacon.onDigestsChanged(false, nowMono));
   }
 
   /** Schedules a beacon in a link's feed to report an urgent change of a peer. */
-  public void feedSoon(LinkName name, long nowMono) {
+  public void scheduleFeedBeacon(LinkName name, long nowMono) {
     links
-        .ifUp(name)
+        .getIfUp(name)
         .ifPresent(
             link ->
-                link.feeder.feed().ifPresent(feed -> feed.beacon.news(nowMono + FEED_NEWS_MILLIS)));
+                link.feedSender
+                    .feed()
+                    .ifPresent(
+                        feed -> feed.beacon.scheduleUrgent(nowMono + FEED_CHANGE_DELAY_MILLIS)));
   }
 
   /** Sends a beacon in the feed of a link within minutes: a node became degraded or recovered. */
-  public void feedState(LinkName name, long nowMono) {
+  public void scheduleFeedStateUpdate(LinkName name, long nowMono) {
     links
-        .feeds()
+        .feedSessions()
         .filter(feed -> feed.name.equals(name))
-        .forEach(feed -> feed.beacon.stateChanged(nowMono));
+        .forEach(feed -> feed.beacon.onStateChanged(nowMono));
   }
 
   /** Sends this node's profile soon, on the links that carry profiles. */
-  public void profileChanged(long nowMono) {
-    links.values().forEach(link -> link.beacon.introduce(nowMono));
-    beaconSoon(nowMono);
+  public void onProfileChanged(long nowMono) {
+    links.values().forEach(link -> link.beacon.includeProfile(nowMono));
+    scheduleBeacon(nowMono);
   }
 
   /** Announces on all links that this node is stopping. */
   public void sendShutdownNotice(long nowMono) {
     for (LinkSession link : links.values()) {
       if (link.up) {
-        link.share.hurry();
-        link.status.now(nowMono);
-        link.beacon.introduce(nowMono); // This beacon stays retained until the next start.
-        link.beacon.now(nowMono);
-        if (link.retains()) {
+        link.share.endPause();
+        link.status.scheduleNow(nowMono);
+        link.beacon.includeProfile(nowMono); // This beacon stays retained until the next start.
+        link.beacon.scheduleNow(nowMono);
+        if (link.usesRetention()) {
           // The HEAD message shows later readers whether they need the tail.
-          link.head.now(nowMono);
+          link.head.scheduleNow(nowMono);
         }
-        link.tail.now(nowMono);
+        link.tail.scheduleNow(nowMono);
       }
-      link.feeder.feed().ifPresent(feed -> feed.beacon.now(nowMono));
+      link.feedSender.feed().ifPresent(feed -> feed.beacon.scheduleNow(nowMono));
     }
   }
 }

@@ -36,7 +36,7 @@ final class AnswerPlan implements MessageSender {
   static final int RADIO_FRAMES_MAX = 8;
 
   /** Total size of the candidate entries from which one radio frame is packed. */
-  private static final int RADIO_CHOICE_BYTES = 32_768;
+  private static final int RADIO_CANDIDATE_BYTES = 32_768;
 
   /**
    * Maximum number of forked entries with one sequence number that are considered for an answer.
@@ -58,7 +58,7 @@ final class AnswerPlan implements MessageSender {
   private final LinkSession link;
   final PendingAnswers pending;
   private long dueMono = NEVER;
-  private long leftBytes;
+  private long remainingBytes;
   private int readEntries;
 
   AnswerPlan(LinkSession link) {
@@ -68,35 +68,36 @@ final class AnswerPlan implements MessageSender {
 
   @Override
   public void linkUp(long nowMono) {
-    forget();
+    reset();
   }
 
-  private void forget() {
+  private void reset() {
     pending.clear();
     dueMono = NEVER;
   }
 
   /** Schedules the answer to a peer's request. */
-  void asked(Message.Want want, long nowMono) {
-    pending.asked(want);
+  void onRequest(Message.Want want, long nowMono) {
+    pending.addRequest(want);
     // On a LAN an entry that no peer has confirmed can come only from this node.
-    boolean alone = dueMono == NEVER && !link.limits.radio() && pending.all(link.outbox::isPending);
-    plan(nowMono + (alone ? 0 : link.backoffMillis()));
+    boolean onlySource =
+        dueMono == NEVER && !link.limits.radio() && pending.allMatch(link.outbox::isPending);
+    schedule(nowMono + (onlySource ? 0 : link.backoffMillis()));
   }
 
   /**
-   * Schedules entries that a peer lacks. If {@code mine}, the peer is reconciling with this node
-   * and no backoff applies.
+   * Schedules entries that a peer lacks. If {@code addressedToSelf}, the peer is reconciling with
+   * this node and no backoff applies.
    */
-  void push(Collection<EntryId> ids, boolean mine, long nowMono) {
-    pending.lacked(ids);
-    plan(nowMono + (mine ? 0 : link.backoffMillis()));
+  void push(Collection<EntryId> ids, boolean addressedToSelf, long nowMono) {
+    pending.addMissing(ids);
+    schedule(nowMono + (addressedToSelf ? 0 : link.backoffMillis()));
   }
 
-  private void plan(long atMono) {
+  private void schedule(long atMono) {
     if (dueMono == NEVER && !pending.isEmpty()) {
       dueMono = atMono;
-      leftBytes = answerBytesMax();
+      remainingBytes = answerBytesMax();
     }
   }
 
@@ -108,20 +109,20 @@ final class AnswerPlan implements MessageSender {
   }
 
   /** Returns whether an answer is waiting or under way. */
-  boolean busy() {
+  boolean isBusy() {
     return dueMono != NEVER;
   }
 
   /** Removes from the answer the entries that the outbox has sent by radio. */
-  void sent(List<Entry> entries) {
-    pending.sent(entries);
+  void onSent(List<Entry> entries) {
+    pending.removeSent(entries);
     dueMono = pending.isEmpty() ? NEVER : dueMono;
   }
 
   /** Removes entries from the answer that another member sent on this link. */
-  void overheard(List<Entry> entries, long nowMono) {
-    if (!pending.isEmpty() && !entries.isEmpty() && pending.sent(entries)) {
-      leave(nowMono);
+  void onOverheard(List<Entry> entries, long nowMono) {
+    if (!pending.isEmpty() && !entries.isEmpty() && pending.removeSent(entries)) {
+      yieldToOtherSender(nowMono);
     }
   }
 
@@ -129,15 +130,16 @@ final class AnswerPlan implements MessageSender {
    * Removes an entry from the answer when another member sends a fragment of it, since that member
    * will also send the rest.
    */
-  void overheard(Entry entry, Message.Frag piece, long nowMono) {
-    Bytes whole = entry.canonical();
-    int to = piece.offset() + piece.bytes().size();
-    boolean genuine =
-        piece.total() == whole.size() && whole.slice(piece.offset(), to).equals(piece.bytes());
-    if (genuine && piece.offset() == 0) {
-      overheard(List.of(entry), nowMono);
-    } else if (genuine && pending.sentFrom(entry, piece.offset())) {
-      leave(nowMono);
+  void onOverheard(Entry entry, Message.Frag fragment, long nowMono) {
+    Bytes entryBytes = entry.canonical();
+    int to = fragment.offset() + fragment.bytes().size();
+    boolean matches =
+        fragment.total() == entryBytes.size()
+            && entryBytes.slice(fragment.offset(), to).equals(fragment.bytes());
+    if (matches && fragment.offset() == 0) {
+      onOverheard(List.of(entry), nowMono);
+    } else if (matches && pending.removeSentFrom(entry, fragment.offset())) {
+      yieldToOtherSender(nowMono);
     }
   }
 
@@ -145,14 +147,14 @@ final class AnswerPlan implements MessageSender {
    * Waits for the rest of another member's answer, for a random time, so that not all resume
    * together.
    */
-  private void leave(long nowMono) {
+  private void yieldToOtherSender(long nowMono) {
     dueMono =
         pending.isEmpty()
             ? NEVER
             : Math.max(dueMono, nowMono + link.backoffMaxMillis() + link.backoffMillis());
   }
 
-  void overheard(LogId signature) {
+  void onOverheard(LogId signature) {
     pending.signatures().remove(signature);
     dueMono = pending.isEmpty() ? NEVER : dueMono;
   }
@@ -163,46 +165,46 @@ final class AnswerPlan implements MessageSender {
   }
 
   @Override
-  public void perform(long nowMono) {
+  public void sendDue(long nowMono) {
     boolean radio = link.limits.radio();
-    Optional<EntryId> rest = radio ? pending.firstRest() : Optional.empty();
+    Optional<EntryId> rest = radio ? pending.firstPartial() : Optional.empty();
     if (rest.isPresent()) {
       // On a radio link, the remaining fragments of an entry use a whole turn.
-      leftBytes -= sendRest(rest.get(), nowMono);
-      endIfOver(nowMono);
+      remainingBytes -= sendRemainingFragments(rest.get(), nowMono);
+      endIfDone(nowMono);
       return;
     }
     SortedMap<Long, StoredEntry> chosen = new TreeMap<>();
     // By radio choose from far more than one frame holds, so that the frame gets runs of one log.
-    long budget = radio ? RADIO_CHOICE_BYTES : leftBytes;
+    long budget = radio ? RADIO_CANDIDATE_BYTES : remainingBytes;
     readEntries = 0;
-    long left = takeRanges(takeItems(budget, chosen, nowMono), chosen, nowMono);
+    long left = selectRanges(selectItems(budget, chosen, nowMono), chosen, nowMono);
     List<StoredEntry> entries = new ArrayList<>(chosen.values());
     entries.sort(BY_LOG);
     List<Packer.Unit> units = link.packer.pack(entries);
     if (radio && !units.isEmpty()) {
       units = units.subList(0, 1);
-      leftBytes -= (long) units.get(0).frames().size() * link.limits.frameBytesMax();
+      remainingBytes -= (long) units.get(0).frames().size() * link.limits.frameBytesMax();
     }
     for (Packer.Unit unit : units) {
       unit.frames().forEach(frame -> link.send(Channel.DELTA, 0, frame, nowMono));
-      pending.sent(unit.entries());
+      pending.removeSent(unit.entries());
       if (link.limits.onAir()) {
         entries.stream()
             .filter(stored -> unit.entries().contains(stored.entry()))
-            .forEach(link.outbox::answered);
+            .forEach(link.outbox::markSentInAnswer);
       }
     }
     if (!radio && !chosen.isEmpty()) {
-      link.outbox.handedOver(SeqRanges.ofAscending(chosen.keySet()), nowMono);
+      link.outbox.markInFlight(SeqRanges.ofAscending(chosen.keySet()), nowMono);
     }
     if (isSliceOver() && left > 0) {
-      leftBytes = left;
+      remainingBytes = left;
       dueMono = nowMono + 1;
     } else if (!radio || units.isEmpty()) {
       end(nowMono);
     } else {
-      endIfOver(nowMono);
+      endIfDone(nowMono);
     }
   }
 
@@ -210,25 +212,25 @@ final class AnswerPlan implements MessageSender {
     return !link.limits.radio() && readEntries >= SLICE_ENTRIES;
   }
 
-  private void endIfOver(long nowMono) {
-    if (leftBytes <= 0 || pending.isEmpty()) {
+  private void endIfDone(long nowMono) {
+    if (remainingBytes <= 0 || pending.isEmpty()) {
       end(nowMono);
     }
   }
 
   private void end(long nowMono) {
-    pending.signatures().forEach(log -> link.signatures.signed(log, nowMono));
-    forget();
+    pending.signatures().forEach(log -> link.signatures.enqueue(log, nowMono));
+    reset();
   }
 
   /** Adds entries requested by ID; returns the bytes left, 0 or less if some did not fit. */
-  private long takeItems(long budget, SortedMap<Long, StoredEntry> chosen, long nowMono) {
+  private long selectItems(long budget, SortedMap<Long, StoredEntry> chosen, long nowMono) {
     long left = budget;
     for (EntryId item : pending.items()) {
-      if (pending.isRest(item)) {
-        left -= sendRest(item, nowMono);
+      if (pending.isPartial(item)) {
+        left -= sendRemainingFragments(item, nowMono);
       } else {
-        left = add(pending.held(item).stream().toList(), left, chosen, nowMono);
+        left = add(pending.findEntry(item).stream().toList(), left, chosen, nowMono);
         if (!link.limits.radio()) {
           int unused = pending.take(item); // The entry is being sent now or is already in flight.
         }
@@ -243,16 +245,16 @@ final class AnswerPlan implements MessageSender {
   /**
    * Sends the requested rest of a large entry; returns an upper bound for the bytes of its frames.
    */
-  private int sendRest(EntryId item, long nowMono) {
-    Optional<StoredEntry> held = pending.held(item);
+  private int sendRemainingFragments(EntryId item, long nowMono) {
+    Optional<StoredEntry> held = pending.findEntry(item);
     int offset = pending.take(item);
     if (held.isEmpty()) {
       return 0; // A floor has pruned the entry in the meantime.
     }
     int bytes = 0;
-    for (Message.Frag piece : link.packer.pieces(held.get().entry(), offset)) {
-      link.send(Channel.DELTA, 0, piece, nowMono);
-      bytes += link.context.codec().fragOverheadBytes() + piece.bytes().size();
+    for (Message.Frag fragment : link.packer.fragments(held.get().entry(), offset)) {
+      link.send(Channel.DELTA, 0, fragment, nowMono);
+      bytes += link.context.codec().fragOverheadBytes() + fragment.bytes().size();
     }
     return bytes;
   }
@@ -265,7 +267,7 @@ final class AnswerPlan implements MessageSender {
     long left = bytes;
     readEntries += entries.size();
     for (StoredEntry stored : entries) {
-      if (link.outbox.onItsWay(stored, nowMono)) {
+      if (link.outbox.isInFlight(stored, nowMono)) {
         continue;
       }
       left -= link.packer.costBytes(stored);
@@ -277,11 +279,11 @@ final class AnswerPlan implements MessageSender {
     return left;
   }
 
-  /** As {@link #takeItems}, for the ranges of logs. */
-  private long takeRanges(long budget, SortedMap<Long, StoredEntry> chosen, long nowMono) {
+  /** As {@link #selectItems}, for the ranges of logs. */
+  private long selectRanges(long budget, SortedMap<Long, StoredEntry> chosen, long nowMono) {
     long left = budget;
     for (Message.Want.LogRange range : List.copyOf(pending.ranges())) {
-      left = fill(range, left, chosen, nowMono);
+      left = selectRange(range, left, chosen, nowMono);
     }
     return left;
   }
@@ -290,7 +292,7 @@ final class AnswerPlan implements MessageSender {
    * Adds what fits of a range, read page by page; returns the bytes left, 0 or less if some did not
    * fit.
    */
-  private long fill(
+  private long selectRange(
       Message.Want.LogRange range, long bytes, SortedMap<Long, StoredEntry> chosen, long nowMono) {
     long left = bytes;
     long from = range.from();
@@ -303,7 +305,7 @@ final class AnswerPlan implements MessageSender {
       // the next page.
       long next = full && last > from ? last : last + 1;
       if (full && last == from) {
-        page = anyBranches(range.log(), from);
+        page = randomForkPage(range.log(), from);
       }
       left = add(page.stream().filter(e -> e.entry().seq() < next).toList(), left, chosen, nowMono);
       if (!link.limits.radio()) {
@@ -319,7 +321,7 @@ final class AnswerPlan implements MessageSender {
    * Returns one page of the forked entries with a sequence number. It starts at a random entry, so
    * that repeated answers eventually cover all.
    */
-  private List<StoredEntry> anyBranches(LogId log, long seq) {
+  private List<StoredEntry> randomForkPage(LogId log, long seq) {
     List<StoredEntry> all =
         new ArrayList<>(link.context.ledger().reader().log(log, seq, seq, BRANCHES_MAX));
     Collections.rotate(all, link.context.random().nextInt(all.size()));

@@ -14,7 +14,7 @@ final class BeaconTimes {
   static final long CHANGE_MILLIS = 1_000;
 
   /** Maximum interval between full beacons. A low maximum age for health reports shortens it. */
-  static final long COMPLETE_MILLIS = 300_000;
+  static final long FULL_BEACON_MILLIS = 300_000;
 
   /**
    * Beacon interval on a metered link. Most networks keep an idle connection open for this long.
@@ -38,15 +38,15 @@ final class BeaconTimes {
   /**
    * Time for batching ledger changes on a metered link. Peers compare ledgers after about a minute.
    */
-  static final long METERED_GATHER_MILLIS = 10_000;
+  static final long METERED_BATCH_MILLIS = 10_000;
 
   static final long METERED_CHANGE_MILLIS = 60_000;
 
   /** Interval after an early beacon on a metered link: just under a minute. */
-  static final long QUICK_MILLIS = 55_000;
+  static final long SHORT_INTERVAL_MILLIS = 55_000;
 
   /** Rate-limit window for urgent beacons on a metered link, in case a state keeps changing. */
-  static final long METERED_NEWS_MILLIS = 600_000;
+  static final long METERED_URGENT_WINDOW_MILLIS = 600_000;
 
   /** Shortest time between two beacons that are early because of a degraded node. */
   static final long METERED_STATE_MILLIS = 120_000;
@@ -58,7 +58,7 @@ final class BeaconTimes {
   static final long METERED_LEASE_MILLIS = 20_000;
 
   /** Time for batching ledger changes before the feed announces them. */
-  static final long FEED_GATHER_MILLIS = 2_000;
+  static final long FEED_BATCH_MILLIS = 2_000;
 
   /** Shortest time between two digests in the feed. */
   static final long FEED_CHANGE_MILLIS = 10_000;
@@ -80,22 +80,22 @@ final class BeaconTimes {
   }
 
   /** Returns the pause until the next periodic beacon while nothing changes. */
-  long pauseMillis() {
-    return pauseMillis(true);
+  long intervalMillis() {
+    return intervalMillis(true);
   }
 
-  private long pauseMillis(boolean calm) {
-    long usual = settings().beaconMillis();
+  private long intervalMillis(boolean idle) {
+    long configured = settings().beaconMillis();
     return switch (link.limits.medium()) {
-      case METERED -> Math.max(usual, Math.min(meteredMillis(), staleMillis()));
+      case METERED -> Math.max(configured, Math.min(meteredMillis(), staleMillis()));
       case LAN ->
           BeaconPace.millis(
-              usual,
+              configured,
               settings().healthMaxAgeMillis(),
               link.groupSize() + 1,
-              link.peers.anyEarlier(),
-              calm);
-      case FOLDER, RADIO -> usual;
+              link.peers.anyEarlierRelease(),
+              idle);
+      case FOLDER, RADIO -> configured;
     };
   }
 
@@ -105,37 +105,39 @@ final class BeaconTimes {
    */
   private long meteredMillis() {
     return link.isFeed()
-        ? Math.max(METERED_MILLIS, link.peers.shortestPauseMillis())
-        : link.slower * METERED_MILLIS;
+        ? Math.max(METERED_MILLIS, link.peers.shortestIntervalMillis())
+        : link.intervalFactor * METERED_MILLIS;
   }
 
   /** Returns the interval after an early beacon. No node is considered lost within a minute. */
-  long quickMillis() {
+  long shortIntervalMillis() {
     boolean quick = link.limits.metered() && !link.isFeed();
-    return quick ? Math.min(pauseMillis(), QUICK_MILLIS) : pauseMillis(false);
+    return quick ? Math.min(intervalMillis(), SHORT_INTERVAL_MILLIS) : intervalMillis(false);
   }
 
   /** Returns the maximum interval between full beacons. */
-  long completeMillis() {
+  long fullBeaconMillis() {
     long age = settings().healthMaxAgeMillis();
-    if (link.limits.metered() && link.listening.unfed()) {
+    if (link.limits.metered() && link.listening.hasNoFeed()) {
       return 0; // Without a feed, metered peers may read only retained beacons.
     }
     return link.limits.metered()
-        ? Math.min(link.slower * age * 2 / 3, staleMillis())
-        : Math.min(COMPLETE_MILLIS, age / 3);
+        ? Math.min(link.intervalFactor * age * 2 / 3, staleMillis())
+        : Math.min(FULL_BEACON_MILLIS, age / 3);
   }
 
   /** Returns the minimum interval between two health documents. */
-  long documentMillis(boolean news) {
+  long documentMillis(boolean changed) {
     long age = settings().healthMaxAgeMillis();
     if (link.onFreeSlowLine()) {
-      return news ? METERED_CHANGE_MILLIS : METERED_DOCUMENT_MILLIS;
+      return changed ? METERED_CHANGE_MILLIS : METERED_DOCUMENT_MILLIS;
     }
     return switch (link.limits.medium()) {
-      case METERED -> link.slower * (news ? METERED_DOCUMENT_MILLIS : 2 * age);
+      case METERED -> link.intervalFactor * (changed ? METERED_DOCUMENT_MILLIS : 2 * age);
       case LAN ->
-          news || settings().everyDocument() ? 0 : Math.min(2 * COMPLETE_MILLIS, age * 2 / 3);
+          changed || settings().publishEveryCheck()
+              ? 0
+              : Math.min(2 * FULL_BEACON_MILLIS, age * 2 / 3);
       case FOLDER, RADIO -> 0;
     };
   }
@@ -144,7 +146,7 @@ final class BeaconTimes {
   boolean documentsFollowLedger() {
     return switch (link.limits.medium()) {
       case METERED -> false;
-      case LAN -> settings().everyDocument() || link.groupSize() <= LEDGER_DOCUMENT_PEERS_MAX;
+      case LAN -> settings().publishEveryCheck() || link.groupSize() <= LEDGER_DOCUMENT_PEERS_MAX;
       case FOLDER, RADIO -> true;
     };
   }
@@ -155,44 +157,44 @@ final class BeaconTimes {
   }
 
   /** Returns the rate-limit window for urgent beacons. */
-  long newsMillis() {
-    return link.limits.metered() ? link.slower * METERED_NEWS_MILLIS : 0;
+  long urgentWindowMillis() {
+    return link.limits.metered() ? link.intervalFactor * METERED_URGENT_WINDOW_MILLIS : 0;
   }
 
   /** Returns the shortest time between two beacons that are early because of a degraded node. */
-  long stateMillis() {
-    return link.slower * METERED_STATE_MILLIS;
+  long stateChangeMillis() {
+    return link.intervalFactor * METERED_STATE_MILLIS;
   }
 
   /** Returns the beacon interval while this node holds a lease. */
-  long leaseMillis() {
-    long usual = settings().beaconMillis();
+  long leaseRenewalMillis() {
+    long configured = settings().beaconMillis();
     if (link.onSlowLine()) {
       // A lease lasts for four intervals or more (C-5).
-      return Math.max(3 * usual, METERED_LEASE_MILLIS);
+      return Math.max(3 * configured, METERED_LEASE_MILLIS);
     }
-    return link.limits.metered() ? Math.max(usual, METERED_LEASE_MILLIS) : usual;
+    return link.limits.metered() ? Math.max(configured, METERED_LEASE_MILLIS) : configured;
   }
 
   /**
    * Returns the beacon interval while members hold different entries.
    *
-   * @param vain the number of beacons since the mismatch; on a metered link each doubles the
+   * @param attempts the number of beacons since the mismatch; on a metered link each doubles the
    *     interval
    */
-  long repairMillis(int vain) {
+  long repairMillis(int attempts) {
     long first = link.onSlowLine() ? SLOW_REPAIR_MILLIS : METERED_REPAIR_MILLIS;
     return link.limits.metered()
-        ? Math.min(first << Math.min(vain, DOUBLINGS_MAX), pauseMillis())
+        ? Math.min(first << Math.min(attempts, DOUBLINGS_MAX), intervalMillis())
         : settings().beaconMillis();
   }
 
   /** Returns how long to wait for further changes of the entries before a beacon shows them. */
-  long gatherMillis() {
+  long batchMillis() {
     if (link.isFeed()) {
-      return FEED_GATHER_MILLIS;
+      return FEED_BATCH_MILLIS;
     }
-    return link.limits.metered() ? METERED_GATHER_MILLIS : 0;
+    return link.limits.metered() ? METERED_BATCH_MILLIS : 0;
   }
 
   /** Returns the shortest time between two beacons after changes. */

@@ -16,7 +16,7 @@ public final class CatchUp {
    * Required silence as a multiple of the longest gap between arrivals so far, to allow for slow
    * lines.
    */
-  private static final int QUIET_PAUSES = 4;
+  private static final int QUIET_GAP_FACTOR = 4;
 
   /**
    * Required silence in beacon intervals. With more logs than a HEAD lists, each beacon starts
@@ -41,15 +41,15 @@ public final class CatchUp {
   private final LinkSession link;
 
   // State of the current connection.
-  private boolean meeting;
-  private boolean behind;
+  private boolean reconciling;
+  private boolean isBehind;
   private boolean farBehind;
-  private boolean shownAll;
-  private boolean heardLive;
-  private boolean compared;
-  private long announcedLive;
+  private boolean peerListedAll;
+  private boolean hasLivePeer;
+  private boolean hasReconciled;
+  private long announcedLiveCount;
   private long upMono;
-  private long sinceMono;
+  private long startMono;
   private long progressMono;
   private long longestPauseMillis;
 
@@ -63,41 +63,41 @@ public final class CatchUp {
   void linkUp(long nowMono) {
     // A backlog that a lost connection interrupted is still incomplete.
     upMono = nowMono;
-    heardLive = false;
-    compared = false;
-    announcedLive = behind ? announcedLive : 0;
-    meet(nowMono);
+    hasLivePeer = false;
+    hasReconciled = false;
+    announcedLiveCount = isBehind ? announcedLiveCount : 0;
+    startReconciliation(nowMono);
   }
 
   /** Begins a reconciliation: until its end, each new entry may be part of a backlog. */
-  private void meet(long nowMono) {
-    sinceMono = meeting || behind ? sinceMono : nowMono;
-    meeting = true;
-    shownAll = false;
+  private void startReconciliation(long nowMono) {
+    startMono = reconciling || isBehind ? startMono : nowMono;
+    reconciling = true;
+    peerListedAll = false;
     progressMono = nowMono;
     longestPauseMillis = 0;
   }
 
   /** Whether entries have arrived whose successors may still be missing. */
-  public boolean behind() {
-    return behind;
+  public boolean isBehind() {
+    return isBehind;
   }
 
-  /** Whether this node is {@link #behind} by a long backlog. */
-  public boolean farBehind() {
+  /** Whether this node is {@link #isBehind} by a long backlog. */
+  public boolean isFarBehind() {
     return farBehind;
   }
 
   /**
    * Whether the first reconciliation on this link is under way, or a later one brings a backlog.
    */
-  public boolean unsure() {
-    return behind || (meeting && link.up);
+  public boolean isInProgress() {
+    return isBehind || (reconciling && link.up);
   }
 
   /** Whether a reconciliation with a reachable peer has ended since the link came up. */
-  public boolean compared() {
-    return compared;
+  public boolean hasReconciled() {
+    return hasReconciled;
   }
 
   /** Returns when the link came up. */
@@ -106,8 +106,8 @@ public final class CatchUp {
   }
 
   /** Returns when the current catch-up started. */
-  public long sinceMono() {
-    return sinceMono;
+  public long startMono() {
+    return startMono;
   }
 
   /** Returns when the last catch-up ended. */
@@ -118,31 +118,33 @@ public final class CatchUp {
   /**
    * Records the size of a peer's live set from its beacon, and whether that set equals this node's.
    */
-  void beacon(long liveCount, boolean equal, boolean live, long nowMono) {
-    if (live && !heardLive) {
-      heardLive = true;
-      announcedLive = 0; // Discard counts from retained beacons, whose senders may never return.
+  void onBeacon(long liveCount, boolean equal, boolean live, long nowMono) {
+    if (live && !hasLivePeer) {
+      hasLivePeer = true;
+      announcedLiveCount =
+          0; // Discard counts from retained beacons, whose senders may never return.
     }
-    if (live || !heardLive) {
-      announcedLive = Math.max(announcedLive, liveCount);
+    if (live || !hasLivePeer) {
+      announcedLiveCount = Math.max(announcedLiveCount, liveCount);
     }
     if (live && equal && link.context.ledger().floor().exists()) {
       // Peers announce higher counts until they have pruned the entries that the floor covers.
-      announcedLive = liveCount;
+      announcedLiveCount = liveCount;
     }
     if (live && equal) {
-      shownAll = true;
-      compared |= !unsure();
-    } else if (live && link.limits.radio() && !meeting) {
-      meet(nowMono); // On a radio link, missing entries also arrive without a request.
+      peerListedAll = true;
+      hasReconciled |= !isInProgress();
+    } else if (live && link.limits.radio() && !reconciling) {
+      startReconciliation(
+          nowMono); // On a radio link, missing entries also arrive without a request.
     }
   }
 
   /** Notes that a reachable peer has listed all of its logs. */
-  void listedAll() {
-    heardLive = true;
-    shownAll = true;
-    compared |= !unsure() && !lacks();
+  void onAllLogsListed() {
+    hasLivePeer = true;
+    peerListedAll = true;
+    hasReconciled |= !isInProgress() && !hasMissingEntries();
   }
 
   /**
@@ -150,71 +152,73 @@ public final class CatchUp {
    *
    * @param requested whether this node had asked for any
    */
-  void arrived(boolean retained, boolean requested, long nowMono) {
-    if (retained && !meeting) {
-      meet(nowMono);
-    } else if (requested && !unsure()) {
-      sinceMono = nowMono;
+  void onEntriesArrived(boolean retained, boolean requested, long nowMono) {
+    if (retained && !reconciling) {
+      startReconciliation(nowMono);
+    } else if (requested && !isInProgress()) {
+      startMono = nowMono;
       progressMono = nowMono;
       longestPauseMillis = 0;
     }
-    if (!behind || retained || requested || link.limits.radio()) {
+    if (!isBehind || retained || requested || link.limits.radio()) {
       longestPauseMillis = Math.max(longestPauseMillis, nowMono - progressMono);
       progressMono = nowMono;
     }
-    behind |= meeting || requested;
+    isBehind |= reconciling || requested;
   }
 
   /** Ends the catch-up if the node has what peers announced, or has given up on it. */
   void update(long nowMono) {
-    if (unsure() && nowMono >= dueMono()) {
-      compared |= heardLive;
-      meeting = false;
-      behind = false;
-      announcedLive = 0;
+    if (isInProgress() && nowMono >= dueMono()) {
+      hasReconciled |= hasLivePeer;
+      reconciling = false;
+      isBehind = false;
+      announcedLiveCount = 0;
       endedMono = nowMono;
     }
-    farBehind = behind && (farBehind || missingEntries() >= FAR_BEHIND_ENTRIES);
+    farBehind = isBehind && (farBehind || missingEntries() >= FAR_BEHIND_ENTRIES);
   }
 
   /** Returns when {@link #update} ends the catch-up, unless something arrives. */
   long dueMono() {
-    if (!unsure()) {
+    if (!isInProgress()) {
       return MessageSender.NEVER;
-    } else if (lacks() || !link.up) {
+    } else if (hasMissingEntries() || !link.up) {
       return progressMono + giveUpMillis();
-    } else if (shownAll || !meeting) {
+    } else if (peerListedAll || !reconciling) {
       return progressMono;
     }
     long quietMono = progressMono + Math.min(quietMillis(), giveUpMillis());
-    return link.limits.radio() ? Math.min(quietMono, sinceMono + RADIO_MILLIS_MAX) : quietMono;
+    return link.limits.radio() ? Math.min(quietMono, startMono + RADIO_MILLIS_MAX) : quietMono;
   }
 
   /** Whether peers have announced entries that are missing here. */
-  public boolean lacks() {
+  public boolean hasMissingEntries() {
     return missingEntries() > 0;
   }
 
   private long missingEntries() {
     return Math.max(
-        announcedLive - link.context.ledger().live().count(), link.wants.missingEntries(heardLive));
+        announcedLiveCount - link.context.ledger().live().count(),
+        link.wants.missingEntries(hasLivePeer));
   }
 
   private long quietMillis() {
     if (link.limits.radio()) {
       return link.delayMillis();
     }
-    long rounds = heardLive ? QUIET_BEACONS * link.context.settings().beaconMillis() : 0;
-    long first = link.limits.metered() ? ListeningSender.FEED_MILLIS + QUIET_MILLIS : QUIET_MILLIS;
+    long rounds = hasLivePeer ? QUIET_BEACONS * link.context.settings().beaconMillis() : 0;
+    long first =
+        link.limits.metered() ? ListeningSender.FEED_TIMEOUT_MILLIS + QUIET_MILLIS : QUIET_MILLIS;
     return Math.max(
-        Math.max(first + link.roundTripLagMillis(), rounds), QUIET_PAUSES * longestPauseMillis);
+        Math.max(first + link.roundTripLagMillis(), rounds), QUIET_GAP_FACTOR * longestPauseMillis);
   }
 
   private long giveUpMillis() {
-    long usual = giveUpMillis(link.context.settings());
+    long base = giveUpMillis(link.context.settings());
     return link.limits.radio() || link.onSlowLine()
-        ? Math.max(usual, GIVE_UP_DELAYS * link.delayMillis())
-        : usual;
+        ? Math.max(base, GIVE_UP_DELAYS * link.delayMillis())
+        : base;
   }
 
   /**

@@ -20,7 +20,7 @@ public final class ClaimLink {
     return link.name;
   }
 
-  public boolean up() {
+  public boolean isUp() {
     return link.up;
   }
 
@@ -30,7 +30,7 @@ public final class ClaimLink {
   }
 
   /** Whether this is a radio, a metered link or one on a slow line. */
-  public boolean slow() {
+  public boolean isSlow() {
     return link.limits.radio() || link.limits.metered();
   }
 
@@ -69,21 +69,21 @@ public final class ClaimLink {
 
   /** Whether entries wait for the link's share of its channel. */
   public boolean hasUnsent() {
-    return link.outbox.hasNews();
+    return link.outbox.hasNewEntries();
   }
 
   /** Whether all peers here report each change immediately, also those of earlier releases. */
-  public boolean small() {
+  public boolean isSmallGroup() {
     return link.peers.count() <= LinkSession.SMALL_GROUP;
   }
 
   /** Whether a peer may count the group as large, so that it needs to know who answers claims. */
-  public boolean nearlyLarge() {
+  public boolean isNearlyLargeGroup() {
     return link.peers.count() > LinkSession.SMALL_GROUP / 2;
   }
 
   /** Records a claim by this node. A metered link then checks that its feed still works. */
-  public void claimed(long nowMono) {
+  public void onClaim(long nowMono) {
     if (link.up && link.limits.metered()) {
       link.listening.expectFeed(nowMono);
     }
@@ -93,21 +93,21 @@ public final class ClaimLink {
    * Whether entries that peers wrote before the given time may still be missing, although they
    * should have arrived.
    */
-  public boolean mayMiss(long mono, long nowMono) {
-    return link.catchUp.lacks() || link.mayBeDeaf(mono, nowMono);
+  public boolean mayLackEntriesBefore(long mono, long nowMono) {
+    return link.catchUp.hasMissingEntries() || link.mayHaveMissedEntries(mono, nowMono);
   }
 
   /** Schedules a HEAD message that confirms the entries received so far. */
   public void sendReceipt(long nowMono) {
-    link.head.receipt(nowMono);
+    link.head.scheduleReceipt(nowMono);
   }
 
   /** Announces that this node's traits have changed. */
-  public void announce(long nowMono) {
+  public void announceTraits(long nowMono) {
     if (link.limits.radio()) {
-      link.status.changed(nowMono);
+      link.status.onChanged(nowMono);
     } else {
-      link.beacon.news(nowMono);
+      link.beacon.scheduleUrgent(nowMono);
     }
   }
 }

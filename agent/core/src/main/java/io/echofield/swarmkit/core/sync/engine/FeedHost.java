@@ -20,7 +20,7 @@ final class FeedHost implements SyncHost {
   @Override
   public Message.Beacon beacon(
       LinkName link, Message.Stamp stamp, Digests digests, BeaconForm form, int leasesMax) {
-    return host.beacon(link, stamp, digests, form.whole() ? BeaconForm.FEED : form, leasesMax);
+    return host.beacon(link, stamp, digests, form.isFull() ? BeaconForm.FEED : form, leasesMax);
   }
 
   @Override
@@ -29,8 +29,8 @@ final class FeedHost implements SyncHost {
   }
 
   @Override
-  public boolean knowsHealth() {
-    return host.knowsHealth();
+  public boolean hasHealthReport() {
+    return host.hasHealthReport();
   }
 
   @Override
@@ -46,8 +46,8 @@ final class FeedHost implements SyncHost {
   }
 
   @Override
-  public boolean isSound(Author peer) {
-    return host.isSound(peer);
+  public boolean isPresumedAlive(Author peer) {
+    return host.isPresumedAlive(peer);
   }
 
   @Override
@@ -56,12 +56,12 @@ final class FeedHost implements SyncHost {
   }
 
   @Override
-  public void session(long session) {
-    host.session(session);
+  public void saveSession(long session) {
+    host.saveSession(session);
   }
 
   @Override
-  public void cursor(LinkName link, long arrival) {
+  public void saveCursor(LinkName link, long arrival) {
     // The members that read the feed confirm entries by their digests, and after a new connection
     // they reconcile.
   }

@@ -15,17 +15,17 @@ import java.util.TreeMap;
  */
 final class FeedSender implements MessageSender {
   /** Interval between checks of which node should send the feed. */
-  static final long LOOK_MILLIS = 5_000;
+  static final long CHECK_INTERVAL_MILLIS = 5_000;
 
   /** Time after a link comes up by which its other nodes have announced themselves. */
-  static final long MEET_MILLIS = 4_000;
+  static final long DISCOVERY_MILLIS = 4_000;
 
   private final LinkSession link;
   // State of the current connection.
   private Optional<LinkSession> feed = Optional.empty();
-  private long begunMono;
-  private long lookMono = NEVER;
-  private long meetMono;
+  private long feedStartMono;
+  private long nextCheckMono = NEVER;
+  private long discoveryEndMono;
 
   FeedSender(LinkSession link) {
     this.link = link;
@@ -34,8 +34,8 @@ final class FeedSender implements MessageSender {
   @Override
   public void linkUp(long nowMono) {
     feed = Optional.empty();
-    meetMono = nowMono + MEET_MILLIS;
-    lookMono = link.feeds() ? meetMono : NEVER;
+    discoveryEndMono = nowMono + DISCOVERY_MILLIS;
+    nextCheckMono = link.canSendFeed() ? discoveryEndMono : NEVER;
   }
 
   /** Returns the session with the members that read the feed; empty if this node sends none. */
@@ -46,33 +46,34 @@ final class FeedSender implements MessageSender {
   /**
    * Schedules a check of which node should send the feed, because a metered member has appeared.
    */
-  void look(long nowMono) {
-    lookMono = link.feeds() ? Math.min(lookMono, Math.max(nowMono, meetMono)) : NEVER;
+  void scheduleCheck(long nowMono) {
+    nextCheckMono =
+        link.canSendFeed() ? Math.min(nextCheckMono, Math.max(nowMono, discoveryEndMono)) : NEVER;
   }
 
   @Override
   public long dueMono() {
     boolean wanted = link.peers.anyNeedsFeed() || link.peers.anySendsFeed() || feed.isPresent();
-    return wanted ? lookMono : NEVER;
+    return wanted ? nextCheckMono : NEVER;
   }
 
   @Override
-  public void perform(long nowMono) {
-    lookMono = nowMono + LOOK_MILLIS;
-    SortedMap<Author, Boolean> before =
+  public void sendDue(long nowMono) {
+    nextCheckMono = nowMono + CHECK_INTERVAL_MILLIS;
+    SortedMap<Author, Boolean> precedingSenders =
         new TreeMap<>(
             link.peers
-                .feeders(link.context.settings().beaconMillis(), nowMono)
+                .feedCandidates(link.context.settings().beaconMillis(), nowMono)
                 .headMap(link.context.self()));
-    before.keySet().removeIf(peer -> !link.context.host().isSound(peer));
+    precedingSenders.keySet().removeIf(peer -> !link.context.host().isPresumedAlive(peer));
     if (feed.isEmpty()) {
-      if (before.isEmpty()) {
-        begin(nowMono);
+      if (precedingSenders.isEmpty()) {
+        startFeed(nowMono);
       }
-    } else if (before.containsValue(true) || !isRead(nowMono)) {
-      feed.get().beacon.last(nowMono);
+    } else if (precedingSenders.containsValue(true) || !mayHaveReaders(nowMono)) {
+      feed.get().beacon.sendFinalBeacon(nowMono);
       feed = Optional.empty();
-      link.beacon.changed(false, nowMono);
+      link.beacon.onDigestsChanged(false, nowMono);
     }
   }
 
@@ -80,16 +81,17 @@ final class FeedSender implements MessageSender {
    * Whether the feed may have readers. A recently started feed may have inherited unknown ones from
    * its previous sender.
    */
-  private boolean isRead(long nowMono) {
-    return link.peers.anyNeedsFeed() || nowMono - begunMono < link.silenceMillisMax();
+  private boolean mayHaveReaders(long nowMono) {
+    return link.peers.anyNeedsFeed() || nowMono - feedStartMono < link.silenceMillisMax();
   }
 
-  private void begin(long nowMono) {
-    LinkSession begun = link.asFeed();
+  private void startFeed(long nowMono) {
+    LinkSession session = link.newFeedSession();
     LinkLimits own = link.limits;
-    begun.linkUp(new LinkLimits(own.frameBytesMax(), false, own.burstBytes()).asMetered(), nowMono);
-    feed = Optional.of(begun);
-    begunMono = nowMono;
-    link.beacon.changed(false, nowMono); // Announce that this node now sends the feed.
+    session.linkUp(
+        new LinkLimits(own.frameBytesMax(), false, own.burstBytes()).asMetered(), nowMono);
+    feed = Optional.of(session);
+    feedStartMono = nowMono;
+    link.beacon.onDigestsChanged(false, nowMono); // Announce that this node now sends the feed.
   }
 }

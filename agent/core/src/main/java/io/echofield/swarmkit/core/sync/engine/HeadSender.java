@@ -32,33 +32,33 @@ public final class HeadSender implements MessageSender {
   private static final long RECEIPT_MILLIS = 250;
 
   /** Time in which the author of new entries publishes its own HEAD. */
-  private static final long AUTHOR_MILLIS = 1_000;
+  private static final long AUTHOR_HEAD_DELAY_MILLIS = 1_000;
 
   private static final long LARGE_GROUP_CHANGE_MILLIS = 15_000;
-  private static final int LARGE_GROUP_WAITS = 10;
-  private static final long PROMPT_MILLIS = 2_000;
+  private static final int LARGE_GROUP_BACKOFF_FACTOR = 10;
+  private static final long MISMATCH_INTERVAL_MILLIS = 2_000;
   private static final long SLOW_REPEAT_MILLIS = 180_000;
   private static final int SIGNATURE_BYTES = 160;
-  private static final long NOTHING = -1;
+  private static final long UNSET = -1;
 
   private final LinkSession link;
   private long dueMono = NEVER;
-  private boolean prompted;
+  private boolean suppressible;
   // Whether the next HEAD is due only because entries arrived on this link.
-  private boolean onlyReceived;
+  private boolean dueOnlyToReceivedEntries;
   // The change count covered by the last HEAD, or by an equivalent one from another member.
   private long reportedChanges;
-  private long lastMono = -NEVER / 2;
+  private long lastSentMono = -NEVER / 2;
   private Message.Stamp stamp = new Message.Stamp(0, 0);
   // The change count when a reachable peer last held the same logs. Survives a reconnect.
-  private long agreedChanges = NOTHING;
-  private long briefedChanges = NOTHING;
+  private long changesAtLastSync = UNSET;
+  private long changesAtLastBriefHead = UNSET;
   // Whether this node forwards other authors' entries to this link. Only its own HEAD lists them
   // for later readers.
-  private boolean forwards;
+  private boolean forwardsEntries;
   // These flags decide whether peers need the next HEAD as confirmation of their entries.
-  private boolean owesReceipt;
-  private boolean agreedSinceLast;
+  private boolean receiptPending;
+  private boolean syncedSinceLastHead;
 
   HeadSender(LinkSession link) {
     this.link = link;
@@ -66,9 +66,9 @@ public final class HeadSender implements MessageSender {
 
   @Override
   public void linkUp(long nowMono) {
-    dueMono = silent() || onlyIfAsked() ? NEVER : nowMono;
-    prompted = false;
-    onlyReceived = false;
+    dueMono = isDisabled() || isOnDemand() ? NEVER : nowMono;
+    suppressible = false;
+    dueOnlyToReceivedEntries = false;
     stamp = new Message.Stamp(link.context.sessions().session(), 0);
   }
 
@@ -76,7 +76,7 @@ public final class HeadSender implements MessageSender {
    * Whether no HEAD is sent: on a live-only node, or on a radio link, where HEADS messages report
    * the logs that differ.
    */
-  private boolean silent() {
+  private boolean isDisabled() {
     return link.limits.radio() || link.context.settings().liveOnly();
   }
 
@@ -84,18 +84,18 @@ public final class HeadSender implements MessageSender {
    * Whether a HEAD is sent only on demand, as on a metered link whose feed digests show every
    * change.
    */
-  private boolean onlyIfAsked() {
-    return link.limits.metered() && !link.retains();
+  private boolean isOnDemand() {
+    return link.limits.metered() && !link.usesRetention();
   }
 
   /** Returns whether one HEAD names every log stored here. */
-  boolean namesAll() {
-    return !silent() && link.context.ledger().logs().size() <= logsMax();
+  boolean canListAllLogs() {
+    return !isDisabled() && link.context.ledger().logs().size() <= logsMax();
   }
 
   /** Returns how many logs one HEAD can name: fewer where frames are small. */
   int logsMax() {
-    return Math.min(LOGS_MAX, ReportSender.room(link) / ReportSender.ITEM_BYTES);
+    return Math.min(LOGS_MAX, ReportSender.itemCapacityBytes(link) / ReportSender.ITEM_BYTES);
   }
 
   /** Returns the stamp of the HEAD that the transport retains. */
@@ -103,23 +103,24 @@ public final class HeadSender implements MessageSender {
     return stamp;
   }
 
-  void now(long nowMono) {
-    if (!silent()) {
-      soon(nowMono, false);
+  void scheduleNow(long nowMono) {
+    if (!isDisabled()) {
+      schedule(nowMono, false);
     }
   }
 
   /**
-   * Schedules a HEAD because the logs changed. {@code learnedHere} says whether the change arrived
+   * Schedules a HEAD because the logs changed. {@code fromThisLink} says whether the change arrived
    * on this link.
    */
-  void changed(boolean learnedHere, long nowMono) {
-    if (!silent() && !onlyIfAsked()) {
-      boolean lazy = learnedHere && !link.small();
+  void onLogsChanged(boolean fromThisLink, long nowMono) {
+    if (!isDisabled() && !isOnDemand()) {
+      boolean lazy = fromThisLink && !link.isSmallGroup();
       // In a large group all members receive the change together, so wait longer and let only a few
       // report it.
-      long from = Math.max(nowMono, lastMono + (lazy ? LARGE_GROUP_CHANGE_MILLIS : CHANGE_MILLIS));
-      soon(lazy ? afterWaits(from, LARGE_GROUP_WAITS) : from, lazy);
+      long from =
+          Math.max(nowMono, lastSentMono + (lazy ? LARGE_GROUP_CHANGE_MILLIS : CHANGE_MILLIS));
+      schedule(lazy ? afterBackoff(from, LARGE_GROUP_BACKOFF_FACTOR) : from, lazy);
     }
   }
 
@@ -127,41 +128,41 @@ public final class HeadSender implements MessageSender {
    * Schedules a single HEAD for all of this node's changes during a burst. Other members cannot
    * suppress it.
    */
-  void later(long nowMono) {
-    if (!silent()) {
-      dueMono = prompted ? NEVER : dueMono;
-      soon(afterWaits(nowMono, LARGE_GROUP_WAITS), false);
+  void scheduleAfterBurst(long nowMono) {
+    if (!isDisabled()) {
+      dueMono = suppressible ? NEVER : dueMono;
+      schedule(afterBackoff(nowMono, LARGE_GROUP_BACKOFF_FACTOR), false);
     }
   }
 
   /** Schedules a HEAD after entries arrived on this link. Another member's HEAD may suppress it. */
-  void received(long fromMono) {
-    boolean noOtherReason = onlyReceived || dueMono == NEVER;
-    if (!link.small()) {
-      changed(true, fromMono);
-    } else if (!silent()) {
-      soon(fromMono + AUTHOR_MILLIS + link.backoffMillis(), true);
+  void onEntriesReceived(long fromMono) {
+    boolean noOtherReason = dueOnlyToReceivedEntries || dueMono == NEVER;
+    if (!link.isSmallGroup()) {
+      onLogsChanged(true, fromMono);
+    } else if (!isDisabled()) {
+      schedule(fromMono + AUTHOR_HEAD_DELAY_MILLIS + link.backoffMillis(), true);
     }
-    onlyReceived = noOtherReason;
+    dueOnlyToReceivedEntries = noOtherReason;
   }
 
   /** Publishes a planned HEAD now, because readers fetch a tail only for entries that it lists. */
-  void beforeTail(long nowMono) {
-    if (dueMono != NEVER && !prompted) {
-      perform(nowMono);
+  void flushBeforeTail(long nowMono) {
+    if (dueMono != NEVER && !suppressible) {
+      sendDue(nowMono);
     }
   }
 
   /** Schedules a HEAD as the receipt for a peer's claim. */
-  void receipt(long nowMono) {
-    owesReceipt = true;
-    now(Math.max(nowMono, lastMono + RECEIPT_MILLIS));
+  void scheduleReceipt(long nowMono) {
+    receiptPending = true;
+    scheduleNow(Math.max(nowMono, lastSentMono + RECEIPT_MILLIS));
   }
 
   /** Schedules a HEAD that lists all logs, because a peer lacks entries. */
-  void promptAll(long nowMono) {
-    briefedChanges = link.context.heads().changes();
-    prompt(nowMono);
+  void scheduleFullList(long nowMono) {
+    changesAtLastBriefHead = link.context.heads().changeCount();
+    onMismatch(nowMono);
   }
 
   /**
@@ -169,55 +170,57 @@ public final class HeadSender implements MessageSender {
    * than a HEAD can list: each member would list different logs, so none would be suppressed.
    * RANGES messages are used there.
    */
-  void prompt(long nowMono) {
-    if (!silent() && (link.small() || namesAll())) {
+  void onMismatch(long nowMono) {
+    if (!isDisabled() && (link.isSmallGroup() || canListAllLogs())) {
       long at =
-          link.small()
+          link.isSmallGroup()
               ? nowMono + link.context.random().nextLong(CHANGE_MILLIS)
-              : afterWaits(nowMono + CHANGE_MILLIS, 1);
-      soon(Math.max(at, lastMono + PROMPT_MILLIS), true);
+              : afterBackoff(nowMono + CHANGE_MILLIS, 1);
+      schedule(Math.max(at, lastSentMono + MISMATCH_INTERVAL_MILLIS), true);
     }
   }
 
   /** Returns when a member of a large group publishes, after a multiple of the random wait. */
-  private long afterWaits(long fromMono, int waits) {
-    return link.keepsWait(dueMono, fromMono + waits * link.backoffMaxMillis())
+  private long afterBackoff(long fromMono, int factor) {
+    return link.keepsSchedule(dueMono, fromMono + factor * link.backoffMaxMillis())
         ? dueMono
-        : fromMono + waits * link.backoffMillis();
+        : fromMono + factor * link.backoffMillis();
   }
 
-  private void soon(long atMono, boolean becausePrompted) {
-    prompted = becausePrompted && (prompted || dueMono == NEVER);
-    onlyReceived = false;
+  private void schedule(long atMono, boolean maySuppress) {
+    suppressible = maySuppress && (suppressible || dueMono == NEVER);
+    dueOnlyToReceivedEntries = false;
     dueMono = Math.min(dueMono, atMono);
   }
 
   /** Records that a reachable peer holds the same logs as this node. */
-  void agreed() {
-    agreedChanges = link.context.heads().changes();
-    briefedChanges = NOTHING;
-    agreedSinceLast = true;
+  void onPeerInSync() {
+    changesAtLastSync = link.context.heads().changeCount();
+    changesAtLastBriefHead = UNSET;
+    syncedSinceLastHead = true;
   }
 
   /** Records a new claim. Its author treats any HEAD that lists it as a receipt. */
-  void claimed() {
-    owesReceipt = true;
+  void onClaim() {
+    receiptPending = true;
   }
 
   /** Records a task entry that did not arrive on this link, and is therefore forwarded to it. */
-  void forwards(Author author) {
-    forwards |= !author.equals(link.context.self());
+  void onForwarded(Author author) {
+    forwardsEntries |= !author.equals(link.context.self());
   }
 
   /** Cancels a suppressible HEAD if another member has reported at least the same. */
-  void overheard(Message.Heads heads) {
-    if (dueMono == NEVER || !(onlyReceived || (prompted && !link.small()))) {
+  void onOverheard(Message.Heads heads) {
+    if (dueMono == NEVER || !(dueOnlyToReceivedEntries || (suppressible && !link.isSmallGroup()))) {
       return;
     }
-    List<LogState> news =
-        onlyReceived ? link.context.heads().changedSince(reportedChanges, logsMax()) : List.of();
+    List<LogState> changedLogs =
+        dueOnlyToReceivedEntries
+            ? link.context.heads().changedSince(reportedChanges, logsMax())
+            : List.of();
     SortedSet<LogId> missing = new TreeSet<>();
-    (news.isEmpty() ? chosen() : news).forEach(state -> missing.add(state.log()));
+    (changedLogs.isEmpty() ? selectLogs() : changedLogs).forEach(state -> missing.add(state.log()));
     for (Message.Heads.Item item : heads.items()) {
       if (item.count() >= link.context.ledger().log(item.log()).count()) {
         missing.remove(item.log());
@@ -225,46 +228,48 @@ public final class HeadSender implements MessageSender {
     }
     if (missing.isEmpty()) {
       dueMono = NEVER;
-      reportedChanges = link.context.heads().changes();
+      reportedChanges = link.context.heads().changeCount();
     }
   }
 
   @Override
   public long dueMono() {
-    boolean repeats = prompted && reportedChanges == link.context.heads().changes();
-    if (repeats && link.onSlowLine() && link.retains()) {
+    boolean repeats = suppressible && reportedChanges == link.context.heads().changeCount();
+    if (repeats && link.onSlowLine() && link.usesRetention()) {
       // The differing peer has not read the last HEAD yet, and repeating it would only delay that
       // peer.
-      return Math.max(dueMono, lastMono + SLOW_REPEAT_MILLIS);
+      return Math.max(dueMono, lastSentMono + SLOW_REPEAT_MILLIS);
     }
-    return Math.max(dueMono, link.load.pauseEndMono(lastMono + LineLoad.REPORT_MILLIS));
+    return Math.max(dueMono, link.load.batchEndMono(lastSentMono + LineLoad.REPORT_MILLIS));
   }
 
   @Override
-  public void perform(long nowMono) {
-    if (prompted && !link.small() && !namesAll()) {
+  public void sendDue(long nowMono) {
+    if (suppressible && !link.isSmallGroup() && !canListAllLogs()) {
       dueMono = NEVER; // Each member would list different logs, so no HEAD would be suppressed.
       return;
-    } else if (prompted && link.isBusy(nowMono)) {
-      dueMono = nowMono + CHANGE_MILLIS + LARGE_GROUP_WAITS * link.backoffMillis();
+    } else if (suppressible && link.isBusy(nowMono)) {
+      dueMono = nowMono + CHANGE_MILLIS + LARGE_GROUP_BACKOFF_FACTOR * link.backoffMillis();
       return;
     }
-    if (nothingNew()) {
+    if (isRedundant()) {
       // The differing peer has the new entries, not this node. If the mismatch persists, the next
       // HEAD lists all logs.
-      briefedChanges = agreedChanges;
+      changesAtLastBriefHead = changesAtLastSync;
       dueMono = NEVER;
-      prompted = false;
+      suppressible = false;
       return;
     }
-    List<LogState> logs = chosen();
-    briefedChanges = mayBeBrief() ? link.context.heads().changes() : briefedChanges;
+    List<LogState> logs = selectLogs();
+    changesAtLastBriefHead =
+        mayBeBrief() ? link.context.heads().changeCount() : changesAtLastBriefHead;
     List<Message.Heads.Item> items = new ArrayList<>();
     List<HeadSig> signatures = new ArrayList<>();
     int signaturesMax =
         Math.min(
             SIGNATURES_MAX,
-            (ReportSender.room(link) - logs.size() * ReportSender.ITEM_BYTES) / SIGNATURE_BYTES);
+            (ReportSender.itemCapacityBytes(link) - logs.size() * ReportSender.ITEM_BYTES)
+                / SIGNATURE_BYTES);
     for (LogState state : logs) {
       items.add(HeadsIndex.item(state));
       if (state.log().author().equals(link.context.self()) && signatures.size() < signaturesMax) {
@@ -272,41 +277,47 @@ public final class HeadSender implements MessageSender {
       }
     }
     boolean partial = logs.size() < link.context.ledger().logs().size();
-    stamp = link.context.sessions().next();
+    stamp = link.context.sessions().nextStamp();
     Message.Heads heads = new Message.Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, partial);
     link.send(Channel.HEAD, 0, new Message.Head(heads, signatures), nowMono);
-    reportedChanges = link.context.heads().changes();
-    owesReceipt = false;
-    agreedSinceLast = false;
-    lastMono = nowMono;
+    reportedChanges = link.context.heads().changeCount();
+    receiptPending = false;
+    syncedSinceLastHead = false;
+    lastSentMono = nowMono;
     dueMono = NEVER;
-    prompted = false;
+    suppressible = false;
   }
 
   /**
    * Returns the logs to list: those changed since a peer was last in sync, if that suffices;
    * otherwise the most recently changed ones that fit.
    */
-  private List<LogState> chosen() {
-    List<LogState> news = mayBeBrief() ? newsSinceAgreed() : List.of();
-    return news.isEmpty() ? link.context.heads().newest(ownSuffices() ? 1 : logsMax()) : news;
+  private List<LogState> selectLogs() {
+    List<LogState> changedLogs = mayBeBrief() ? logsChangedSinceSync() : List.of();
+    return changedLogs.isEmpty()
+        ? link.context.heads().newest(listsOnlyOwnLog() ? 1 : logsMax())
+        : changedLogs;
   }
 
   /**
    * Returns whether to list only the own log (X-58): in a large group every author lists its own,
    * and equal beacons confirm the entries.
    */
-  private boolean ownSuffices() {
-    return !link.small() && !namesAll() && !forwards && !owesReceipt && agreedSinceLast;
+  private boolean listsOnlyOwnLog() {
+    return !link.isSmallGroup()
+        && !canListAllLogs()
+        && !forwardsEntries
+        && !receiptPending
+        && syncedSinceLastHead;
   }
 
   /**
    * Returns whether a HEAD would be useless: the transport does not retain it, and nothing changed
    * since peers held the same. Also if not all logs fit, since RANGES find what differs.
    */
-  private boolean nothingNew() {
-    boolean unchanged = link.context.heads().changes() == Math.max(0, agreedChanges);
-    return !link.retains() && unchanged && (mayBeBrief() || !namesAll());
+  private boolean isRedundant() {
+    boolean unchanged = link.context.heads().changeCount() == Math.max(0, changesAtLastSync);
+    return !link.usesRetention() && unchanged && (mayBeBrief() || !canListAllLogs());
   }
 
   /**
@@ -315,13 +326,13 @@ public final class HeadSender implements MessageSender {
    * gets all logs.
    */
   private boolean mayBeBrief() {
-    return !link.retains()
-        && link.small()
-        && agreedChanges != NOTHING
-        && briefedChanges != link.context.heads().changes();
+    return !link.usesRetention()
+        && link.isSmallGroup()
+        && changesAtLastSync != UNSET
+        && changesAtLastBriefHead != link.context.heads().changeCount();
   }
 
-  private List<LogState> newsSinceAgreed() {
-    return link.context.heads().changedSince(agreedChanges, logsMax());
+  private List<LogState> logsChangedSinceSync() {
+    return link.context.heads().changedSince(changesAtLastSync, logsMax());
   }
 }

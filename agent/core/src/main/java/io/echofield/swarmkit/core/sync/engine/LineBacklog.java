@@ -35,7 +35,8 @@ final class LineBacklog {
 
   /** Returns whether the beacon being sent must announce a backlog, and records the answer. */
   boolean announce(long nowMono) {
-    announced = link.isFeed() ? anyReaderHasOne(nowMono) : link.onSlowLine() && exists(nowMono);
+    announced =
+        link.isFeed() ? anyReaderHasBacklog(nowMono) : link.onSlowLine() && hasBacklog(nowMono);
     return announced;
   }
 
@@ -46,7 +47,7 @@ final class LineBacklog {
     return (announced && link.peers.count() > 0) || isQueued();
   }
 
-  private boolean exists(long nowMono) {
+  private boolean hasBacklog(long nowMono) {
     // Limit the time, because a peer with a full disk never confirms anything.
     boolean recent = nowMono < link.catchUp.upMono() + CatchUp.RADIO_MILLIS_MAX;
     return isQueued() || (recent && link.outbox.cursor() < lastOldArrival);
@@ -57,15 +58,17 @@ final class LineBacklog {
   }
 
   /** Whether a reader's beacon announces a backlog that the feed has not relayed yet. */
-  boolean isNews(Message.Beacon readers) {
-    return !announced && link.peers.count() > 1 && readers.manner().has(Trait.FORWARDS_BACKLOG);
+  boolean needsRelay(Message.Beacon readerBeacon) {
+    return !announced
+        && link.peers.count() > 1
+        && readerBeacon.linkUsage().has(Trait.FORWARDS_BACKLOG);
   }
 
   /**
    * Whether any feed reader announces a backlog. The feed must relay that, because its readers do
    * not hear each other.
    */
-  private boolean anyReaderHasOne(long nowMono) {
+  private boolean anyReaderHasBacklog(long nowMono) {
     long sinceMono = nowMono - CatchUp.giveUpMillis(link.context.settings());
     return link.peers.anyOnSlowLine()
         && link.peers.count() > 1
@@ -73,6 +76,6 @@ final class LineBacklog {
             .anyMatch(
                 reader ->
                     link.peers.has(reader, Trait.FORWARDS_BACKLOG)
-                        && link.peers.heardSince(reader, sinceMono));
+                        && link.peers.wasSeenSince(reader, sinceMono));
   }
 }

@@ -32,8 +32,8 @@ public final class LinkReceiver {
   }
 
   /** Records the arrival of a valid frame. Call before its message is handled. */
-  public void frame(int bytes, long nowMono) {
-    link.heard(bytes, nowMono);
+  public void onFrame(int bytes, long nowMono) {
+    link.onFrame(bytes, nowMono);
   }
 
   /**
@@ -41,91 +41,92 @@ public final class LinkReceiver {
    *
    * @return whether the peer holds the same task states now
    */
-  public boolean beacon(Author sender, Message.Beacon beacon, boolean live, long nowMono) {
+  public boolean onBeacon(Author sender, Message.Beacon beacon, boolean live, long nowMono) {
     boolean liveOnly = beacon.liveOnly() || context.settings().liveOnly();
-    boolean liveEqual = link.live.equal(beacon);
-    boolean headsEqual = link.heads.equal(beacon);
+    boolean liveEqual = link.liveReconciler.hasEqualDigest(beacon);
+    boolean headsEqual = link.headsReconciler.hasEqualDigest(beacon);
     boolean equal = liveOnly ? liveEqual : headsEqual;
     if (live) {
-      reached(sender, beacon.stamp(), nowMono);
-      link.peers.uses(sender, beacon.manner());
-      link.otherBegan(beacon.stamp());
+      markReachable(sender, beacon.stamp(), nowMono);
+      link.peers.setLinkUsage(sender, beacon.linkUsage());
+      link.onPeerBeacon(beacon.stamp());
     }
     // A late or repeated beacon does not show what its sender holds now.
-    boolean news = live && link.peers.newestBeacon(sender, beacon.stamp());
-    if (news || !live) {
-      link.catchUp.beacon(beacon.digests().live().count(), liveEqual, live, nowMono);
+    boolean isNewest = live && link.peers.acceptBeacon(sender, beacon.stamp());
+    if (isNewest || !live) {
+      link.catchUp.onBeacon(beacon.digests().live().count(), liveEqual, live, nowMono);
     }
-    if (news && liveEqual) {
-      link.peers.receipts(sender).agreed(context.ledger().arrivals());
+    if (isNewest && liveEqual) {
+      link.peers.receipts(sender).onPeerInSync(context.ledger().arrivals());
     }
-    boolean apart = live && readsFeed(sender);
-    if (apart) {
-      link.feeder.look(nowMono);
-      inFeed(session -> session.receiver.fromReader(sender, beacon, nowMono));
+    boolean isFeedReader = live && readsFeed(sender);
+    if (isFeedReader) {
+      link.feedSender.scheduleCheck(nowMono);
+      withFeedSession(session -> session.receiver.onReaderBeacon(sender, beacon, nowMono));
     }
-    if (news && !(apart && !equal)) {
-      link.beacon.heard(equal, nowMono);
+    if (isNewest && !(isFeedReader && !equal)) {
+      link.beacon.onPeerBeacon(equal, nowMono);
     }
-    if (news && beacon.health().isPresent()) {
-      link.beacon.expected(beacon, nowMono);
+    if (isNewest && beacon.health().isPresent()) {
+      link.beacon.onFullPeerBeacon(beacon, nowMono);
     }
-    if (news && equal) {
-      link.listening.agreed(sender, beacon.manner().feeding().reads(), nowMono);
-    } else if (news && beacon.digests().live().count() >= context.ledger().live().count()) {
-      link.listening.mayHaveMore(sender);
+    if (isNewest && equal) {
+      link.listening.onPeerInSync(sender, beacon.linkUsage().feedRole().readsFeed(), nowMono);
+    } else if (isNewest && beacon.digests().live().count() >= context.ledger().live().count()) {
+      link.listening.onPeerAhead(sender);
     }
-    if (headsEqual && news) {
-      context.confirmed().agrees(sender, context.ledger().arrivals());
+    if (headsEqual && isNewest) {
+      context.confirmed().onPeerInSync(sender, context.ledger().arrivals());
     }
     // Equal live sets confirm nothing about the other entries.
-    if (headsEqual && news && link.outbox.confirmAll()) {
-      link.tail.changed(true, nowMono);
+    if (headsEqual && isNewest && link.outbox.confirmAll()) {
+      link.tail.onChanged(true, nowMono);
     }
     if (equal || liveEqual) {
-      link.live.agrees(sender, nowMono);
+      link.liveReconciler.onPeerInSync(sender, nowMono);
     }
     if (headsEqual) {
-      link.heads.agrees(sender, nowMono);
-      link.head.agreed();
+      link.headsReconciler.onPeerInSync(sender, nowMono);
+      link.head.onPeerInSync();
     }
     // Over a metered link an old digest is no reason to send something: HEADs and tails follow it.
     boolean old = !live && link.limits.metered();
-    if (equal || apart || old) {
-      return news && liveEqual;
+    if (equal || isFeedReader || old) {
+      return isNewest && liveEqual;
     }
     if (liveOnly || (link.limits.radio() && !liveEqual)) {
-      compare(link.live, sender, beacon, live, nowMono);
+      reconcileIfLive(link.liveReconciler, sender, beacon, live, nowMono);
     } else {
-      link.head.prompt(nowMono);
+      link.head.onMismatch(nowMono);
       if (exceedsHead(beacon)) {
-        compare(link.heads, sender, beacon, live, nowMono);
+        reconcileIfLive(link.headsReconciler, sender, beacon, live, nowMono);
       }
     }
-    return news && liveEqual;
+    return isNewest && liveEqual;
   }
 
   /** Handles the beacon of a member that reads this feed. */
-  private void fromReader(Author sender, Message.Beacon beacon, long nowMono) {
-    boolean begins = beacon.manner().feeding() == Message.Beacon.Feeding.BEGINS;
-    boolean unwell = beacon.health().filter(report -> report.state() != HealthState.OK).isPresent();
-    if (begins || unwell) {
+  private void onReaderBeacon(Author sender, Message.Beacon beacon, long nowMono) {
+    boolean begins = beacon.linkUsage().feedRole() == Message.Beacon.FeedRole.BEGINS;
+    boolean unhealthy =
+        beacon.health().filter(report -> report.state() != HealthState.OK).isPresent();
+    if (begins || unhealthy) {
       // A reader waits for a sign that peers are present before it starts a repair.
-      link.beacon.now(nowMono);
+      link.beacon.scheduleNow(nowMono);
     }
-    boolean unused = beacon(sender, beacon, true, nowMono);
-    if (link.backlog.isNews(beacon)) {
-      link.beacon.now(nowMono);
+    boolean unused = onBeacon(sender, beacon, true, nowMono);
+    if (link.backlog.needsRelay(beacon)) {
+      link.beacon.scheduleNow(nowMono);
     }
   }
 
   /** Whether a member hears only the feed, and not what is sent in this session. */
   private boolean readsFeed(Author sender) {
-    return link.feeds() && link.peers.needsFeed(sender);
+    return link.canSendFeed() && link.peers.needsFeed(sender);
   }
 
-  private void inFeed(Consumer<LinkSession> what) {
-    link.feeder.feed().ifPresent(what);
+  private void withFeedSession(Consumer<LinkSession> action) {
+    link.feedSender.feed().ifPresent(action);
   }
 
   /**
@@ -134,12 +135,12 @@ public final class LinkReceiver {
    * @param pauseMillis the time until the next feed message, if announced; otherwise 0
    * @return the members that this node heard directly until it switched to the feed
    */
-  public List<Author> fed(long pauseMillis, long nowMono) {
-    return link.listening.fed(pauseMillis, nowMono) ? link.peers.authors() : List.of();
+  public List<Author> onFeedMessage(long pauseMillis, long nowMono) {
+    return link.listening.onFeedMessage(pauseMillis, nowMono) ? link.peers.authors() : List.of();
   }
 
   /** Notes that the node that sent the feed is gone. */
-  public void unfed(long nowMono) {
+  public void onFeedEnded(long nowMono) {
     link.listening.onFeedEnded(nowMono);
   }
 
@@ -147,10 +148,10 @@ public final class LinkReceiver {
    * Starts a reconciliation if the differing beacon is live. A retained beacon may be outdated, and
    * only triggers a HEAD.
    */
-  private static void compare(
+  private static void reconcileIfLive(
       Reconciler reconciler, Author sender, Message.Beacon beacon, boolean live, long nowMono) {
     if (live) {
-      reconciler.differs(sender, beacon, nowMono);
+      reconciler.onMismatch(sender, beacon, nowMono);
     }
   }
 
@@ -163,79 +164,80 @@ public final class LinkReceiver {
   }
 
   /** Handles a peer's list of log heads. */
-  public void heads(Author sender, Message.Heads heads, boolean live, long nowMono) {
+  public void onHeads(Author sender, Message.Heads heads, boolean live, long nowMono) {
     if (context.settings().liveOnly()) {
       return;
     }
     if (readsFeed(sender)) {
       if (live) {
-        reached(sender, heads.stamp(), nowMono);
-        inFeed(session -> session.receiver.heads(sender, heads, true, nowMono));
+        markReachable(sender, heads.stamp(), nowMono);
+        withFeedSession(session -> session.receiver.onHeads(sender, heads, true, nowMono));
       }
       return;
     }
     for (Message.Heads.Item item : heads.items()) {
-      link.wants.heard(item, live, nowMono);
+      link.wants.onPeerHead(item, live, nowMono);
     }
     if (live) {
-      reached(sender, heads.stamp(), nowMono);
+      markReachable(sender, heads.stamp(), nowMono);
       if (link.limits.onAir()) {
-        link.talks(nowMono);
+        link.recordSyncActivity(nowMono);
       }
       // Suppress this node's reports of the same logs even if the message is late. Requests recover
       // anything missed.
-      link.head.overheard(heads);
-      link.reports.overheard(heads, nowMono);
-      link.reports.heard(heads, nowMono);
+      link.head.onOverheard(heads);
+      link.reports.onOverheard(heads, nowMono);
+      link.reports.onHeads(heads, nowMono);
       PeerHoldings holdings = link.peers.holdings(sender);
-      if (holdings.newest(heads.stamp())) {
+      if (holdings.acceptStamp(heads.stamp())) {
         confirm(holdings, heads, nowMono);
       }
     }
   }
 
-  /** Counts a live HEADS message towards congestion detection. Call after {@link #heads}. */
-  public void report(long nowMono) {
-    link.crowding.heard(nowMono);
+  /** Counts a live HEADS message towards congestion detection. Call after {@link #onHeads}. */
+  public void onLiveHeads(long nowMono) {
+    link.crowdingDetector.recordArrival(nowMono);
   }
 
   /**
-   * Handles a HEAD message, which lists the most recently changed logs. Call after {@link #heads}.
+   * Handles a HEAD message, which lists the most recently changed logs. Call after {@link
+   * #onHeads}.
    */
-  public void head(Author sender, Message.Heads heads, boolean live) {
+  public void onHead(Author sender, Message.Heads heads, boolean live) {
     // Without a feed, a metered link misses most live messages.
     if (live || link.limits.metered()) {
-      link.peers.receipts(sender).reported(heads.items(), context.self(), context.ledger());
+      link.peers.receipts(sender).onHead(heads.items(), context.self(), context.ledger());
     }
     if (live && !heads.partial() && !readsFeed(sender) && !context.settings().liveOnly()) {
-      link.catchUp.listedAll();
+      link.catchUp.onAllLogsListed();
     }
   }
 
   /**
    * Records the node name under which a beacon was published. That node's tail uses the same name.
    */
-  public void beaconOf(NodeId writer, Message.Beacon beacon, long nowMono) {
-    link.tailFetcher.beacon(writer, beacon, nowMono);
+  public void onWriterBeacon(NodeId writer, Message.Beacon beacon, long nowMono) {
+    link.tailFetcher.onBeacon(writer, beacon, nowMono);
   }
 
   /** Records the node name under which a HEAD was published. */
-  public void headOf(
+  public void onWriterHead(
       NodeId writer, Author sender, Message.Heads heads, boolean live, long nowMono) {
-    link.tailFetcher.head(writer, sender, heads, live, nowMono);
+    link.tailFetcher.onHead(writer, sender, heads, live, nowMono);
   }
 
   /** Handles the retained HEAD with this node's name, which may be from before a restore. */
-  public void ownHead(NodeId self, Message.Heads heads, long nowMono) {
-    link.tailFetcher.ownHead(self, heads, nowMono);
+  public void onOwnHead(NodeId self, Message.Heads heads, long nowMono) {
+    link.tailFetcher.onOwnHead(self, heads, nowMono);
   }
 
   /** Records what a peer confirms, as long as entries are pending. */
   private void confirm(PeerHoldings holdings, Message.Heads heads, long nowMono) {
     if (link.outbox.cursor() < context.ledger().arrivals()) {
-      holdings.show(heads, context.ledger());
-      link.outbox.confirmed(nowMono);
-      link.tail.changed(true, nowMono);
+      holdings.recordHeads(heads, context.ledger());
+      link.outbox.advanceOverConfirmed(nowMono);
+      link.tail.onChanged(true, nowMono);
     }
     if (link.outbox.cursor() >= context.ledger().arrivals()) {
       holdings.clear();
@@ -243,25 +245,25 @@ public final class LinkReceiver {
   }
 
   /** Handles a peer's range summary. */
-  public void ranges(Author sender, Message.Ranges ranges, boolean live, long nowMono) {
-    requested(sender, ranges.stamp(), live, nowMono);
-    link.crowding.heard(nowMono);
+  public void onRanges(Author sender, Message.Ranges ranges, boolean live, long nowMono) {
+    recordRequest(sender, ranges.stamp(), live, nowMono);
+    link.crowdingDetector.recordArrival(nowMono);
     if (readsFeed(sender)) {
-      inFeed(session -> session.receiver.ranges(sender, ranges, live, nowMono));
+      withFeedSession(session -> session.receiver.onRanges(sender, ranges, live, nowMono));
     } else if (ranges.space() == Message.Ranges.Space.LIVE) {
-      link.live.heard(ranges, nowMono);
+      link.liveReconciler.onSummary(ranges, nowMono);
     } else if (!context.settings().liveOnly()) {
-      link.heads.heard(ranges, nowMono);
+      link.headsReconciler.onSummary(ranges, nowMono);
     }
   }
 
   /** Handles a fragment; returns the bytes of the entry if no other fragment is missing. */
-  public Optional<Bytes> fragment(Message.Frag fragment, long nowMono) {
+  public Optional<Bytes> onFragment(Message.Frag fragment, long nowMono) {
     List<StoredEntry> held = context.ledger().reader().byPrefix(fragment.id(), 1);
     if (held.isEmpty()) {
-      return link.fragments.take(fragment, nowMono);
+      return link.fragments.add(fragment, nowMono);
     }
-    link.answers.overheard(held.get(0).entry(), fragment, nowMono);
+    link.answers.onOverheard(held.get(0).entry(), fragment, nowMono);
     return Optional.empty();
   }
 
@@ -269,26 +271,26 @@ public final class LinkReceiver {
    * Handles the entries of one message after they were merged. {@code anyNew} says whether any was
    * new.
    */
-  public void entries(List<Entry> entries, boolean anyNew, boolean live, long nowMono) {
-    link.answers.overheard(entries, nowMono);
+  public void onEntries(List<Entry> entries, boolean anyNew, boolean live, long nowMono) {
+    link.answers.onOverheard(entries, nowMono);
     if (anyNew) {
-      link.catchUp.arrived(!live, arrived(entries, nowMono), nowMono);
-      inFeed(session -> session.receiver.arrived(entries, nowMono));
+      link.catchUp.onEntriesArrived(!live, recordArrival(entries, nowMono), nowMono);
+      withFeedSession(session -> session.receiver.recordArrival(entries, nowMono));
     }
   }
 
   /** Records the arrival of new entries. Returns whether they answer a request. */
-  private boolean arrived(List<Entry> entries, long nowMono) {
+  private boolean recordArrival(List<Entry> entries, long nowMono) {
     link.lastEntryMono = nowMono;
-    link.talks(nowMono);
-    return link.wants.progress(entries, nowMono);
+    link.recordSyncActivity(nowMono);
+    return link.wants.onEntries(entries, nowMono);
   }
 
   /** Handles a head signature, new or known. */
-  public void signature(LogId log, long seq) {
+  public void onSignature(LogId log, long seq) {
     if (seq >= context.ledger().log(log).signedSeq()) {
-      link.signatures.overheard(log);
-      link.answers.overheard(log);
+      link.signatures.onOverheard(log);
+      link.answers.onOverheard(log);
     }
   }
 
@@ -301,53 +303,53 @@ public final class LinkReceiver {
   }
 
   /** Handles a peer's request for entries. */
-  public void want(Author sender, Message.Want want, boolean live, long nowMono) {
-    requested(sender, want.stamp(), live, nowMono);
+  public void onWant(Author sender, Message.Want want, boolean live, long nowMono) {
+    recordRequest(sender, want.stamp(), live, nowMono);
     if (readsFeed(sender)) {
-      inFeed(session -> session.receiver.want(sender, want, live, nowMono));
+      withFeedSession(session -> session.receiver.onWant(sender, want, live, nowMono));
       return;
     }
-    link.talks(nowMono);
+    link.recordSyncActivity(nowMono);
     if (live) {
-      link.wants.overheard(want, nowMono);
+      link.wants.onOverheard(want, nowMono);
     }
-    link.outbox.asked(nowMono);
-    link.answers.asked(want, nowMono);
+    link.outbox.onRequest(nowMono);
+    link.answers.onRequest(want, nowMono);
   }
 
   /**
    * Records a request. A retained request is answered, but does not show that its sender is
    * reachable.
    */
-  private void requested(Author sender, Message.Stamp stamp, boolean live, long nowMono) {
+  private void recordRequest(Author sender, Message.Stamp stamp, boolean live, long nowMono) {
     if (live) {
-      reached(sender, stamp, nowMono);
+      markReachable(sender, stamp, nowMono);
     }
-    link.peers.asked(sender, stamp);
+    link.peers.recordRequest(sender, stamp);
   }
 
   /**
    * Notes a live message. A new peer gets the pending entries, after a moment for reconciliation,
    * and this node's beacon, HEAD and tail.
    */
-  private void reached(Author sender, Message.Stamp stamp, long nowMono) {
-    switch (link.peers.reached(sender, stamp.session(), link.silenceMillisMax(), nowMono)) {
+  private void markReachable(Author sender, Message.Stamp stamp, long nowMono) {
+    switch (link.peers.markReachable(sender, stamp.session(), link.silenceMillisMax(), nowMono)) {
       case NEW -> {
         context.confirmed().forget(sender);
-        link.wants.hurry(nowMono);
-        link.outbox.peerJoined(nowMono);
-        link.beacon.peerJoined(nowMono);
+        link.wants.retrySoon(nowMono);
+        link.outbox.onPeerJoined(nowMono);
+        link.beacon.onPeerJoined(nowMono);
         // The status carries this node's name, which the peer may have missed.
-        link.status.changed(nowMono);
-        link.head.changed(true, nowMono);
-        link.tail.changed(true, nowMono);
+        link.status.onChanged(nowMono);
+        link.head.onLogsChanged(true, nowMono);
+        link.tail.onChanged(true, nowMono);
       }
       case RESTARTED -> {
         context.confirmed().forget(sender);
-        link.outbox.forgetHandedOver();
-        link.beacon.introduce(nowMono);
+        link.outbox.clearInFlight();
+        link.beacon.includeProfile(nowMono);
         // Otherwise a restarted radio peer would wait up to 15 minutes to see this node.
-        link.status.changed(nowMono);
+        link.status.onChanged(nowMono);
       }
       case KNOWN -> {}
     }

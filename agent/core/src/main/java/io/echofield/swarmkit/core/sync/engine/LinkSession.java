@@ -51,7 +51,7 @@ public final class LinkSession {
   private static final int CROWDING_MESSAGES = 24;
 
   /** Window for detecting a crowded link, as a multiple of the maximum backoff. */
-  private static final long CROWDING_WAITS = 4;
+  private static final long CROWDING_WINDOW_BACKOFFS = 4;
 
   /**
    * Number of new entries that make a group busy: as many as the first frame of a large order
@@ -60,7 +60,7 @@ public final class LinkSession {
   private static final int BUSY_ENTRIES = 16;
 
   /** Window for detecting a busy group, as a multiple of the maximum backoff. */
-  private static final long BUSY_WAITS = 2;
+  private static final long BUSY_WINDOW_BACKOFFS = 2;
 
   /**
    * Maximum radio backoff, in frames at the node's rate. At the planned 15 % share, this is 20
@@ -94,36 +94,36 @@ public final class LinkSession {
   // Set at construction.
   final LinkName name;
   public final SyncContext context;
-  private final boolean ofFeed;
+  private final boolean isFeed;
   final BeaconSender beacon;
   final StatusSender status;
   final HeadSender head;
   final SignatureSender signatures;
   public final WantPlan wants;
-  final Reconciler live;
-  final Reconciler heads;
+  final Reconciler liveReconciler;
+  final Reconciler headsReconciler;
   final ReportSender reports;
   public final AnswerPlan answers;
   public final Outbox outbox;
   final TailSender tail;
   final TailFetcher tailFetcher;
-  final FeedSender feeder;
+  final FeedSender feedSender;
   final ListeningSender listening;
   final BeaconTimes times = new BeaconTimes(this);
   final CatchUp catchUp = new CatchUp(this);
   final LineBacklog backlog = new LineBacklog(this);
-  final ClaimLink forClaims = new ClaimLink(this);
+  final ClaimLink claimLink = new ClaimLink(this);
   final LinkReceiver receiver;
   private final List<MessageSender> senders;
 
   // On a radio link, the index of the sender whose turn is next.
-  private int turn;
+  private int nextSenderIndex;
 
   // Arrival numbers of the entries received on this link. Survives a reconnect.
-  SeqRanges learnedHere = SeqRanges.NONE;
+  SeqRanges receivedArrivals = SeqRanges.NONE;
 
   // Multiplier for the intervals of periodic messages on a metered link.
-  int slower = 1;
+  int intervalFactor = 1;
 
   // Number of received frames, on all links, that the node has not processed yet.
   int unreadFrames;
@@ -135,8 +135,8 @@ public final class LinkSession {
   LinkShare share = new LinkShare(limits, 0);
   public Fragments fragments = new Fragments(FRAGMENT_MILLIS);
   public final ReachablePeers peers = new ReachablePeers();
-  final BurstDetector crowding = new BurstDetector(CROWDING_MESSAGES);
-  private final BurstDetector newEntries = new BurstDetector(BUSY_ENTRIES);
+  final BurstDetector crowdingDetector = new BurstDetector(CROWDING_MESSAGES);
+  private final BurstDetector entryBurstDetector = new BurstDetector(BUSY_ENTRIES);
   final LineLoad load = new LineLoad();
   long lastEntryMono = -MessageSender.NEVER / 2;
   private long claimMono = -MessageSender.NEVER / 2;
@@ -145,24 +145,24 @@ public final class LinkSession {
     this(name, cursor, context, false);
   }
 
-  private LinkSession(LinkName name, long cursor, SyncContext context, boolean ofFeed) {
+  private LinkSession(LinkName name, long cursor, SyncContext context, boolean isFeed) {
     this.name = name;
     this.context = context;
-    this.ofFeed = ofFeed;
+    this.isFeed = isFeed;
     this.packer = new Packer(context.codec(), limits.frameBytesMax());
     this.beacon = new BeaconSender(this);
     this.status = new StatusSender(this);
     this.head = new HeadSender(this);
     this.signatures = new SignatureSender(this);
     this.wants = new WantPlan(this);
-    this.live = new Reconciler(this, Message.Ranges.Space.LIVE);
-    this.heads = new Reconciler(this, Message.Ranges.Space.HEADS);
+    this.liveReconciler = new Reconciler(this, Message.Ranges.Space.LIVE);
+    this.headsReconciler = new Reconciler(this, Message.Ranges.Space.HEADS);
     this.reports = new ReportSender(this);
     this.answers = new AnswerPlan(this);
     this.outbox = new Outbox(this, cursor);
     this.tail = new TailSender(this);
     this.tailFetcher = new TailFetcher(this);
-    this.feeder = new FeedSender(this);
+    this.feedSender = new FeedSender(this);
     this.listening = new ListeningSender(this);
     this.receiver = new LinkReceiver(this);
     this.senders =
@@ -173,49 +173,51 @@ public final class LinkSession {
             signatures,
             answers,
             reports,
-            live,
-            heads,
+            liveReconciler,
+            headsReconciler,
             wants,
             outbox,
             tail,
             tailFetcher,
-            feeder,
+            feedSender,
             listening);
   }
 
   /** Returns a new session with those members of this link that read the feed. */
-  LinkSession asFeed() {
+  LinkSession newFeedSession() {
     return new LinkSession(
-        name, context.ledger().arrivals(), context.with(new FeedHost(context.host())), true);
+        name, context.ledger().arrivals(), context.withHost(new FeedHost(context.host())), true);
   }
 
   /** Whether this is the session of a feed, which is one part of a link. */
   boolean isFeed() {
-    return ofFeed;
+    return isFeed;
   }
 
   /** Whether this node can send the feed here. */
-  boolean feeds() {
-    return !ofFeed && limits.feeds() && !context.settings().liveOnly();
+  boolean canSendFeed() {
+    return !isFeed && limits.feeds() && !context.settings().liveOnly();
   }
 
   /** Returns the feed role that this node announces in its beacons. */
-  Message.Beacon.Feeding feeding() {
-    if (limits.metered() && !ofFeed) {
-      return listening.begins() ? Message.Beacon.Feeding.BEGINS : Message.Beacon.Feeding.NEEDS;
+  Message.Beacon.FeedRole feedRole() {
+    if (limits.metered() && !isFeed) {
+      return listening.awaitsFirstFeedMessage()
+          ? Message.Beacon.FeedRole.BEGINS
+          : Message.Beacon.FeedRole.NEEDS;
     }
-    if (ofFeed || feeder.feed().isPresent()) {
-      return Message.Beacon.Feeding.SENDS;
+    if (isFeed || feedSender.feed().isPresent()) {
+      return Message.Beacon.FeedRole.SENDS;
     }
-    return feeds() ? Message.Beacon.Feeding.CAN : Message.Beacon.Feeding.NONE;
+    return canSendFeed() ? Message.Beacon.FeedRole.CAN : Message.Beacon.FeedRole.NONE;
   }
 
   /**
    * Whether the transport keeps messages for later readers and this node uses that. On a metered
    * link it does so only where no node sends a feed.
    */
-  boolean retains() {
-    return limits.retained() && (!limits.metered() || listening.unfed());
+  boolean usesRetention() {
+    return limits.retained() && (!limits.metered() || listening.hasNoFeed());
   }
 
   boolean onSlowLine() {
@@ -224,7 +226,7 @@ public final class LinkSession {
 
   /** Whether the frames of this session cross a slow line: its own, or that of a feed's reader. */
   boolean servesSlowLine() {
-    return onSlowLine() || (ofFeed && peers.anyOnSlowLine());
+    return onSlowLine() || (isFeed && peers.anyOnSlowLine());
   }
 
   /** Whether the node saves traffic here only because the line is slow. */
@@ -246,13 +248,13 @@ public final class LinkSession {
     up = true;
     if (limits.onAir() && newLimits.onAir()) {
       // Keep the airtime budget, so that a flapping connection does not get a new burst each time.
-      share.follow(newLimits, nowMono);
+      share.updateLimits(newLimits, nowMono);
     } else {
       share = new LinkShare(newLimits, nowMono);
     }
     limits = newLimits;
     // Add jitter, because all nodes may start together after a power cut.
-    share.spread(context.random(), SMALL_GROUP, nowMono);
+    share.addJitter(context.random(), SMALL_GROUP, nowMono);
     packer = new Packer(context.codec(), limits.frameBytesMax());
 
     fragments = new Fragments(Math.max(FRAGMENT_MILLIS, backoffMaxMillis()));
@@ -263,73 +265,74 @@ public final class LinkSession {
   }
 
   /** Applies new limits after the channel share or the congestion of a slow line has changed. */
-  void paced(LinkLimits paced, long nowMono) {
-    limits = paced;
-    share.follow(paced, nowMono);
+  void updateLimits(LinkLimits newLimits, long nowMono) {
+    limits = newLimits;
+    share.updateLimits(newLimits, nowMono);
   }
 
   /** Notes a frame of the swarm that came over this link. */
-  void heard(int bytes, long nowMono) {
-    share.heard(bytes, nowMono);
-    share.spread(context.random(), peers.count(), nowMono);
+  void onFrame(int bytes, long nowMono) {
+    share.onPeerFrame(bytes, nowMono);
+    share.addJitter(context.random(), peers.count(), nowMono);
   }
 
   /** Notes an entry that came over this link. */
-  void learned(long arrival, long nowMono) {
-    newEntries.heard(nowMono);
-    learnedHere = learnedHere.plus(arrival);
-    tail.heard(arrival);
+  void onEntryReceived(long arrival, long nowMono) {
+    entryBurstDetector.recordArrival(nowMono);
+    receivedArrivals = receivedArrivals.plus(arrival);
+    tail.onEntryReceived(arrival);
   }
 
   /** Notes a new claim: its author waits for reports, so they are not delayed for a while. */
-  void claimed(long nowMono) {
+  void onClaim(long nowMono) {
     claimMono = nowMono;
-    head.claimed();
+    head.onClaim();
   }
 
   /**
    * Plans the beacon, the HEAD and the tail after a change of the digests.
    *
-   * @param overLink whether the change arrived on this link, so that its peers have received it too
+   * @param fromThisLink whether the change arrived on this link, so that its peers have received it
+   *     too
    * @param signed false if a head signature is likely to follow
    */
-  void changed(boolean overLink, boolean signed, long nowMono) {
+  void onDigestsChanged(boolean fromThisLink, boolean signed, long nowMono) {
     if (limits.radio() || limits.metered() || nowMono < claimMono + LAN_DELAY_MILLIS) {
-      beacon.changed(overLink, nowMono);
-      head.changed(overLink, nowMono);
-    } else if (!overLink && isBusy(nowMono)) {
-      beacon.received(nowMono);
-      head.later(nowMono);
+      beacon.onDigestsChanged(fromThisLink, nowMono);
+      head.onLogsChanged(fromThisLink, nowMono);
+    } else if (!fromThisLink && isBusy(nowMono)) {
+      beacon.onEntriesReceived(nowMono);
+      head.scheduleAfterBurst(nowMono);
     } else {
       long fromMono = nowMono + (signed ? REPORT_MILLIS : SIGNATURE_MILLIS);
-      if (overLink) {
+      if (fromThisLink) {
         // Members of a large group wait longer in any case.
-        beacon.received(small() ? fromMono : nowMono);
-        head.received(small() ? fromMono : nowMono);
+        beacon.onEntriesReceived(isSmallGroup() ? fromMono : nowMono);
+        head.onEntriesReceived(isSmallGroup() ? fromMono : nowMono);
       } else {
-        beacon.changed(false, fromMono);
-        head.changed(false, fromMono);
+        beacon.onDigestsChanged(false, fromMono);
+        head.onLogsChanged(false, fromMono);
       }
     }
-    tail.changed(overLink || isBusy(nowMono), nowMono);
+    tail.onChanged(fromThisLink || isBusy(nowMono), nowMono);
   }
 
   /** Records a beacon sent by this node, so that range summaries that answer it are recognised. */
-  void began(Message.Stamp stamp) {
-    live.began(stamp.counter());
-    heads.began(stamp.counter());
+  void onOwnBeacon(Message.Stamp stamp) {
+    liveReconciler.onOwnBeacon(stamp.counter());
+    headsReconciler.onOwnBeacon(stamp.counter());
   }
 
   /** Notes a beacon of another member. */
-  void otherBegan(Message.Stamp stamp) {
-    live.otherBegan(stamp.counter());
-    heads.otherBegan(stamp.counter());
+  void onPeerBeacon(Message.Stamp stamp) {
+    liveReconciler.onPeerBeacon(stamp.counter());
+    headsReconciler.onPeerBeacon(stamp.counter());
   }
 
   /** Notes a message that belongs to a reconciliation. */
-  void talks(long nowMono) {
-    live.talks(nowMono);
-    heads.talks(nowMono);
+  void recordSyncActivity(long nowMono) {
+    liveReconciler.recordActivity(nowMono);
+    headsReconciler.recordActivity(nowMono);
   }
 
   void linkDown() {
@@ -343,44 +346,44 @@ public final class LinkSession {
    * senders take turns, one frame each: otherwise one that is always due would hold the others
    * back.
    *
-   * @param storing whether answers could be stored; if not, nothing is requested
+   * @param canStore whether answers could be stored; if not, nothing is requested
    */
-  void pump(long nowMono, boolean storing) {
-    peers.forget(silenceMillisMax(), nowMono);
+  void pump(long nowMono, boolean canStore) {
+    peers.evictSilent(silenceMillisMax(), nowMono);
     if (limits.radio()) {
-      takeTurns(nowMono, storing);
+      takeTurns(nowMono, canStore);
     } else {
       for (MessageSender sender : senders) {
-        while (isDue(sender, nowMono, storing) && maySpeak(nowMono)) {
-          sender.perform(nowMono);
+        while (isDue(sender, nowMono, canStore) && maySend(nowMono)) {
+          sender.sendDue(nowMono);
         }
       }
     }
-    feeder.feed().ifPresent(feed -> feed.pump(nowMono, storing));
+    feedSender.feed().ifPresent(feed -> feed.pump(nowMono, canStore));
   }
 
-  private void takeTurns(long nowMono, boolean storing) {
-    if (limits.onAir() && status.dueMono() <= nowMono && maySpeak(nowMono)) {
+  private void takeTurns(long nowMono, boolean canStore) {
+    if (limits.onAir() && status.dueMono() <= nowMono && maySend(nowMono)) {
       // Send the status first, because a full round of turns may exceed the peers' timeout.
-      status.perform(nowMono);
+      status.sendDue(nowMono);
     }
     int idle = 0;
-    while (idle < senders.size() && maySpeak(nowMono)) {
-      MessageSender sender = senders.get(turn);
-      turn = (turn + 1) % senders.size();
-      if (isDue(sender, nowMono, storing)) {
-        sender.perform(nowMono);
+    while (idle < senders.size() && maySend(nowMono)) {
+      MessageSender sender = senders.get(nextSenderIndex);
+      nextSenderIndex = (nextSenderIndex + 1) % senders.size();
+      if (isDue(sender, nowMono, canStore)) {
+        sender.sendDue(nowMono);
         idle = 0;
       } else {
         idle++;
       }
     }
     // Nothing left to send: restart the rotation at the most urgent sender.
-    turn = idle == senders.size() ? 0 : turn;
+    nextSenderIndex = idle == senders.size() ? 0 : nextSenderIndex;
   }
 
-  private boolean isDue(MessageSender sender, long nowMono, boolean storing) {
-    return dueMono(sender) <= nowMono && (storing || !fetches(sender));
+  private boolean isDue(MessageSender sender, long nowMono, boolean canStore) {
+    return dueMono(sender) <= nowMono && (canStore || !isFetcher(sender));
   }
 
   /**
@@ -392,7 +395,7 @@ public final class LinkSession {
       return MessageSender.NEVER;
     }
     long due = sender.dueMono();
-    boolean waits = isBehind() && repairs(sender);
+    boolean waits = hasInboxBacklog() && isReconciliationSender(sender);
     return waits && due != MessageSender.NEVER ? due + UNREAD_DELAY_MILLIS : due;
   }
 
@@ -401,35 +404,38 @@ public final class LinkSession {
   }
 
   /** Returns whether this member of a large group has many frames left to read. */
-  boolean isBehind() {
-    return unreadFrames >= UNREAD_FRAMES && !small() && !limits.radio();
+  boolean hasInboxBacklog() {
+    return unreadFrames >= UNREAD_FRAMES && !isSmallGroup() && !limits.radio();
   }
 
-  private boolean repairs(MessageSender sender) {
-    return fetches(sender)
+  private boolean isReconciliationSender(MessageSender sender) {
+    return isFetcher(sender)
         || sender == answers
         || sender == reports
-        || sender == live
-        || sender == heads;
+        || sender == liveReconciler
+        || sender == headsReconciler;
   }
 
-  private boolean fetches(MessageSender sender) {
+  private boolean isFetcher(MessageSender sender) {
     return sender == wants || sender == tailFetcher;
   }
 
   /** Returns when {@link #pump} has something to do. */
-  long wakeMono(long nowMono, boolean storing) {
+  long wakeMono(long nowMono, boolean canStore) {
     long due = MessageSender.NEVER;
     for (MessageSender sender : senders) {
-      due = storing || !fetches(sender) ? Math.min(due, dueMono(sender)) : due;
+      due = canStore || !isFetcher(sender) ? Math.min(due, dueMono(sender)) : due;
     }
     long own = due == MessageSender.NEVER ? due : Math.max(due, share.whenAllowed(nowMono));
     return Math.min(
         own,
-        feeder.feed().map(feed -> feed.wakeMono(nowMono, storing)).orElse(MessageSender.NEVER));
+        feedSender
+            .feed()
+            .map(feed -> feed.wakeMono(nowMono, canStore))
+            .orElse(MessageSender.NEVER));
   }
 
-  private boolean maySpeak(long nowMono) {
+  private boolean maySend(long nowMono) {
     return share.whenAllowed(nowMono) <= nowMono;
   }
 
@@ -439,17 +445,17 @@ public final class LinkSession {
 
   void send(Channel channel, int slot, Message message, boolean signed, long nowMono) {
     int bytes = context.host().send(name, channel, slot, message, signed);
-    share.take(bytes, nowMono);
+    share.consume(bytes, nowMono);
     if (servesSlowLine()) {
-      load.sent(bytes, nowMono);
+      load.onSent(bytes, nowMono);
     }
-    share.spread(context.random(), peers.count(), nowMono);
+    share.addJitter(context.random(), peers.count(), nowMono);
   }
 
   /** Returns a beacon with as many leases as fit this link. */
-  Message.Beacon beacon(Message.Stamp stamp, SyncHost.BeaconForm form) {
+  Message.Beacon buildBeacon(Message.Stamp stamp, SyncHost.BeaconForm form) {
     Digests digests = context.digests(stamp.counter());
-    int leasesMax = BeaconFit.leases(limits.frameBytesMax());
+    int leasesMax = BeaconFit.leaseCapacity(limits.frameBytesMax());
     return context.host().beacon(name, stamp, digests, form, leasesMax);
   }
 
@@ -461,13 +467,13 @@ public final class LinkSession {
     int bytesMax = limits.frameBytesMax();
     Message.Beacon fitting = BeaconFit.fit(beacon, signed, context.codec(), bytesMax);
     send(Channel.BEACON, 0, fitting, signed, nowMono);
-    if (limits.medium() == LinkLimits.Medium.FOLDER && !fitting.far().isEmpty()) {
+    if (limits.medium() == LinkLimits.Medium.FOLDER && !fitting.relayedReports().isEmpty()) {
       send(Channel.PULSE, 0, fitting, signed, nowMono);
     }
   }
 
   /** Returns whether the group is so small that all members may send immediately. */
-  boolean small() {
+  boolean isSmallGroup() {
     return groupSize() <= SMALL_GROUP;
   }
 
@@ -476,8 +482,9 @@ public final class LinkSession {
    * reconnect together, and none of them has heard the others yet.
    */
   int groupSize() {
-    boolean wasLarge = peers.recalled() > SMALL_GROUP && limits.medium() == LinkLimits.Medium.LAN;
-    return wasLarge ? Math.max(peers.count(), peers.recalled()) : peers.count();
+    boolean wasLarge =
+        peers.previousCount() > SMALL_GROUP && limits.medium() == LinkLimits.Medium.LAN;
+    return wasLarge ? Math.max(peers.count(), peers.previousCount()) : peers.count();
   }
 
   /**
@@ -485,9 +492,9 @@ public final class LinkSession {
    * report would be suppressed, and missing entries are still in flight.
    */
   boolean isBusy(long nowMono) {
-    return !small()
+    return !isSmallGroup()
         && limits.medium() == LinkLimits.Medium.LAN
-        && newEntries.isBurst(BUSY_WAITS * backoffMaxMillis(), nowMono);
+        && entryBurstDetector.isBurst(BUSY_WINDOW_BACKOFFS * backoffMaxMillis(), nowMono);
   }
 
   /**
@@ -500,17 +507,18 @@ public final class LinkSession {
     if (groupSize() <= 1) {
       return 0;
     }
-    return small()
+    return isSmallGroup()
         ? context.random().nextLong(backoffMaxMillis())
-        : spreadMillis(backoffMaxMillis());
+        : largeGroupBackoffMillis(backoffMaxMillis());
   }
 
   /**
    * Returns a random backoff for a large group, distributed so that few members draw a short one.
    * Source: RFC 5401 section 5.2.
    */
-  long spreadMillis(long maxMillis) {
-    return RepairBackoff.millis(context.random(), maxMillis, RepairBackoff.group(groupSize()));
+  long largeGroupBackoffMillis(long maxMillis) {
+    return RepairBackoff.millis(
+        context.random(), maxMillis, RepairBackoff.roundGroupSize(groupSize()));
   }
 
   /**
@@ -518,7 +526,7 @@ public final class LinkSession {
    * (X-57).
    */
   long staggerMillis() {
-    return small() || limits.radio() ? 0 : backoffMillis();
+    return isSmallGroup() || limits.radio() ? 0 : backoffMillis();
   }
 
   /**
@@ -527,8 +535,8 @@ public final class LinkSession {
    *
    * @param latestMono the latest time that a new backoff could yield
    */
-  boolean keepsWait(long plannedMono, long latestMono) {
-    return !small() && !limits.radio() && plannedMono <= latestMono;
+  boolean keepsSchedule(long plannedMono, long latestMono) {
+    return !isSmallGroup() && !limits.radio() && plannedMono <= latestMono;
   }
 
   /** Returns the silence after which a member counts as new when it is heard again. */
@@ -540,25 +548,25 @@ public final class LinkSession {
   }
 
   /** Returns whether a member has been silent no longer than is normal on this link. */
-  boolean hears(Author member, long nowMono) {
+  boolean isReachable(Author member, long nowMono) {
     boolean rarely = limits.radio() || limits.metered();
     return rarely
-        ? peers.heardSince(member, nowMono - silenceMillisMax())
-        : peers.hears(member, context.settings().beaconMillis(), nowMono);
+        ? peers.wasSeenSince(member, nowMono - silenceMillisMax())
+        : peers.isReachable(member, context.settings().beaconMillis(), nowMono);
   }
 
   /** Returns how a frame reaches a member here. */
   Hop hopTo(Author member, long nowMono) {
-    boolean fed = peers.needsFeed(member);
+    boolean readsFeed = peers.needsFeed(member);
     Hop.Cost cost = costTo(member);
-    if (fed && feeds()) {
+    if (readsFeed && canSendFeed()) {
       return new Hop(name, Channel.FEED, member, limits.frameBytesMax(), cost);
     }
-    if (!fed) {
+    if (!readsFeed) {
       return new Hop(name, Channel.DELTA, member, limits.frameBytesMax(), cost);
     }
     Author next =
-        peers.feeders(context.settings().beaconMillis(), nowMono).entrySet().stream()
+        peers.feedCandidates(context.settings().beaconMillis(), nowMono).entrySet().stream()
             .filter(Map.Entry::getValue)
             .map(Map.Entry::getKey)
             .findFirst()
@@ -567,13 +575,13 @@ public final class LinkSession {
   }
 
   private Hop.Cost costTo(Author member) {
-    boolean fed = peers.needsFeed(member);
+    boolean readsFeed = peers.needsFeed(member);
     if (limits.radio()) {
       return Hop.Cost.AIRTIME;
-    } else if (limits.paid() || (fed && !peers.has(member, Message.Beacon.Trait.FREE_LINE))) {
+    } else if (limits.paid() || (readsFeed && !peers.has(member, Message.Beacon.Trait.FREE_LINE))) {
       return Hop.Cost.MONEY;
     }
-    return fed || onSlowLine() ? Hop.Cost.TIME : Hop.Cost.NONE;
+    return readsFeed || onSlowLine() ? Hop.Cost.TIME : Hop.Cost.NONE;
   }
 
   /**
@@ -587,7 +595,7 @@ public final class LinkSession {
     return switch (limits.medium()) {
       case LAN -> LAN_DELAY_MILLIS;
       case FOLDER -> Math.max(FOLDER_DELAY_MILLIS, context.settings().beaconMillis());
-      case METERED -> listening.isFed() ? FEED_DELAY_MILLIS : ClaimLink.METERED_DELAY_MILLIS;
+      case METERED -> listening.readsFeed() ? FEED_DELAY_MILLIS : ClaimLink.METERED_DELAY_MILLIS;
       case RADIO -> BeaconSender.TRICKLE_MIN_MILLIS + 2 * backoffMaxMillis();
     };
   }
@@ -597,7 +605,7 @@ public final class LinkSession {
       return Math.max(
           1, share.millisFor(limits.onAir() ? AIR_BACKOFF_FRAMES : RADIO_BACKOFF_FRAMES));
     }
-    return small() ? SMALL_BACKOFF_MILLIS : RepairBackoff.longestMillis(groupSize());
+    return isSmallGroup() ? SMALL_BACKOFF_MILLIS : RepairBackoff.longestMillis(groupSize());
   }
 
   /**
@@ -606,13 +614,13 @@ public final class LinkSession {
    * further answer would then cause several more, and prolong the delay.
    */
   boolean isCrowded(long nowMono) {
-    return !small()
+    return !isSmallGroup()
         && !limits.radio()
-        && crowding.isBurst(CROWDING_WAITS * backoffMaxMillis(), nowMono);
+        && crowdingDetector.isBurst(CROWDING_WINDOW_BACKOFFS * backoffMaxMillis(), nowMono);
   }
 
   /** Whether a metered link may have missed entries that peers wrote before the given time. */
-  boolean mayBeDeaf(long mono, long nowMono) {
-    return limits.metered() && !listening.heardUpTo(mono, nowMono);
+  boolean mayHaveMissedEntries(long mono, long nowMono) {
+    return limits.metered() && !listening.hasReceivedUpTo(mono, nowMono);
   }
 }

@@ -17,13 +17,13 @@ final class ListeningSender implements MessageSender {
    * Timeout for a feed to appear. Its sender answers a new member within about 2 s, or later on a
    * slow line.
    */
-  static final long FEED_MILLIS = 15_000;
+  static final long FEED_TIMEOUT_MILLIS = 15_000;
 
   /** Timeout for the feed's answer to an urgent beacon. */
-  static final long ANSWER_MILLIS = 4_000;
+  static final long ANSWER_TIMEOUT_MILLIS = 4_000;
 
   /** Grace period for an overdue feed message. It is short because the connection is reliable. */
-  private static final long LATE_MILLIS = 20_000;
+  private static final long FEED_GRACE_MILLIS = 20_000;
 
   /**
    * Time without new entries after which the node has caught up, once a member is in sync with it.
@@ -31,15 +31,15 @@ final class ListeningSender implements MessageSender {
   static final long CAUGHT_UP_MILLIS = 5_000;
 
   /** Maximum time to stay subscribed to everything while waiting for a member to be in sync. */
-  static final long ALL_MILLIS_MAX = 120_000;
+  static final long LISTEN_ALL_MILLIS_MAX = 120_000;
 
   private final LinkSession link;
   // State of the current connection.
-  private Listening listening = Listening.FEED;
-  private long sinceMono;
-  private boolean agreed;
-  private Optional<Author> ahead = Optional.empty();
-  private boolean fed;
+  private Listening mode = Listening.FEED;
+  private long modeStartMono;
+  private boolean inSync;
+  private Optional<Author> peerAhead = Optional.empty();
+  private boolean feedSeen;
   private long dueMono = NEVER;
   private long leftFeedMono;
   private long feedBeaconMono = -NEVER;
@@ -50,30 +50,30 @@ final class ListeningSender implements MessageSender {
 
   @Override
   public void linkUp(long nowMono) {
-    listening = Listening.FEED;
-    sinceMono = nowMono;
-    fed = false;
+    mode = Listening.FEED;
+    modeStartMono = nowMono;
+    feedSeen = false;
     boolean metered = link.limits.metered() && !link.isFeed();
-    dueMono = metered ? nowMono + FEED_MILLIS + link.lagMillis() : NEVER;
+    dueMono = metered ? nowMono + FEED_TIMEOUT_MILLIS + link.lagMillis() : NEVER;
     if (metered) {
       // Reset the subscriptions of the previous connection.
-      link.context.host().listen(link.name, listening);
+      link.context.host().listen(link.name, mode);
     }
   }
 
   /** Whether no feed message has arrived since the link came up. */
-  boolean begins() {
-    return !fed;
+  boolean awaitsFirstFeedMessage() {
+    return !feedSeen;
   }
 
   /** Whether a node sends a feed here. */
-  boolean isFed() {
-    return fed && listening == Listening.FEED;
+  boolean readsFeed() {
+    return feedSeen && mode == Listening.FEED;
   }
 
   /** Whether no node sends a feed here. */
-  boolean unfed() {
-    return listening != Listening.FEED;
+  boolean hasNoFeed() {
+    return mode != Listening.FEED;
   }
 
   /**
@@ -82,37 +82,39 @@ final class ListeningSender implements MessageSender {
    * @param pauseMillis the time until the next feed message, if announced; otherwise 0
    * @return whether the link was receiving more than the feed until now
    */
-  boolean fed(long pauseMillis, long nowMono) {
-    boolean turns = listening != Listening.FEED;
+  boolean onFeedMessage(long pauseMillis, long nowMono) {
+    boolean switches = mode != Listening.FEED;
     if (dueMono != NEVER) {
-      fed = true;
+      feedSeen = true;
       feedBeaconMono = pauseMillis > 0 ? nowMono : feedBeaconMono;
-      turn(Listening.FEED, nowMono);
+      switchTo(Listening.FEED, nowMono);
       dueMono =
           Math.max(
               dueMono,
-              nowMono + Math.max(FEED_MILLIS, pauseMillis + LATE_MILLIS) + link.lagMillis());
+              nowMono
+                  + Math.max(FEED_TIMEOUT_MILLIS, pauseMillis + FEED_GRACE_MILLIS)
+                  + link.lagMillis());
     }
-    return turns;
+    return switches;
   }
 
   /** Notes that a member may hold entries that are missing here. */
-  void mayHaveMore(Author member) {
-    ahead = Optional.of(member);
+  void onPeerAhead(Author member) {
+    peerAhead = Optional.of(member);
   }
 
   /**
    * Records that a member is in sync with this node. A metered member may simply lack the same
    * entries.
    */
-  void agreed(Author member, boolean metered, long nowMono) {
+  void onPeerInSync(Author member, boolean metered, long nowMono) {
 
-    ahead = ahead.filter(other -> metered && !other.equals(member));
-    if (ahead.isPresent()) {
+    peerAhead = peerAhead.filter(other -> metered && !other.equals(member));
+    if (peerAhead.isPresent()) {
       return;
     }
-    agreed = true;
-    if (listening == Listening.ALL) {
+    inSync = true;
+    if (mode == Listening.ALL) {
       dueMono = Math.min(dueMono, Math.max(nowMono, link.lastEntryMono + CAUGHT_UP_MILLIS));
     }
   }
@@ -121,14 +123,14 @@ final class ListeningSender implements MessageSender {
    * Makes sure that announcements of others arrive in the next seconds: listens to everything for a
    * while, unless the node that sends the feed answers the beacon that is sent now.
    */
-  void attend(long nowMono) {
-    attend(ANSWER_MILLIS, nowMono);
+  void ensureReceiving(long nowMono) {
+    ensureReceiving(ANSWER_TIMEOUT_MILLIS, nowMono);
   }
 
   /** Listens to everything unless the feed shows soon that it works. */
   void expectFeed(long nowMono) {
-    if (listening == Listening.FEED) {
-      attend(FEED_MILLIS, nowMono);
+    if (mode == Listening.FEED) {
+      ensureReceiving(FEED_TIMEOUT_MILLIS, nowMono);
     }
   }
 
@@ -136,22 +138,22 @@ final class ListeningSender implements MessageSender {
    * Whether everything that peers wrote before the given time has arrived or been announced.
    * Silence is not enough, because the feed may have ended.
    */
-  boolean heardUpTo(long mono, long nowMono) {
+  boolean hasReceivedUpTo(long mono, long nowMono) {
 
-    return listening == Listening.FEED
+    return mode == Listening.FEED
         ? feedBeaconMono > mono
-        : nowMono - leftFeedMono >= FEED_MILLIS;
+        : nowMono - leftFeedMono >= FEED_TIMEOUT_MILLIS;
   }
 
   /** Notes that the node that sent the feed is gone: another one takes its place soon, if any. */
   void onFeedEnded(long nowMono) {
-    attend(FEED_MILLIS, nowMono);
+    ensureReceiving(FEED_TIMEOUT_MILLIS, nowMono);
   }
 
-  private void attend(long waitMillis, long nowMono) {
-    if (listening == Listening.FEED) {
+  private void ensureReceiving(long waitMillis, long nowMono) {
+    if (mode == Listening.FEED) {
       dueMono = Math.min(dueMono, nowMono + waitMillis + link.roundTripLagMillis());
-    } else if (listening == Listening.TAILS) {
+    } else if (mode == Listening.TAILS) {
       dueMono = nowMono;
     }
   }
@@ -162,41 +164,41 @@ final class ListeningSender implements MessageSender {
   }
 
   @Override
-  public void perform(long nowMono) {
+  public void sendDue(long nowMono) {
     boolean receives = nowMono - link.lastEntryMono < CAUGHT_UP_MILLIS;
-    boolean patient = !agreed && nowMono - sinceMono < ALL_MILLIS_MAX;
-    if (listening != Listening.ALL) {
-      turn(Listening.ALL, nowMono);
-      agreed = false;
-      ahead = Optional.empty();
-      dueMono = nowMono + ALL_MILLIS_MAX;
+    boolean awaitsSync = !inSync && nowMono - modeStartMono < LISTEN_ALL_MILLIS_MAX;
+    if (mode != Listening.ALL) {
+      switchTo(Listening.ALL, nowMono);
+      inSync = false;
+      peerAhead = Optional.empty();
+      dueMono = nowMono + LISTEN_ALL_MILLIS_MAX;
     } else if (link.onFreeSlowLine()) {
-      dueMono = nowMono + pauseMillis();
-    } else if (receives || patient) {
+      dueMono = nowMono + pollIntervalMillis();
+    } else if (receives || awaitsSync) {
       dueMono = nowMono + CAUGHT_UP_MILLIS;
     } else {
-      turn(Listening.TAILS, nowMono);
-      dueMono = nowMono + pauseMillis();
+      switchTo(Listening.TAILS, nowMono);
+      dueMono = nowMono + pollIntervalMillis();
     }
   }
 
   /** Returns the interval at which the link subscribes to everything if there is no feed. */
-  long pauseMillis() {
+  long pollIntervalMillis() {
     return link.context.settings().healthMaxAgeMillis() / 2;
   }
 
-  private void turn(Listening to, long nowMono) {
-    if (listening != to) {
-      boolean alone = listening == Listening.FEED;
+  private void switchTo(Listening newMode, long nowMono) {
+    if (mode != newMode) {
+      boolean leavesFeed = mode == Listening.FEED;
       link.tailFetcher.stop();
-      listening = to;
-      sinceMono = nowMono;
-      link.context.host().listen(link.name, to);
-      if (alone) {
+      mode = newMode;
+      modeStartMono = nowMono;
+      link.context.host().listen(link.name, newMode);
+      if (leavesFeed) {
         leftFeedMono = nowMono;
         // Without a feed, peers may receive only this node's retained messages.
-        link.head.now(nowMono);
-        link.tail.now(nowMono);
+        link.head.scheduleNow(nowMono);
+        link.tail.scheduleNow(nowMono);
       }
     }
   }

@@ -18,5 +18,5 @@ public interface MessageSender {
    * Called only when it is due and the link's share allows a frame. Afterwards {@link #dueMono} is
    * later or less is left to send.
    */
-  void perform(long nowMono);
+  void sendDue(long nowMono);
 }

@@ -34,13 +34,13 @@ final class Outbox implements MessageSender {
    * Delay before the first replay, within which LAN peers have answered. Peers that read a folder
    * later have not.
    */
-  private static final long MEETING_MILLIS = 5_000;
+  private static final long FIRST_REPLAY_DELAY_MILLIS = 5_000;
 
   /**
    * Time allowed for reconciliation before a replay. It is longer than a slow peer needs for one
    * answer, so that its progress is visible.
    */
-  private static final long COMPARING_MILLIS = 10_000;
+  private static final long RECONCILIATION_MILLIS = 10_000;
 
   private static final long REFUSED_PAUSE_MILLIS = 1_000;
 
@@ -57,7 +57,7 @@ final class Outbox implements MessageSender {
    * Time for batching entries on a busy slow line. It stays below the delay that claims allow for a
    * feed (C-16).
    */
-  private static final long GATHER_MILLIS = 3_000;
+  private static final long BATCH_MILLIS = 3_000;
 
   private static final int PAGE_ENTRIES = 512;
 
@@ -65,21 +65,21 @@ final class Outbox implements MessageSender {
    * Maximum number of entries examined for a listing of pending entries, which takes a few
    * milliseconds.
    */
-  private static final int LOOK_ENTRIES_MAX = 5_120;
+  private static final int SCAN_ENTRIES_MAX = 5_120;
 
   /** Maximum number of entries read for sending per event. The next event continues. */
   private static final int SLICE_ENTRIES = 2 * PAGE_ENTRIES;
 
   /** Time for which a sent entry is considered in flight, and is not resent on request. */
-  private static final long ON_ITS_WAY_MILLIS = 2_000;
+  private static final long IN_FLIGHT_MILLIS = 2_000;
 
   /**
    * Maximum number of sent batches that are tracked. Older ones are no longer considered in flight.
    */
-  private static final int HANDED_MAX = 64;
+  private static final int SENT_BATCHES_MAX = 64;
 
   /** Entries that were sent at one time, by arrival number. */
-  private record Handed(long mono, SeqRanges arrivals) {
+  private record SentBatch(long mono, SeqRanges arrivals) {
     boolean covers(long arrival, long sinceMono) {
       return mono > sinceMono && arrivals.contains(arrival);
     }
@@ -91,8 +91,8 @@ final class Outbox implements MessageSender {
   // Whether reconciliation replaces the replay. Survives a reconnect.
   private boolean resync;
   // State of the current connection.
-  private long sent;
-  private SeqRanges answered = SeqRanges.NONE;
+  private long lastSentArrival;
+  private SeqRanges sentInAnswers = SeqRanges.NONE;
   private long replayMono = NEVER;
   private long confirmMono = NEVER;
   private long sliceMono = -NEVER;
@@ -103,7 +103,7 @@ final class Outbox implements MessageSender {
   private long burstFrom;
   private int burstBytes;
   private int burstBytesMax;
-  private final Deque<Handed> handed = new ArrayDeque<>();
+  private final Deque<SentBatch> sentBatches = new ArrayDeque<>();
 
   Outbox(LinkSession link, long cursor) {
     this.link = link;
@@ -112,23 +112,23 @@ final class Outbox implements MessageSender {
 
   @Override
   public void linkUp(long nowMono) {
-    sent = link.context.ledger().arrivals();
+    lastSentArrival = link.context.ledger().arrivals();
     if (link.isFeed() || link.limits.onAir()) {
       replayMono = NEVER;
     } else if (link.limits.radio()) {
       replayMono = nowMono + REPLAY_DELAY_MILLIS;
     } else {
-      replayMono = nowMono + MEETING_MILLIS + link.lagMillis();
+      replayMono = nowMono + FIRST_REPLAY_DELAY_MILLIS + link.lagMillis();
     }
-    if (!link.small() && backlog() <= SLICE_ENTRIES) {
+    if (!link.isSmallGroup() && backlog() <= SLICE_ENTRIES) {
       // Resend immediately: all members lack the entries lost with the connection, and each would
       // request them.
-      sent = cursor;
+      lastSentArrival = cursor;
     }
     pausedUntilMono = nowMono;
     pauseMillis = REFUSED_PAUSE_MILLIS;
     burstBytesMax = link.limits.burstBytes();
-    handed.clear();
+    sentBatches.clear();
   }
 
   /** Returns the arrival number up to which every entry is delivered. */
@@ -147,31 +147,31 @@ final class Outbox implements MessageSender {
 
   /** Returns whether an entry did not come over this link and no peer there has confirmed it. */
   boolean isPending(StoredEntry stored) {
-    return stored.arrival() > cursor && !link.learnedHere.contains(stored.arrival());
+    return stored.arrival() > cursor && !link.receivedArrivals.contains(stored.arrival());
   }
 
-  /** Returns what is pending; examines at most {@value #LOOK_ENTRIES_MAX} entries. */
+  /** Returns what is pending; examines at most {@value #SCAN_ENTRIES_MAX} entries. */
   PendingEntries pending(int oldestMax) {
-    SortedMap<Author, Long> lacking = new TreeMap<>();
-    link.peers.authors().forEach(author -> lacking.put(author, 0L));
+    SortedMap<Author, Long> unconfirmedByPeer = new TreeMap<>();
+    link.peers.authors().forEach(author -> unconfirmedByPeer.put(author, 0L));
     List<StoredEntry> oldest = new ArrayList<>();
     long count = 0;
     long bytes = 0;
     long at = cursor;
-    for (int looked = 0; looked < LOOK_ENTRIES_MAX; looked += PAGE_ENTRIES) {
-      at = afterLearned(at);
+    for (int scanned = 0; scanned < SCAN_ENTRIES_MAX; scanned += PAGE_ENTRIES) {
+      at = skipReceived(at);
       List<StoredEntry> page = page(at);
       for (StoredEntry stored : page) {
         at = stored.arrival();
-        if (link.learnedHere.contains(at)) {
+        if (link.receivedArrivals.contains(at)) {
           continue;
         }
         for (Author author : link.peers.authors()) {
           if (!link.peers.holdings(author).holds(stored, link.context.ledger())) {
-            lacking.merge(author, 1L, Long::sum);
+            unconfirmedByPeer.merge(author, 1L, Long::sum);
           }
         }
-        if (!delivered(stored)) {
+        if (!isDelivered(stored)) {
           count++;
           bytes += stored.entry().canonical().size();
           if (oldest.size() < oldestMax) {
@@ -180,15 +180,15 @@ final class Outbox implements MessageSender {
         }
       }
       if (page.size() < PAGE_ENTRIES) {
-        return new PendingEntries(count, bytes, true, oldest, lacking);
+        return new PendingEntries(count, bytes, true, oldest, unconfirmedByPeer);
       }
     }
     boolean complete = at >= link.context.ledger().arrivals();
-    return new PendingEntries(count, bytes, complete, oldest, lacking);
+    return new PendingEntries(count, bytes, complete, oldest, unconfirmedByPeer);
   }
 
   /** Returns whether the backlog is too long to replay, so that reconciliation replaces it. */
-  boolean resync() {
+  boolean needsResync() {
     return resync;
   }
 
@@ -199,11 +199,11 @@ final class Outbox implements MessageSender {
    * would receive the beginning of the backlog for ever. For the same reason bursts shrink to one
    * frame and the pause doubles, until the link accepts a whole burst.
    */
-  void refused(long nowMono) {
-    handed.clear();
+  void onRefused(long nowMono) {
+    sentBatches.clear();
     if (nowMono >= pausedUntilMono) {
       if (nowMono - burstMono < REFUSED_PAUSE_MILLIS) {
-        sent = Math.min(sent, Math.max(cursor, burstFrom));
+        lastSentArrival = Math.min(lastSentArrival, Math.max(cursor, burstFrom));
       }
       pausedUntilMono = nowMono + pauseMillis;
       pauseMillis = Math.min(2 * pauseMillis, REFUSED_PAUSE_MILLIS_MAX);
@@ -216,24 +216,25 @@ final class Outbox implements MessageSender {
    * sent a moment ago, perhaps in answer to an earlier request. Never by radio, where frames are
    * often lost and the outbox is slow.
    */
-  boolean onItsWay(StoredEntry stored, long nowMono) {
+  boolean isInFlight(StoredEntry stored, long nowMono) {
     long arrival = stored.arrival();
-    long sinceMono = nowMono - ON_ITS_WAY_MILLIS - link.roundTripLagMillis();
+    long sinceMono = nowMono - IN_FLIGHT_MILLIS - link.roundTripLagMillis();
     return !link.limits.radio()
-        && !link.learnedHere.contains(arrival)
-        && (arrival > sent || handed.stream().anyMatch(h -> h.covers(arrival, sinceMono)));
+        && !link.receivedArrivals.contains(arrival)
+        && (arrival > lastSentArrival
+            || sentBatches.stream().anyMatch(h -> h.covers(arrival, sinceMono)));
   }
 
-  private boolean tooFar() {
+  private boolean isBacklogTooLong() {
     return link.context.ledger().arrivals() - cursor > SyncEngine.BACKLOG_ENTRIES_MAX;
   }
 
   /** Notes a request. By radio it starts a replay that is due. */
-  void asked(long nowMono) {
+  void onRequest(long nowMono) {
     if (link.limits.radio()) {
       replayMono = replayMono == NEVER ? NEVER : Math.min(replayMono, nowMono);
     } else {
-      compared(nowMono);
+      postponeReplay(nowMono);
     }
   }
 
@@ -242,38 +243,39 @@ final class Outbox implements MessageSender {
    * immediately and requests exactly what it lacks; the replay, which sends more, is for the case
    * that this fails.
    */
-  void peerJoined(long nowMono) {
-    forgetHandedOver();
+  void onPeerJoined(long nowMono) {
+    clearInFlight();
     if (link.isFeed()) {
       return; // Reconciliation is enough, and a replay would cost every feed reader traffic.
     }
     replayMono =
         link.limits.radio()
             ? Math.min(replayMono, nowMono + REPLAY_DELAY_MILLIS)
-            : nowMono + COMPARING_MILLIS + link.roundTripLagMillis();
+            : nowMono + RECONCILIATION_MILLIS + link.roundTripLagMillis();
   }
 
   /**
    * Forgets what was sent lately: a peer that started after it never received it, and may request
    * it.
    */
-  void forgetHandedOver() {
-    handed.clear();
+  void clearInFlight() {
+    sentBatches.clear();
   }
 
   /** Postpones the replay: peers are requesting and receiving what they lack. */
-  private void compared(long nowMono) {
+  private void postponeReplay(long nowMono) {
     if (replayMono != NEVER && !link.limits.radio()) {
-      replayMono = Math.max(replayMono, nowMono + COMPARING_MILLIS + link.roundTripLagMillis());
+      replayMono =
+          Math.max(replayMono, nowMono + RECONCILIATION_MILLIS + link.roundTripLagMillis());
     }
   }
 
   /** Advances the cursor over entries that a peer has confirmed. */
-  void confirmed(long nowMono) {
+  void advanceOverConfirmed(long nowMono) {
     long before = cursor;
     advance(deliveredUpTo(nowMono));
     if (cursor > before) {
-      compared(nowMono);
+      postponeReplay(nowMono);
     }
   }
 
@@ -288,30 +290,31 @@ final class Outbox implements MessageSender {
   }
 
   /** Returns whether entries have arrived that the outbox has not looked at yet. */
-  boolean hasNews() {
-    return sent < link.context.ledger().arrivals();
+  boolean hasNewEntries() {
+    return lastSentArrival < link.context.ledger().arrivals();
   }
 
   /**
    * Returns whether any unprocessed entry came from elsewhere than this link, and so must be sent.
    */
   boolean hasUnsent() {
-    return afterLearned(sent) < link.context.ledger().arrivals();
+    return skipReceived(lastSentArrival) < link.context.ledger().arrivals();
   }
 
   @Override
   public long dueMono() {
     long burstOver =
         burstBytes < burstBytesMax ? burstMono : burstMono + LinkLimits.BURST_PAUSE_MILLIS;
-    long gathered = Math.max(burstOver, link.load.pauseEndMono(burstMono + GATHER_MILLIS));
-    long sendMono = hasNews() ? Math.max(sliceMono, Math.max(pausedUntilMono, gathered)) : NEVER;
+    long gathered = Math.max(burstOver, link.load.batchEndMono(burstMono + BATCH_MILLIS));
+    long sendMono =
+        hasNewEntries() ? Math.max(sliceMono, Math.max(pausedUntilMono, gathered)) : NEVER;
     return Math.min(confirmMono, Math.min(replayMono, sendMono));
   }
 
   @Override
-  public void perform(long nowMono) {
+  public void sendDue(long nowMono) {
     if (nowMono >= confirmMono) {
-      confirmed(nowMono);
+      advanceOverConfirmed(nowMono);
     } else if (nowMono >= replayMono) {
       replay();
     } else {
@@ -324,12 +327,12 @@ final class Outbox implements MessageSender {
    */
   private void replay() {
     replayMono = NEVER;
-    answered = SeqRanges.NONE;
-    if (tooFar()) {
+    sentInAnswers = SeqRanges.NONE;
+    if (isBacklogTooLong()) {
       resync = true;
     } else if (!link.limits.onAir()
         || link.context.ledger().arrivals() - cursor <= AIR_REPLAY_ENTRIES_MAX) {
-      sent = Math.min(sent, cursor);
+      lastSentArrival = Math.min(lastSentArrival, cursor);
     }
   }
 
@@ -337,20 +340,20 @@ final class Outbox implements MessageSender {
     List<StoredEntry> batch = new ArrayList<>();
     int left = openBurst(nowMono);
     long arrivals = link.context.ledger().arrivals();
-    long before = sent;
-    for (int read = 0; left > 0 && sent < arrivals; read += PAGE_ENTRIES) {
+    long before = lastSentArrival;
+    for (int read = 0; left > 0 && lastSentArrival < arrivals; read += PAGE_ENTRIES) {
       if (read == SLICE_ENTRIES) {
         sliceMono = nowMono + 1;
         break;
       }
-      sent = afterLearned(sent);
-      List<StoredEntry> page = page(sent);
+      lastSentArrival = skipReceived(lastSentArrival);
+      List<StoredEntry> page = page(lastSentArrival);
       if (page.isEmpty()) {
-        sent = arrivals;
+        lastSentArrival = arrivals;
       }
       for (StoredEntry stored : page) {
         int cost = link.packer.costBytes(stored);
-        boolean due = due(stored);
+        boolean due = shouldSend(stored);
         if (left <= 0 || (due && !batch.isEmpty() && !fits(batch, stored, cost <= left))) {
           left = 0;
           break;
@@ -360,16 +363,17 @@ final class Outbox implements MessageSender {
           left -= link.limits.onAir() ? 0 : cost;
           burstBytes += cost;
         }
-        sent = stored.arrival();
+        lastSentArrival = stored.arrival();
       }
     }
-    if (sent > before) {
-      handedOver(new SeqRanges(List.of(new SeqRanges.Range(before + 1, sent))), nowMono);
+    if (lastSentArrival > before) {
+      markInFlight(
+          new SeqRanges(List.of(new SeqRanges.Range(before + 1, lastSentArrival))), nowMono);
     }
     for (Packer.Unit unit : link.packer.pack(batch)) {
       unit.frames().forEach(frame -> link.send(Channel.DELTA, 0, frame, nowMono));
       if (link.limits.onAir()) {
-        link.answers.sent(unit.entries());
+        link.answers.onSent(unit.entries());
       }
     }
   }
@@ -378,9 +382,9 @@ final class Outbox implements MessageSender {
    * Returns whether a batch has room for one more entry; on a radio that reports airtime, the batch
    * must fit in one frame.
    */
-  private boolean fits(List<StoredEntry> batch, StoredEntry next, boolean byBytes) {
+  private boolean fits(List<StoredEntry> batch, StoredEntry next, boolean withinBudget) {
     if (!link.limits.onAir()) {
-      return byBytes || !link.limits.radio();
+      return withinBudget || !link.limits.radio();
     }
     List<Packer.Unit> units =
         link.packer.pack(Stream.concat(batch.stream(), Stream.of(next)).toList());
@@ -388,15 +392,15 @@ final class Outbox implements MessageSender {
   }
 
   /** Records an entry that was sent by radio in an answer, so that the outbox skips it. */
-  void answered(StoredEntry stored) {
-    answered = answered.plus(stored.arrival()).above(sent);
+  void markSentInAnswer(StoredEntry stored) {
+    sentInAnswers = sentInAnswers.plus(stored.arrival()).above(lastSentArrival);
   }
 
   /** Notes entries that were sent just now, here or in an answer. */
-  void handedOver(SeqRanges arrivals, long nowMono) {
-    handed.addLast(new Handed(nowMono, arrivals));
-    if (handed.size() > HANDED_MAX) {
-      handed.removeFirst();
+  void markInFlight(SeqRanges arrivals, long nowMono) {
+    sentBatches.addLast(new SentBatch(nowMono, arrivals));
+    if (sentBatches.size() > SENT_BATCHES_MAX) {
+      sentBatches.removeFirst();
     }
   }
 
@@ -404,10 +408,10 @@ final class Outbox implements MessageSender {
   private int openBurst(long nowMono) {
     if (nowMono - burstMono >= LinkLimits.BURST_PAUSE_MILLIS) {
       if (burstMono >= pausedUntilMono) {
-        taken();
+        onBurstAccepted();
       }
       burstMono = nowMono;
-      burstFrom = sent;
+      burstFrom = lastSentArrival;
       burstBytes = 0;
     }
     if (link.limits.radio()) {
@@ -418,7 +422,7 @@ final class Outbox implements MessageSender {
   }
 
   /** Resets the backoff and doubles the burst size after the link has accepted an entire burst. */
-  private void taken() {
+  private void onBurstAccepted() {
     pauseMillis = REFUSED_PAUSE_MILLIS;
     burstBytesMax = Math.min(2 * burstBytesMax, link.limits.burstBytes());
   }
@@ -427,17 +431,17 @@ final class Outbox implements MessageSender {
    * Returns whether the outbox sends an entry: not if it came over this link, and by radio only if
    * it is still live.
    */
-  private boolean due(StoredEntry stored) {
+  private boolean shouldSend(StoredEntry stored) {
     // Send all of this node's own entries, because a gap in its log costs more airtime to find than
     // to avoid.
     boolean own = link.limits.onAir() && stored.entry().author().equals(link.context.self());
 
-    return !link.learnedHere.contains(stored.arrival())
-        && !answered.contains(stored.arrival())
-        && (!link.limits.radio() || own || live(stored));
+    return !link.receivedArrivals.contains(stored.arrival())
+        && !sentInAnswers.contains(stored.arrival())
+        && (!link.limits.radio() || own || isLive(stored));
   }
 
-  private boolean live(StoredEntry stored) {
+  private boolean isLive(StoredEntry stored) {
     LedgerReader reader = link.context.ledger().reader();
     return stored
         .entry()
@@ -453,15 +457,15 @@ final class Outbox implements MessageSender {
    */
   private long deliveredUpTo(long nowMono) {
     confirmMono = NEVER;
-    long to = afterLearned(cursor);
+    long to = skipReceived(cursor);
     // Check one entry first. In a large cell most calls end there, and reading a page would be
     // wasted.
-    if (!page(to, 1).stream().allMatch(this::delivered)) {
+    if (!page(to, 1).stream().allMatch(this::isDelivered)) {
       return to;
     }
     List<StoredEntry> page = page(to);
     for (StoredEntry stored : page) {
-      if (!delivered(stored)) {
+      if (!isDelivered(stored)) {
         return to;
       }
       to = stored.arrival();
@@ -474,8 +478,8 @@ final class Outbox implements MessageSender {
    * Advances an arrival number past the consecutive entries that were received on this link,
    * without reading them.
    */
-  private long afterLearned(long arrival) {
-    return link.learnedHere.runAfter(arrival, link.context.ledger().arrivals());
+  private long skipReceived(long arrival) {
+    return link.receivedArrivals.contiguousEndAfter(arrival, link.context.ledger().arrivals());
   }
 
   private List<StoredEntry> page(long afterArrival) {
@@ -488,8 +492,8 @@ final class Outbox implements MessageSender {
         : link.context.ledger().reader().arrivals(afterArrival, entriesMax);
   }
 
-  private boolean delivered(StoredEntry stored) {
-    if (link.learnedHere.contains(stored.arrival())) {
+  private boolean isDelivered(StoredEntry stored) {
+    if (link.receivedArrivals.contains(stored.arrival())) {
       return true;
     }
     for (ReachablePeers.Peer peer : link.peers.all()) {
@@ -503,10 +507,10 @@ final class Outbox implements MessageSender {
   private void advance(long arrival) {
     if (arrival > cursor) {
       cursor = arrival;
-      sent = link.limits.onAir() ? Math.max(sent, arrival) : sent;
-      link.learnedHere = link.learnedHere.above(arrival);
+      lastSentArrival = link.limits.onAir() ? Math.max(lastSentArrival, arrival) : lastSentArrival;
+      link.receivedArrivals = link.receivedArrivals.above(arrival);
       resync = resync && arrival < link.context.ledger().arrivals();
-      link.context.host().cursor(link.name, arrival);
+      link.context.host().saveCursor(link.name, arrival);
     }
   }
 }

@@ -38,7 +38,7 @@ public final class PendingAnswers {
   private final List<Message.Want.LogRange> ranges = new ArrayList<>();
 
   /** IDs with the offset from which the entry is wanted. */
-  private final SortedMap<EntryId, Integer> items = new TreeMap<>();
+  private final SortedMap<EntryId, Integer> offsetById = new TreeMap<>();
 
   private final SortedSet<LogId> signatures = new TreeSet<>();
 
@@ -47,12 +47,12 @@ public final class PendingAnswers {
   }
 
   public boolean isEmpty() {
-    return ranges.isEmpty() && items.isEmpty() && signatures.isEmpty();
+    return ranges.isEmpty() && offsetById.isEmpty() && signatures.isEmpty();
   }
 
   void clear() {
     ranges.clear();
-    items.clear();
+    offsetById.clear();
     signatures.clear();
   }
 
@@ -63,31 +63,31 @@ public final class PendingAnswers {
 
   /** Returns the entries requested by ID. */
   public List<EntryId> items() {
-    return List.copyOf(items.keySet());
+    return List.copyOf(offsetById.keySet());
   }
 
   /** Returns the first entry of which only the remaining fragments are requested. */
-  Optional<EntryId> firstRest() {
-    return items.keySet().stream().filter(this::isRest).findFirst();
+  Optional<EntryId> firstPartial() {
+    return offsetById.keySet().stream().filter(this::isPartial).findFirst();
   }
 
-  boolean isRest(EntryId item) {
-    return items.get(item) > 0;
+  boolean isPartial(EntryId item) {
+    return offsetById.get(item) > 0;
   }
 
   /** Removes an entry; returns the offset from which it is wanted. */
   public int take(EntryId item) {
-    return items.remove(item);
+    return offsetById.remove(item);
   }
 
   /**
    * Returns whether a test holds for all entries by ID and the first entry of each range; false if
    * there are none.
    */
-  boolean all(Predicate<StoredEntry> test) {
-    return !(ranges.isEmpty() && items.isEmpty())
+  boolean allMatch(Predicate<StoredEntry> test) {
+    return !(ranges.isEmpty() && offsetById.isEmpty())
         && ranges.stream().allMatch(range -> first(range).filter(test).isPresent())
-        && items.keySet().stream().allMatch(id -> held(id).filter(test).isPresent());
+        && offsetById.keySet().stream().allMatch(id -> findEntry(id).filter(test).isPresent());
   }
 
   private Optional<StoredEntry> first(Message.Want.LogRange range) {
@@ -95,7 +95,7 @@ public final class PendingAnswers {
         .findFirst();
   }
 
-  Optional<StoredEntry> held(EntryId id) {
+  Optional<StoredEntry> findEntry(EntryId id) {
     return context.ledger().reader().byPrefix(id.bytes(), 1).stream().findFirst();
   }
 
@@ -104,7 +104,7 @@ public final class PendingAnswers {
   }
 
   /** Queues the parts of a request that this node can answer. */
-  public void asked(Message.Want want) {
+  public void addRequest(Message.Want want) {
     for (Message.Want.LogRange range : want.logs()) {
       if (range.from() <= context.ledger().floor().mark(range.log()).seq()) {
         // Queue the floor by ID, so that it is sent first: the peer may lack it (O-5).
@@ -132,14 +132,14 @@ public final class PendingAnswers {
   }
 
   /** Adds entries that a peer lacks. */
-  void lacked(Collection<EntryId> ids) {
+  void addMissing(Collection<EntryId> ids) {
     ids.forEach(id -> add(id, 0));
   }
 
   /** Adds an entry, from the lowest offset that any peer wants. */
   private void add(EntryId id, int offset) {
-    if (items.size() < ITEMS_MAX || items.containsKey(id)) {
-      items.merge(id, offset, Math::min);
+    if (offsetById.size() < ITEMS_MAX || offsetById.containsKey(id)) {
+      offsetById.merge(id, offset, Math::min);
     }
   }
 
@@ -147,47 +147,47 @@ public final class PendingAnswers {
    * Removes entries that were sent; returns whether any of them was wanted or lies in a wanted
    * range.
    */
-  public boolean sent(List<Entry> entries) {
-    int before = ranges.size() + items.size();
-    boolean inRange = ranges.stream().anyMatch(range -> lies(entries.get(0), range));
+  public boolean removeSent(List<Entry> entries) {
+    int before = ranges.size() + offsetById.size();
+    boolean inRange = ranges.stream().anyMatch(range -> isInRange(entries.get(0), range));
     int from = 0;
     for (int i = 1; i <= entries.size(); i++) {
-      boolean goesOn = i < entries.size() && entries.get(i).follows(entries.get(i - 1));
-      if (!goesOn) {
-        sentRun(entries.subList(from, i));
+      boolean continues = i < entries.size() && entries.get(i).follows(entries.get(i - 1));
+      if (!continues) {
+        removeRun(entries.subList(from, i));
         from = i;
       }
     }
-    entries.forEach(entry -> items.remove(entry.id()));
-    return inRange || ranges.size() + items.size() < before;
+    entries.forEach(entry -> offsetById.remove(entry.id()));
+    return inRange || ranges.size() + offsetById.size() < before;
   }
 
-  private static boolean lies(Entry entry, Message.Want.LogRange range) {
-    return touches(range, entry.log(), entry.seq(), entry.seq());
+  private static boolean isInRange(Entry entry, Message.Want.LogRange range) {
+    return overlaps(range, entry.log(), entry.seq(), entry.seq());
   }
 
   /**
    * Notes that another member sends an entry from an offset on; returns whether that is all that is
    * wanted.
    */
-  boolean sentFrom(Entry entry, int offset) {
-    boolean all = items.getOrDefault(entry.id(), -1) >= offset;
+  boolean removeSentFrom(Entry entry, int offset) {
+    boolean all = offsetById.getOrDefault(entry.id(), -1) >= offset;
     if (all) {
-      items.remove(entry.id());
+      offsetById.remove(entry.id());
     }
     return all;
   }
 
   /** Removes a run: entries of one log with consecutive numbers. */
-  private void sentRun(List<Entry> run) {
+  private void removeRun(List<Entry> run) {
     LogId log = run.get(0).log();
     long from = run.get(0).seq();
     long to = run.get(run.size() - 1).seq();
-    boolean wanted = ranges.stream().anyMatch(range -> touches(range, log, from, to));
+    boolean wanted = ranges.stream().anyMatch(range -> overlaps(range, log, from, to));
     if (wanted) {
       remove(log, from, to);
-      if (context.ledger().log(log).forked()) {
-        keepBranches(run, from, to);
+      if (context.ledger().log(log).isForked()) {
+        queueForks(run, from, to);
       }
     }
   }
@@ -196,12 +196,12 @@ public final class PendingAnswers {
    * Queues by ID the forked entries that share sequence numbers with a sent run, since they were
    * not part of it.
    */
-  private void keepBranches(List<Entry> sent, long from, long to) {
+  private void queueForks(List<Entry> sent, long from, long to) {
     LogId log = sent.get(0).log();
     SortedSet<EntryId> ids = new TreeSet<>();
     sent.forEach(entry -> ids.add(entry.id()));
-    int most = sent.size() + BRANCHES_MAX;
-    for (StoredEntry held : context.ledger().reader().log(log, from, to, most)) {
+    int limit = sent.size() + BRANCHES_MAX;
+    for (StoredEntry held : context.ledger().reader().log(log, from, to, limit)) {
       if (!ids.contains(held.entry().id())) {
         add(held.entry().id(), 0);
       }
@@ -212,7 +212,7 @@ public final class PendingAnswers {
   void remove(LogId log, long from, long to) {
     List<Message.Want.LogRange> left = new ArrayList<>();
     for (Message.Want.LogRange range : ranges) {
-      if (!touches(range, log, from, to)) {
+      if (!overlaps(range, log, from, to)) {
         left.add(range);
       } else {
         if (from > range.from()) {
@@ -228,7 +228,7 @@ public final class PendingAnswers {
     ranges.addAll(left.subList(0, Math.min(RANGES_MAX, left.size())));
   }
 
-  private static boolean touches(Message.Want.LogRange range, LogId log, long from, long to) {
+  private static boolean overlaps(Message.Want.LogRange range, LogId log, long from, long to) {
     return range.log().equals(log) && to >= range.from() && from <= range.to();
   }
 }

@@ -25,7 +25,7 @@ import java.util.TreeSet;
  */
 public final class RangesAnswer {
   /** A range with at most this many records is listed instead of split. */
-  static final int LEAF = 8;
+  static final int LEAF_RECORDS_MAX = 8;
 
   static final int LAN_FANOUT = 8;
   static final int RADIO_FANOUT = 4;
@@ -40,13 +40,13 @@ public final class RangesAnswer {
    * Minimum number of records at which the first summary on a LAN also subdivides its oldest
    * ranges.
    */
-  static final int FINE_MIN = 4_096;
+  static final int FINE_SPLIT_RECORDS_MIN = 4_096;
 
   /** Maximum number of entries sent in answer to one summary. The next summary brings more. */
   static final int PUSHES_MAX = 4_096;
 
   /** Maximum number of full IDs per range. Three fit in a 200-byte frame. */
-  private static final int WHOLE_IDS_MAX = 3;
+  private static final int FULL_IDS_MAX = 3;
 
   /** A part of the key space: lower bound inclusive, upper exclusive, empty at its ends. */
   record Span(Bytes lower, Bytes upper) {}
@@ -54,20 +54,20 @@ public final class RangesAnswer {
   // Set at construction.
   private final SyncContext context;
   private final Space space;
-  private final FingerprintTree own;
+  private final FingerprintTree tree;
   private final long salt;
   private final int fanout;
   // The answer being built.
   private final List<Range> ranges = new ArrayList<>();
-  private final SortedSet<Bytes> wants = new TreeSet<>();
-  private final SortedSet<EntryId> pushes = new TreeSet<>();
-  private final List<Span> reports = new ArrayList<>();
+  private final SortedSet<Bytes> missingIds = new TreeSet<>();
+  private final SortedSet<EntryId> entriesToPush = new TreeSet<>();
+  private final List<Span> spansToReport = new ArrayList<>();
 
   private RangesAnswer(
-      SyncContext context, Space space, FingerprintTree own, long salt, int fanout) {
+      SyncContext context, Space space, FingerprintTree tree, long salt, int fanout) {
     this.context = context;
     this.space = space;
-    this.own = own;
+    this.tree = tree;
     this.salt = salt;
     this.fanout = fanout;
   }
@@ -77,10 +77,10 @@ public final class RangesAnswer {
    * towards its end, where the newest entries are.
    */
   static RangesAnswer opening(
-      SyncContext context, Space space, FingerprintTree own, long salt, int fanout) {
-    RangesAnswer answer = new RangesAnswer(context, space, own, salt, fanout);
-    if (own.count() <= LEAF) {
-      answer.describe(Bytes.EMPTY, Bytes.EMPTY, own.count());
+      SyncContext context, Space space, FingerprintTree tree, long salt, int fanout) {
+    RangesAnswer answer = new RangesAnswer(context, space, tree, salt, fanout);
+    if (tree.count() <= LEAF_RECORDS_MAX) {
+      answer.describe(Bytes.EMPTY, Bytes.EMPTY, tree.count());
     } else {
       answer.split(Bytes.EMPTY, Bytes.EMPTY, answer.openingBounds());
     }
@@ -88,12 +88,12 @@ public final class RangesAnswer {
   }
 
   /** Returns the answer to a summary. */
-  public static RangesAnswer to(
-      SyncContext context, Message.Ranges theirs, FingerprintTree own, int fanout) {
-    RangesAnswer answer = new RangesAnswer(context, theirs.space(), own, theirs.salt(), fanout);
+  public static RangesAnswer inReplyTo(
+      SyncContext context, Message.Ranges theirs, FingerprintTree tree, int fanout) {
+    RangesAnswer answer = new RangesAnswer(context, theirs.space(), tree, theirs.salt(), fanout);
     Bytes lower = Bytes.EMPTY;
     for (Range range : theirs.ranges()) {
-      answer.take(lower, range);
+      answer.processRange(lower, range);
       lower = range.upper();
     }
     return answer;
@@ -106,44 +106,44 @@ public final class RangesAnswer {
   }
 
   /** Returns the ID prefixes that the peer lists and this node lacks. */
-  List<Bytes> wants() {
-    return new ArrayList<>(wants);
+  List<Bytes> missingIds() {
+    return new ArrayList<>(missingIds);
   }
 
   /** Returns the entries that the peer lacks. */
-  SortedSet<EntryId> pushes() {
-    return pushes;
+  SortedSet<EntryId> entriesToPush() {
+    return entriesToPush;
   }
 
   /** Returns the key ranges of the HEADS space whose logs must all be reported to the peer. */
-  List<Span> reports() {
-    return reports;
+  List<Span> spansToReport() {
+    return spansToReport;
   }
 
   private List<Bytes> openingBounds() {
     if (space == Space.HEADS) {
       // HEADS are ordered by author: neither end of that space is newer.
-      return own.evenBounds(Bytes.EMPTY, Bytes.EMPTY, fanout);
+      return tree.evenBounds(Bytes.EMPTY, Bytes.EMPTY, fanout);
     }
-    List<Bytes> recent = own.recentBounds(Bytes.EMPTY, Bytes.EMPTY, LEAF);
+    List<Bytes> recent = tree.recentBounds(Bytes.EMPTY, Bytes.EMPTY, LEAF_RECORDS_MAX);
     if (fanout == RADIO_FANOUT) {
-      int spared = Math.max(0, recent.size() + 1 - RADIO_OPENING_RANGES_MAX);
-      return recent.subList(spared, recent.size());
+      int omitted = Math.max(0, recent.size() + 1 - RADIO_OPENING_RANGES_MAX);
+      return recent.subList(omitted, recent.size());
     }
-    return own.count() < FINE_MIN ? recent : fine(recent);
+    return tree.count() < FINE_SPLIT_RECORDS_MIN ? recent : refineOldest(recent);
   }
 
   /**
    * Also splits the oldest ranges (the oldest half into 8 parts, the next quarter into 4, the next
    * eighth into 2), which saves a round trip.
    */
-  private List<Bytes> fine(List<Bytes> recent) {
+  private List<Bytes> refineOldest(List<Bytes> recent) {
     List<Bytes> bounds = new ArrayList<>();
     Bytes from = Bytes.EMPTY;
     int parts = fanout;
     for (Bytes bound : recent) {
       if (parts > 1) {
-        bounds.addAll(own.evenBounds(from, bound, parts));
+        bounds.addAll(tree.evenBounds(from, bound, parts));
       }
       bounds.add(bound);
       from = bound;
@@ -152,7 +152,7 @@ public final class RangesAnswer {
     return bounds;
   }
 
-  private void take(Bytes lower, Range range) {
+  private void processRange(Bytes lower, Range range) {
     Bytes upper = range.upper();
     Content content = range.content();
     if (content instanceof Content.Fingerprint fingerprint) {
@@ -161,20 +161,20 @@ public final class RangesAnswer {
       compare(lower, upper, items.ids());
     } else {
       if (content instanceof Content.Empty) {
-        fill(lower, upper);
+        pushRange(lower, upper);
       }
       skip(upper);
     }
   }
 
   private void compare(Bytes lower, Bytes upper, long theirs) {
-    FingerprintTree.Summary held = own.summary(lower, upper);
+    FingerprintTree.Summary held = tree.summary(lower, upper);
     if (context.fingerprint(space, salt, held) == theirs) {
       skip(upper);
-    } else if (held.count() <= LEAF) {
+    } else if (held.count() <= LEAF_RECORDS_MAX) {
       describe(lower, upper, held.count());
     } else {
-      split(lower, upper, own.evenBounds(lower, upper, fanout));
+      split(lower, upper, tree.evenBounds(lower, upper, fanout));
     }
   }
 
@@ -191,10 +191,10 @@ public final class RangesAnswer {
   }
 
   /** Lists a range by full IDs, split so that each part fits in the smallest frame. */
-  private void listWholeIds(Bytes lower, Bytes upper, long count) {
+  private void listFullIds(Bytes lower, Bytes upper, long count) {
     Bytes from = lower;
-    for (long index = WHOLE_IDS_MAX; index < count; index += WHOLE_IDS_MAX) {
-      Bytes bound = own.boundAt(lower, upper, index);
+    for (long index = FULL_IDS_MAX; index < count; index += FULL_IDS_MAX) {
+      Bytes bound = tree.boundAt(lower, upper, index);
       ranges.add(new Range(bound, items(from, bound, EntryId.BYTES)));
       from = bound;
     }
@@ -203,7 +203,7 @@ public final class RangesAnswer {
 
   private Content items(Bytes lower, Bytes upper, int idBytes) {
     List<Bytes> ids = new ArrayList<>();
-    for (Bytes record : own.records(lower, upper, Integer.MAX_VALUE)) {
+    for (Bytes record : tree.records(lower, upper, Integer.MAX_VALUE)) {
       ids.add(LiveIndex.id(record).bytes().slice(0, idBytes));
     }
     return new Content.Items(ids);
@@ -219,7 +219,7 @@ public final class RangesAnswer {
   }
 
   private void fingerprint(Bytes from, Bytes to) {
-    long bits = context.fingerprint(space, salt, own.summary(from, to));
+    long bits = context.fingerprint(space, salt, tree.summary(from, to));
     ranges.add(new Range(to, new Content.Fingerprint(bits)));
   }
 
@@ -233,30 +233,30 @@ public final class RangesAnswer {
     SortedSet<Bytes> listed = new TreeSet<>(theirs);
     int idBytes = theirs.isEmpty() ? EntryId.PREFIX_BYTES : theirs.get(0).size();
     boolean same = true;
-    for (Bytes record : own.records(lower, upper, PUSHES_MAX)) {
+    for (Bytes record : tree.records(lower, upper, PUSHES_MAX)) {
       EntryId id = LiveIndex.id(record);
       if (!listed.remove(id.bytes().slice(0, idBytes))) {
         push(id);
         same = false;
       }
     }
-    listed.forEach(this::lacking);
+    listed.forEach(this::handleMissingId);
     if (same && listed.isEmpty() && idBytes < EntryId.BYTES && !theirs.isEmpty()) {
       // The fingerprints differ although the short IDs are equal: two IDs share a prefix.
-      listWholeIds(lower, upper, own.summary(lower, upper).count());
+      listFullIds(lower, upper, tree.summary(lower, upper).count());
     } else {
       skip(upper);
     }
   }
 
   /** Handles an ID that the peer lists and that is not live here: unknown, or superseded. */
-  private void lacking(Bytes prefix) {
+  private void handleMissingId(Bytes prefix) {
     List<StoredEntry> known = context.ledger().reader().byPrefix(prefix, 2);
     if (known.isEmpty()) {
-      wants.add(prefix);
+      missingIds.add(prefix);
     }
-    for (StoredEntry loser : known) {
-      loser
+    for (StoredEntry superseded : known) {
+      superseded
           .entry()
           .key()
           .filter(key -> !key.equals(TaskKey.ROSTER)) // Roster entries never supersede each other.
@@ -266,11 +266,11 @@ public final class RangesAnswer {
   }
 
   /** Sends all of a range in which the peer holds nothing. */
-  private void fill(Bytes lower, Bytes upper) {
+  private void pushRange(Bytes lower, Bytes upper) {
     if (space == Space.HEADS) {
       report(lower, upper);
     } else {
-      own.records(lower, upper, PUSHES_MAX).forEach(record -> push(LiveIndex.id(record)));
+      tree.records(lower, upper, PUSHES_MAX).forEach(record -> push(LiveIndex.id(record)));
     }
   }
 
@@ -279,7 +279,8 @@ public final class RangesAnswer {
    * log that may lie between them.
    */
   private void report(Bytes lower, Bytes upper) {
-    reports.add(new Span(lower.slice(0, Math.min(lower.size(), LogId.KEY_BYTES)), keyAbove(upper)));
+    spansToReport.add(
+        new Span(lower.slice(0, Math.min(lower.size(), LogId.KEY_BYTES)), keyAbove(upper)));
   }
 
   /** Returns the lowest bound of at most a key's length that is not below this one. */
@@ -298,8 +299,8 @@ public final class RangesAnswer {
   }
 
   private void push(EntryId id) {
-    if (pushes.size() < PUSHES_MAX) {
-      pushes.add(id);
+    if (entriesToPush.size() < PUSHES_MAX) {
+      entriesToPush.add(id);
     }
   }
 

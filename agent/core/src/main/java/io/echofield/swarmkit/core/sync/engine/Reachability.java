@@ -23,38 +23,40 @@ public final class Reachability {
   }
 
   public boolean isAnyLinkUp() {
-    return links.up().findAny().isPresent();
+    return links.activeSessions().findAny().isPresent();
   }
 
   /** Returns whether this node sends the feed of a link. */
-  public boolean feeds(LinkName name) {
-    return links.ifUp(name).flatMap(link -> link.feeder.feed()).isPresent();
+  public boolean publishesFeed(LinkName name) {
+    return links.getIfUp(name).flatMap(link -> link.feedSender.feed()).isPresent();
   }
 
   /** Returns the members that are reachable on a link, in the order of key IDs. */
-  public List<Author> heard(LinkName name, long nowMono) {
+  public List<Author> reachablePeers(LinkName name, long nowMono) {
     LinkSession link = links.get(name);
     return link == null
         ? List.of()
-        : link.peers.authors().stream().filter(author -> link.hears(author, nowMono)).toList();
+        : link.peers.authors().stream()
+            .filter(author -> link.isReachable(author, nowMono))
+            .toList();
   }
 
   /** Returns whether a member is reachable on any link that is up. */
-  public boolean hears(Author member, long nowMono) {
-    return links.up().anyMatch(link -> link.hears(member, nowMono));
+  public boolean isReachable(Author member, long nowMono) {
+    return links.activeSessions().anyMatch(link -> link.isReachable(member, nowMono));
   }
 
   /** Returns whether a member is reachable on a link. */
-  public boolean hears(LinkName name, Author member, long nowMono) {
+  public boolean isReachable(LinkName name, Author member, long nowMono) {
     LinkSession link = links.get(name);
-    return link != null && link.hears(member, nowMono);
+    return link != null && link.isReachable(member, nowMono);
   }
 
   /** Returns the cheapest hop to a member that is reachable on a link; empty if there is none. */
   public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable, long nowMono) {
     return links
-        .up()
-        .filter(link -> link.hears(member, nowMono))
+        .activeSessions()
+        .filter(link -> link.isReachable(member, nowMono))
         .map(link -> link.hopTo(member, nowMono))
         .filter(hop -> usable.test(hop.link()))
         .min(Comparator.comparing(Hop::cost));
@@ -62,7 +64,7 @@ public final class Reachability {
 
   /** Returns the hop to a member on one link, reachable or not; empty if the link is not up. */
   public Optional<Hop> hopTo(LinkName name, Author member, long nowMono) {
-    return links.ifUp(name).map(link -> link.hopTo(member, nowMono));
+    return links.getIfUp(name).map(link -> link.hopTo(member, nowMono));
   }
 
   /** Returns whether each byte on a link costs money. */
@@ -72,46 +74,46 @@ public final class Reachability {
   }
 
   /** Returns whether this node reads only the feed of a link. */
-  public boolean isFed(LinkName name) {
+  public boolean readsFeed(LinkName name) {
     LinkSession link = links.get(name);
-    return link != null && link.limits.metered() && link.listening.isFed();
+    return link != null && link.limits.metered() && link.listening.readsFeed();
   }
 
   /** Returns whether a metered link has no feed, so that health arrives only every few minutes. */
-  public boolean hearsSeldom() {
-    return links.up().anyMatch(link -> link.listening.unfed());
+  public boolean hasMeteredLinkWithoutFeed() {
+    return links.activeSessions().anyMatch(link -> link.listening.hasNoFeed());
   }
 
   /** Returns whether a feed may have ended unnoticed: it has sent no beacon since a time. */
-  public boolean mayBeDeaf(long mono, long nowMono) {
-    return links.up().anyMatch(link -> link.mayBeDeaf(mono, nowMono));
+  public boolean mayHaveMissedEntries(long mono, long nowMono) {
+    return links.activeSessions().anyMatch(link -> link.mayHaveMissedEntries(mono, nowMono));
   }
 
   /** Returns whether this node reads only the feed of any link. */
-  public boolean anyFed() {
-    return links.values().stream().anyMatch(link -> isFed(link.name));
+  public boolean readsAnyFeed() {
+    return links.values().stream().anyMatch(link -> readsFeed(link.name));
   }
 
   /**
    * Returns how long a peer's messages may normally be absent on a link, because this node is not
    * subscribed or peers report rarely.
    */
-  public long deafMillis(LinkName name) {
+  public long expectedSilenceMillis(LinkName name) {
     LinkSession link = links.get(name);
     if (link != null && link.limits.onAir()) {
       return StatusSender.STATUS_MILLIS;
     }
-    return link == null || !link.limits.metered() ? 0 : link.listening.pauseMillis();
+    return link == null || !link.limits.metered() ? 0 : link.listening.pollIntervalMillis();
   }
 
   /**
    * Returns the shortest time between two health documents on a link.
    *
-   * @param news whether the newest document has a significant change
+   * @param changed whether the newest document has a significant change
    */
-  public long documentMillis(LinkName name, boolean news) {
+  public long documentMillis(LinkName name, boolean changed) {
     LinkSession link = links.get(name);
-    return link == null ? 0 : link.times.documentMillis(news);
+    return link == null ? 0 : link.times.documentMillis(changed);
   }
 
   /** Returns whether a new ledger hash alone renews the health document on a link. */
@@ -121,11 +123,11 @@ public final class Reachability {
   }
 
   /** Returns the longest pause between two beacons of a reachable peer. */
-  public long pauseMillisMax() {
+  public long beaconIntervalMillisMax() {
     return links
-        .up()
+        .activeSessions()
         .filter(link -> !link.limits.radio())
-        .mapToLong(link -> link.times.pauseMillis())
+        .mapToLong(link -> link.times.intervalMillis())
         .max()
         .orElse(settings.beaconMillis());
   }

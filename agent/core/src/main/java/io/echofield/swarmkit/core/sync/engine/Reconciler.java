@@ -38,13 +38,13 @@ final class Reconciler implements MessageSender {
   private static final int FRAME_RANGES_MAX = 2_048;
 
   /** Maximum number of remembered salts of reconciliations that this node started or joined. */
-  private static final int SPOKEN_MAX = 64;
+  private static final int OWN_SALTS_MAX = 64;
 
   /**
    * Maximum number of remembered salts of other members' beacons. Answers to a beacon carry its
    * salt.
    */
-  private static final int OTHERS_MAX = 1_024;
+  private static final int PEER_SALTS_MAX = 1_024;
 
   /**
    * Time without new entries before reconciliation starts, since entries in flight may resolve the
@@ -52,9 +52,9 @@ final class Reconciler implements MessageSender {
    */
   private static final long QUIET_MILLIS = 300;
 
-  private static final long PATIENCE_MILLIS = 1_500;
-  private static final long PATIENCE_JITTER_MILLIS = 250;
-  private static final long BUILDING_MILLIS = 20;
+  private static final long START_DELAY_MILLIS = 1_500;
+  private static final long START_JITTER_MILLIS = 250;
+  private static final long INDEX_POLL_MILLIS = 20;
 
   /** Maximum time to wait for a quiet period before reconciling anyway. */
   private static final long QUIET_WAIT_MILLIS_MAX = 5_000;
@@ -63,44 +63,44 @@ final class Reconciler implements MessageSender {
    * Maximum wait for a quiet period as a multiple of that period. Applies if it exceeds {@link
    * #QUIET_WAIT_MILLIS_MAX}.
    */
-  private static final long QUIET_TIMES_MAX = 6;
+  private static final long QUIET_WAIT_FACTOR = 6;
 
   /**
    * Maximum time for which a radio reconciliation blocks new ones, as a multiple of the maximum
    * backoff.
    */
-  private static final long TALK_WAITS_MAX = 10;
+  private static final long ACTIVE_BACKOFFS_MAX = 10;
 
   /**
    * Maximum time after the last comparison for which radio traffic blocks a new reconciliation. A
    * radio backlog can last for hours.
    */
-  private static final long AIR_TALK_MILLIS_MAX = 3_600_000;
+  private static final long AIR_ACTIVE_MILLIS_MAX = 3_600_000;
 
   /** A beacon that differs from what this node holds. */
-  private record Differing(Author sender, long salt, Digests.Digest digest) {}
+  private record Mismatch(Author sender, long salt, Digests.Digest digest) {}
 
   // Set at construction.
   private final LinkSession link;
   private final Space space;
   // State of the current connection.
-  private final Set<Long> begun = BoundedMap.recent(SPOKEN_MAX);
-  private final Set<Long> joined = BoundedMap.recent(SPOKEN_MAX);
-  private final Set<Long> others = BoundedMap.recent(OTHERS_MAX);
-  private Optional<Differing> differing = Optional.empty();
-  private long openMono = NEVER;
-  private long openMonoMax = NEVER;
+  private final Set<Long> ownSalts = BoundedMap.recentSet(OWN_SALTS_MAX);
+  private final Set<Long> joinedSalts = BoundedMap.recentSet(OWN_SALTS_MAX);
+  private final Set<Long> peerSalts = BoundedMap.recentSet(PEER_SALTS_MAX);
+  private Optional<Mismatch> mismatch = Optional.empty();
+  private long startMono = NEVER;
+  private long startDeadlineMono = NEVER;
   private final Deque<List<Range>> outgoing = new ArrayDeque<>();
   private long outgoingSalt;
   private long sendMono = NEVER;
   // The times of the last and the first message of the current reconciliation.
-  private long talkMono = -NEVER / 2;
-  private long talkFromMono = -NEVER / 2;
+  private long lastActivityMono = -NEVER / 2;
+  private long firstActivityMono = -NEVER / 2;
   // The time of the last RANGES message or equal digest.
   private long comparedMono;
   // The latest summary that arrived before the index was built.
-  private Optional<Message.Ranges> unread = Optional.empty();
-  private long readMono = NEVER;
+  private Optional<Message.Ranges> deferredSummary = Optional.empty();
+  private long deferredRetryMono = NEVER;
 
   Reconciler(LinkSession link, Space space) {
     this.link = link;
@@ -110,27 +110,27 @@ final class Reconciler implements MessageSender {
   @Override
   public void linkUp(long nowMono) {
     comparedMono = nowMono;
-    begun.clear();
-    joined.clear();
-    others.clear();
+    ownSalts.clear();
+    joinedSalts.clear();
+    peerSalts.clear();
     giveUp();
     dropOutgoing();
   }
 
-  private void forget() {
-    differing = Optional.empty();
-    openMono = NEVER;
-    openMonoMax = NEVER;
+  private void clearMismatch() {
+    mismatch = Optional.empty();
+    startMono = NEVER;
+    startDeadlineMono = NEVER;
   }
 
   /** Notes a beacon of this node: answers to it have this salt. */
-  void began(long salt) {
-    begun.add(salt);
+  void onOwnBeacon(long salt) {
+    ownSalts.add(salt);
   }
 
   /** Notes a beacon of another member: answers to it have this salt. */
-  void otherBegan(long salt) {
-    others.add(salt);
+  void onPeerBeacon(long salt) {
+    peerSalts.add(salt);
   }
 
   /**
@@ -138,54 +138,54 @@ final class Reconciler implements MessageSender {
    * the same counter. In a large group a shared salt is not treated as this node's, or many members
    * would answer together.
    */
-  private boolean mine(long salt) {
-    return joined.contains(salt)
-        || (begun.contains(salt) && (link.small() || !others.contains(salt)));
+  private boolean isAddressedToSelf(long salt) {
+    return joinedSalts.contains(salt)
+        || (ownSalts.contains(salt) && (link.isSmallGroup() || !peerSalts.contains(salt)));
   }
 
   /** Returns whether a beacon's digest of this space equals this node's. */
-  boolean equal(Message.Beacon beacon) {
-    return equal(beacon.stamp().counter(), beacon.digests().of(space));
+  boolean hasEqualDigest(Message.Beacon beacon) {
+    return hasEqualDigest(beacon.stamp().counter(), beacon.digests().of(space));
   }
 
-  private boolean equal(long salt, Digests.Digest digest) {
+  private boolean hasEqualDigest(long salt, Digests.Digest digest) {
     return digest.equals(link.context.digest(space, salt));
   }
 
   /** Drops a planned reconciliation with a member that now holds the same. */
-  void agrees(Author sender, long nowMono) {
+  void onPeerInSync(Author sender, long nowMono) {
     comparedMono = nowMono;
-    if (differing.filter(d -> d.sender().equals(sender)).isPresent()) {
-      forget();
+    if (mismatch.filter(d -> d.sender().equals(sender)).isPresent()) {
+      clearMismatch();
     }
   }
 
   /**
    * Plans a reconciliation with a member whose digest differs, unless the difference disappears.
    */
-  void differs(Author sender, Message.Beacon beacon, long nowMono) {
+  void onMismatch(Author sender, Message.Beacon beacon, long nowMono) {
     if (space == Space.LIVE && (beacon.liveOnly() || link.context.settings().liveOnly())) {
       link.context.ledger().liveIndex().allowAnySize();
     } else if (space == Space.LIVE && isTooLargeForLive(beacon)) {
-      link.head.prompt(nowMono);
-      link.heads.differs(sender, beacon, nowMono);
+      link.head.onMismatch(nowMono);
+      link.headsReconciler.onMismatch(sender, beacon, nowMono);
       return;
     }
-    boolean other = differing.filter(d -> !d.sender().equals(sender)).isPresent();
-    if (!other && !talking(nowMono)) {
-      differing =
-          Optional.of(new Differing(sender, beacon.stamp().counter(), beacon.digests().of(space)));
-      openMono = Math.min(openMono, nowMono + patienceMillis() + link.backoffMillis());
-      openMonoMax =
+    boolean other = mismatch.filter(d -> !d.sender().equals(sender)).isPresent();
+    if (!other && !isActiveOnRadio(nowMono)) {
+      mismatch =
+          Optional.of(new Mismatch(sender, beacon.stamp().counter(), beacon.digests().of(space)));
+      startMono = Math.min(startMono, nowMono + startDelayMillis() + link.backoffMillis());
+      startDeadlineMono =
           Math.min(
-              openMonoMax,
-              openMono + Math.max(QUIET_WAIT_MILLIS_MAX, QUIET_TIMES_MAX * quietMillis()));
+              startDeadlineMono,
+              startMono + Math.max(QUIET_WAIT_MILLIS_MAX, QUIET_WAIT_FACTOR * quietMillis()));
     }
   }
 
   /** Returns how long no entry must arrive before a difference counts as lasting. */
   private long quietMillis() {
-    return link.small() || link.limits.radio() ? QUIET_MILLIS : link.backoffMaxMillis();
+    return link.isSmallGroup() || link.limits.radio() ? QUIET_MILLIS : link.backoffMaxMillis();
   }
 
   private boolean isTooLargeForLive(Message.Beacon beacon) {
@@ -197,10 +197,10 @@ final class Reconciler implements MessageSender {
    * Returns the delay before starting a reconciliation. It is random, so that two nodes do not both
    * start one.
    */
-  private long patienceMillis() {
+  private long startDelayMillis() {
     return link.limits.radio()
         ? 0
-        : PATIENCE_MILLIS + link.context.random().nextLong(PATIENCE_JITTER_MILLIS);
+        : START_DELAY_MILLIS + link.context.random().nextLong(START_JITTER_MILLIS);
   }
 
   /**
@@ -208,60 +208,60 @@ final class Reconciler implements MessageSender {
    * and the next beacon shows the rest. This state times out, so that a steady stream of entries
    * cannot block the next reconciliation.
    */
-  boolean talking(long nowMono) {
+  boolean isActiveOnRadio(long nowMono) {
     long waitMillis = link.backoffMaxMillis();
     if (link.limits.onAir()) {
       boolean busy =
-          link.answers.busy() || link.outbox.hasNews() || link.reports.dueMono() != NEVER;
-      return (busy || nowMono - talkMono < waitMillis)
-          && nowMono - comparedMono < AIR_TALK_MILLIS_MAX;
+          link.answers.isBusy() || link.outbox.hasNewEntries() || link.reports.dueMono() != NEVER;
+      return (busy || nowMono - lastActivityMono < waitMillis)
+          && nowMono - comparedMono < AIR_ACTIVE_MILLIS_MAX;
     }
     return link.limits.radio()
-        && (link.answers.busy() || nowMono - talkMono < waitMillis)
-        && nowMono - talkFromMono < TALK_WAITS_MAX * waitMillis;
+        && (link.answers.isBusy() || nowMono - lastActivityMono < waitMillis)
+        && nowMono - firstActivityMono < ACTIVE_BACKOFFS_MAX * waitMillis;
   }
 
   /** Records reconciliation traffic or the arrival of entries. */
-  void talks(long nowMono) {
-    if (nowMono - talkMono >= link.backoffMaxMillis()) {
-      talkFromMono = nowMono;
+  void recordActivity(long nowMono) {
+    if (nowMono - lastActivityMono >= link.backoffMaxMillis()) {
+      firstActivityMono = nowMono;
     }
-    talkMono = nowMono;
+    lastActivityMono = nowMono;
   }
 
   /** Handles a peer's range summary. */
-  void heard(Message.Ranges theirs, long nowMono) {
-    if (!allowed() || link.isCrowded(nowMono)) {
+  void onSummary(Message.Ranges theirs, long nowMono) {
+    if (!isIndexAllowed() || link.isCrowded(nowMono)) {
       giveUp();
       return;
-    } else if (!ready()) {
-      unread = Optional.of(theirs);
-      readMono = nowMono + BUILDING_MILLIS;
+    } else if (!ensureIndex()) {
+      deferredSummary = Optional.of(theirs);
+      deferredRetryMono = nowMono + INDEX_POLL_MILLIS;
       return;
     }
-    unread = Optional.empty();
-    readMono = NEVER;
-    forget();
-    talks(nowMono);
+    deferredSummary = Optional.empty();
+    deferredRetryMono = NEVER;
+    clearMismatch();
+    recordActivity(nowMono);
     comparedMono = nowMono;
-    boolean mine = mine(theirs.salt());
-    boolean perhaps = mine || begun.contains(theirs.salt());
-    if (!outgoing.isEmpty() && outgoingSalt == theirs.salt() && !perhaps) {
+    boolean addressedToSelf = isAddressedToSelf(theirs.salt());
+    boolean maybeForSelf = addressedToSelf || ownSalts.contains(theirs.salt());
+    if (!outgoing.isEmpty() && outgoingSalt == theirs.salt() && !maybeForSelf) {
       // Another member is answering already.
       dropOutgoing();
       return;
     }
-    RangesAnswer answer = RangesAnswer.to(link.context, theirs, tree(), fanout());
-    link.wants.lists(answer.wants(), nowMono);
-    link.answers.push(answer.pushes(), mine, nowMono);
-    answer.reports().forEach(span -> link.reports.report(span, nowMono));
-    send(answer.ranges(), theirs.salt(), nowMono + (mine ? 0 : link.backoffMillis()));
+    RangesAnswer answer = RangesAnswer.inReplyTo(link.context, theirs, tree(), fanout());
+    link.wants.addMissingIds(answer.missingIds(), nowMono);
+    link.answers.push(answer.entriesToPush(), addressedToSelf, nowMono);
+    answer.spansToReport().forEach(span -> link.reports.report(span, nowMono));
+    send(answer.ranges(), theirs.salt(), nowMono + (addressedToSelf ? 0 : link.backoffMillis()));
   }
 
   private void send(List<Range> ranges, long salt, long atMono) {
     dropOutgoing();
     if (!ranges.isEmpty()) {
-      outgoing.addAll(frames(ranges));
+      outgoing.addAll(splitIntoFrames(ranges));
       outgoingSalt = salt;
       sendMono = atMono;
     }
@@ -274,52 +274,53 @@ final class Reconciler implements MessageSender {
 
   @Override
   public long dueMono() {
-    return Math.min(readMono, Math.min(openMono, sendMono));
+    return Math.min(deferredRetryMono, Math.min(startMono, sendMono));
   }
 
   @Override
-  public void perform(long nowMono) {
+  public void sendDue(long nowMono) {
     if (link.isCrowded(nowMono)) {
       giveUp();
       dropOutgoing();
     } else if (sendMono <= nowMono) {
       sendNext(nowMono);
-    } else if (!allowed()) {
+    } else if (!isIndexAllowed()) {
       giveUp();
-    } else if (readMono <= nowMono) {
-      heard(unread.orElseThrow(), nowMono);
-    } else if (nowMono - link.lastEntryMono < quietMillis() && nowMono < openMonoMax) {
-      openMono = Math.min(link.lastEntryMono + quietMillis() + link.staggerMillis(), openMonoMax);
-    } else if (!ready()) {
-      openMono = nowMono + BUILDING_MILLIS;
+    } else if (deferredRetryMono <= nowMono) {
+      onSummary(deferredSummary.orElseThrow(), nowMono);
+    } else if (nowMono - link.lastEntryMono < quietMillis() && nowMono < startDeadlineMono) {
+      startMono =
+          Math.min(link.lastEntryMono + quietMillis() + link.staggerMillis(), startDeadlineMono);
+    } else if (!ensureIndex()) {
+      startMono = nowMono + INDEX_POLL_MILLIS;
     } else {
-      open(nowMono);
+      start(nowMono);
     }
   }
 
   private void sendNext(long nowMono) {
     List<Range> ranges = outgoing.removeFirst();
-    Message.Stamp stamp = link.context.sessions().next();
-    joined.add(outgoingSalt);
+    Message.Stamp stamp = link.context.sessions().nextStamp();
+    joinedSalts.add(outgoingSalt);
     comparedMono = nowMono;
-    talks(nowMono);
+    recordActivity(nowMono);
     link.send(Channel.SYNC, 0, new Message.Ranges(space, stamp, outgoingSalt, ranges), nowMono);
     sendMono = outgoing.isEmpty() ? NEVER : nowMono;
   }
 
-  private void open(long nowMono) {
-    Differing theirs = differing.orElseThrow();
-    forget();
-    if (!equal(theirs.salt(), theirs.digest())) {
+  private void start(long nowMono) {
+    Mismatch theirs = mismatch.orElseThrow();
+    clearMismatch();
+    if (!hasEqualDigest(theirs.salt(), theirs.digest())) {
       RangesAnswer opening =
           RangesAnswer.opening(link.context, space, tree(), theirs.salt(), fanout());
-      opening.reports().forEach(span -> link.reports.report(span, nowMono));
+      opening.spansToReport().forEach(span -> link.reports.report(span, nowMono));
       send(opening.ranges(), theirs.salt(), nowMono);
     }
   }
 
-  private boolean allowed() {
-    return space == Space.HEADS || link.context.ledger().liveIndex().allowed();
+  private boolean isIndexAllowed() {
+    return space == Space.HEADS || link.context.ledger().liveIndex().isAllowed();
   }
 
   /**
@@ -327,18 +328,18 @@ final class Reconciler implements MessageSender {
    * too large.
    */
   private void giveUp() {
-    forget();
-    unread = Optional.empty();
-    readMono = NEVER;
+    clearMismatch();
+    deferredSummary = Optional.empty();
+    deferredRetryMono = NEVER;
   }
 
   /** Returns whether the index of the space is built; if not, requests that it be built. */
-  private boolean ready() {
+  private boolean ensureIndex() {
     if (space == Space.HEADS) {
       return true;
     }
-    link.context.ledger().liveIndex().want();
-    return link.context.ledger().liveIndex().ready();
+    link.context.ledger().liveIndex().request();
+    return link.context.ledger().liveIndex().isReady();
   }
 
   private FingerprintTree tree() {
@@ -357,7 +358,7 @@ final class Reconciler implements MessageSender {
    * probability: old differences that cannot be settled then neither hold back the others nor wait
    * for ever.
    */
-  private List<List<Range>> frames(List<Range> ranges) {
+  private List<List<Range>> splitIntoFrames(List<Range> ranges) {
     int room = link.limits.frameBytesMax() - link.context.codec().rangesOverheadBytes();
     int framesMax = link.limits.radio() ? RADIO_FRAMES_MAX : LAN_FRAMES_MAX;
     List<List<Range>> frames = new ArrayList<>();
@@ -369,8 +370,8 @@ final class Reconciler implements MessageSender {
       boolean full =
           bytes + cost > room
               || frame.size() >= FRAME_RANGES_MAX
-              || otherIds(frame, range.content());
-      if (full && describes(frame)) {
+              || mixesIdLengths(frame, range.content());
+      if (full && hasContent(frame)) {
         frames.add(frame);
         frame = new ArrayList<>();
         Range skipped = new Range(before, new Message.Ranges.Content.Skip());
@@ -382,7 +383,7 @@ final class Reconciler implements MessageSender {
       before = range.upper();
     }
     frames.add(frame);
-    frames.removeIf(part -> !describes(part));
+    frames.removeIf(part -> !hasContent(part));
     int from = Math.max(0, frames.size() - framesMax);
     if (from > 0 && link.context.random().nextBoolean()) {
       from = link.context.random().nextInt(from + 1);
@@ -391,17 +392,17 @@ final class Reconciler implements MessageSender {
   }
 
   /** Returns whether IDs in one frame would differ in length, which readers refuse. */
-  private static boolean otherIds(List<Range> frame, Message.Ranges.Content content) {
+  private static boolean mixesIdLengths(List<Range> frame, Message.Ranges.Content content) {
     return frame.stream()
         .anyMatch(
             range ->
                 range.content() instanceof Message.Ranges.Content.Items before
                     && content instanceof Message.Ranges.Content.Items after
                     && !before.ids().isEmpty()
-                    && !after.hasIdsOf(before.ids().get(0).size()));
+                    && !after.hasIdLength(before.ids().get(0).size()));
   }
 
-  private static boolean describes(List<Range> frame) {
+  private static boolean hasContent(List<Range> frame) {
     return frame.stream()
         .anyMatch(range -> !(range.content() instanceof Message.Ranges.Content.Skip));
   }

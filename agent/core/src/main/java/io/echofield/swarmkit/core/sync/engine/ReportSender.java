@@ -38,14 +38,14 @@ final class ReportSender implements MessageSender {
   static final int FRAMES_MAX = 8;
 
   /** Shortest time until the same state of a log is reported again. */
-  private static final long AGAIN_MILLIS = 2_000;
+  private static final long REPEAT_MILLIS = 2_000;
 
-  private record Reported(long mono, long count, long signedSeq) {}
+  private record LastReport(long mono, long count, long signedSeq) {}
 
   private final LinkSession link;
   private final SortedSet<LogId> logs = new TreeSet<>();
   private final Deque<RangesAnswer.Span> spans = new ArrayDeque<>();
-  private final SortedMap<LogId, Reported> reported = new TreeMap<>();
+  private final SortedMap<LogId, LastReport> lastReportByLog = new TreeMap<>();
   private long dueMono = NEVER;
   private int framesLeft;
 
@@ -54,7 +54,7 @@ final class ReportSender implements MessageSender {
   }
 
   /** Returns the bytes that a frame of this link has for items. */
-  static int room(LinkSession link) {
+  static int itemCapacityBytes(LinkSession link) {
     return link.limits.frameBytesMax() - link.context.codec().overheadBytes() - HEADS_BYTES;
   }
 
@@ -62,7 +62,7 @@ final class ReportSender implements MessageSender {
   public void linkUp(long nowMono) {
     logs.clear();
     spans.clear();
-    reported.clear();
+    lastReportByLog.clear();
     dueMono = NEVER;
   }
 
@@ -70,42 +70,42 @@ final class ReportSender implements MessageSender {
    * Reports the logs of which a peer holds less than this node. A HEAD does it if it names all
    * logs.
    */
-  void heard(Message.Heads heads, long nowMono) {
-    boolean ofAll = heads.lower().isEmpty() && heads.upper().isEmpty();
-    if ((heads.partial() && !link.small() && !link.limits.radio())
-        || (ofAll && link.isBusy(nowMono))) {
+  void onHeads(Message.Heads heads, long nowMono) {
+    boolean coversAll = heads.lower().isEmpty() && heads.upper().isEmpty();
+    if ((heads.partial() && !link.isSmallGroup() && !link.limits.radio())
+        || (coversAll && link.isBusy(nowMono))) {
       // The entries that the sender lacks are almost always in flight. If not, RANGES messages find
       // them.
       return;
     }
-    List<LogId> more = logsAheadOf(heads);
-    if (!more.isEmpty() && link.head.namesAll()) {
-      link.head.promptAll(nowMono);
+    List<LogId> aheadLogs = logsAheadOf(heads);
+    if (!aheadLogs.isEmpty() && link.head.canListAllLogs()) {
+      link.head.scheduleFullList(nowMono);
     } else {
-      more.forEach(log -> add(log, nowMono));
+      aheadLogs.forEach(log -> add(log, nowMono));
     }
   }
 
   private List<LogId> logsAheadOf(Message.Heads heads) {
-    List<LogId> more = new ArrayList<>();
+    List<LogId> aheadLogs = new ArrayList<>();
     SortedSet<LogId> named = new TreeSet<>();
     for (Message.Heads.Item item : heads.items()) {
       named.add(item.log());
-      if (more(link.context.ledger().log(item.log()), item)) {
-        more.add(item.log());
+      if (isAheadOf(link.context.ledger().log(item.log()), item)) {
+        aheadLogs.add(item.log());
       }
     }
     if (!heads.partial()) {
       for (LogState state : link.context.heads().logs(heads.lower(), heads.upper())) {
         if (!named.contains(state.log())) {
-          more.add(state.log());
+          aheadLogs.add(state.log());
         }
       }
     }
-    return more;
+    return aheadLogs;
   }
 
-  private static boolean more(LogState own, Message.Heads.Item item) {
+  private static boolean isAheadOf(LogState own, Message.Heads.Item item) {
     return own.count() > item.count()
         || own.maxSeq() > item.maxSeq()
         || own.signedSeq() > item.signedSeq()
@@ -114,14 +114,14 @@ final class ReportSender implements MessageSender {
 
   private void add(LogId log, long nowMono) {
     LogState state = link.context.ledger().log(log);
-    Reported before = reported.get(log);
+    LastReport before = lastReportByLog.get(log);
     boolean same =
         before != null
-            && nowMono - before.mono() < AGAIN_MILLIS
+            && nowMono - before.mono() < REPEAT_MILLIS
             && before.count() == state.count()
             && before.signedSeq() == state.signedSeq();
     if (!same && logs.size() < LOGS_MAX && logs.add(log)) {
-      plan(nowMono);
+      schedule(nowMono);
     }
   }
 
@@ -129,11 +129,11 @@ final class ReportSender implements MessageSender {
   void report(RangesAnswer.Span span, long nowMono) {
     if (spans.size() < SPANS_MAX && !spans.contains(span)) {
       spans.add(span);
-      plan(nowMono);
+      schedule(nowMono);
     }
   }
 
-  private void plan(long nowMono) {
+  private void schedule(long nowMono) {
     if (dueMono == NEVER) {
       dueMono = nowMono + link.backoffMillis();
       framesLeft = FRAMES_MAX;
@@ -141,9 +141,9 @@ final class ReportSender implements MessageSender {
   }
 
   /** Removes from the queue everything that another member has reported at least as completely. */
-  void overheard(Message.Heads heads, long nowMono) {
+  void onOverheard(Message.Heads heads, long nowMono) {
     for (Message.Heads.Item item : heads.items()) {
-      if (logs.contains(item.log()) && !more(link.context.ledger().log(item.log()), item)) {
+      if (logs.contains(item.log()) && !isAheadOf(link.context.ledger().log(item.log()), item)) {
         logs.remove(item.log());
       }
     }
@@ -153,7 +153,7 @@ final class ReportSender implements MessageSender {
       // together.
       dueMono = Math.max(dueMono, nowMono + link.backoffMaxMillis() + link.backoffMillis());
     }
-    forgetIfDone();
+    unscheduleIfDone();
   }
 
   /**
@@ -163,8 +163,8 @@ final class ReportSender implements MessageSender {
   private boolean trim(Message.Heads heads) {
     List<RangesAnswer.Span> left = new ArrayList<>();
     for (RangesAnswer.Span span : spans) {
-      Bytes upper = earlier(heads.upper(), span.upper());
-      if (!reports(span.lower(), upper, heads)) {
+      Bytes upper = minUpperBound(heads.upper(), span.upper());
+      if (!coversRange(span.lower(), upper, heads)) {
         left.add(span);
       } else if (!upper.equals(span.upper())) {
         left.add(new RangesAnswer.Span(upper, span.upper()));
@@ -177,13 +177,13 @@ final class ReportSender implements MessageSender {
   }
 
   /** Returns the lower of two upper bounds; an empty one is the end. */
-  private static Bytes earlier(Bytes one, Bytes other) {
+  private static Bytes minUpperBound(Bytes one, Bytes other) {
     boolean first = other.isEmpty() || (!one.isEmpty() && one.compareTo(other) < 0);
     return first ? one : other;
   }
 
   /** Returns whether a message reports every log between two bounds as fully as this node would. */
-  private boolean reports(Bytes lower, Bytes upper, Message.Heads heads) {
+  private boolean coversRange(Bytes lower, Bytes upper, Message.Heads heads) {
     boolean covered =
         !heads.partial()
             && heads.lower().compareTo(lower) <= 0
@@ -195,7 +195,7 @@ final class ReportSender implements MessageSender {
     heads.items().forEach(item -> items.put(item.log(), item));
     for (LogState own : link.context.heads().logs(lower, upper)) {
       Message.Heads.Item item = items.get(own.log());
-      if (item == null || more(own, item)) {
+      if (item == null || isAheadOf(own, item)) {
         return false;
       }
     }
@@ -208,20 +208,20 @@ final class ReportSender implements MessageSender {
   }
 
   @Override
-  public void perform(long nowMono) {
-    int perFrame = Math.max(1, room(link) / ITEM_BYTES);
+  public void sendDue(long nowMono) {
+    int perFrame = Math.max(1, itemCapacityBytes(link) / ITEM_BYTES);
     if (link.isCrowded(nowMono)) {
       framesLeft = 0;
     } else if (!spans.isEmpty()) {
-      reportPart(spans.removeFirst(), perFrame, nowMono);
+      reportSpan(spans.removeFirst(), perFrame, nowMono);
     } else {
       reportLogs(perFrame, nowMono);
     }
     countFrame();
-    forgetIfDone();
+    unscheduleIfDone();
   }
 
-  private void forgetIfDone() {
+  private void unscheduleIfDone() {
     dueMono = logs.isEmpty() && spans.isEmpty() ? NEVER : dueMono;
   }
 
@@ -234,7 +234,7 @@ final class ReportSender implements MessageSender {
   }
 
   /** Sends one frame of a key range, and requeues the remainder. */
-  private void reportPart(RangesAnswer.Span span, int perFrame, long nowMono) {
+  private void reportSpan(RangesAnswer.Span span, int perFrame, long nowMono) {
     List<LogState> states = link.context.heads().logs(span.lower(), span.upper());
     Bytes upper = span.upper();
     if (states.size() > perFrame) {
@@ -260,14 +260,14 @@ final class ReportSender implements MessageSender {
   private void send(
       List<LogState> states, Bytes lower, Bytes upper, boolean partial, long nowMono) {
     List<Message.Heads.Item> items = new ArrayList<>();
-    if (reported.size() > LOGS_MAX) {
-      reported.clear();
+    if (lastReportByLog.size() > LOGS_MAX) {
+      lastReportByLog.clear();
     }
     for (LogState state : states) {
       items.add(HeadsIndex.item(state));
-      reported.put(state.log(), new Reported(nowMono, state.count(), state.signedSeq()));
+      lastReportByLog.put(state.log(), new LastReport(nowMono, state.count(), state.signedSeq()));
     }
-    Message.Stamp stamp = link.context.sessions().next();
+    Message.Stamp stamp = link.context.sessions().nextStamp();
     link.send(Channel.SYNC, 0, new Message.Heads(items, stamp, lower, upper, partial), nowMono);
   }
 }

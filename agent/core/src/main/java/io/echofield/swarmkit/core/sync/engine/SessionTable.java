@@ -9,35 +9,35 @@ import java.util.stream.Stream;
 
 /** The sessions of all links of a node, in the order of names. Not thread-safe. */
 final class SessionTable {
-  private final SortedMap<LinkName, LinkSession> links = new TreeMap<>();
+  private final SortedMap<LinkName, LinkSession> sessionByLink = new TreeMap<>();
 
   void put(LinkSession link) {
-    links.put(link.name, link);
+    sessionByLink.put(link.name, link);
   }
 
   void remove(LinkName name) {
-    links.remove(name);
+    sessionByLink.remove(name);
   }
 
   /** Returns a link's session, or null if the link is not configured. */
   LinkSession get(LinkName name) {
-    return links.get(name);
+    return sessionByLink.get(name);
   }
 
-  Optional<LinkSession> ifUp(LinkName name) {
-    return Optional.ofNullable(links.get(name)).filter(link -> link.up);
+  Optional<LinkSession> getIfUp(LinkName name) {
+    return Optional.ofNullable(sessionByLink.get(name)).filter(link -> link.up);
   }
 
   Collection<LinkSession> values() {
-    return links.values();
+    return sessionByLink.values();
   }
 
-  Stream<LinkSession> up() {
-    return links.values().stream().filter(link -> link.up);
+  Stream<LinkSession> activeSessions() {
+    return sessionByLink.values().stream().filter(link -> link.up);
   }
 
   /** Returns the sessions with the members that read only a feed of this node. */
-  Stream<LinkSession> feeds() {
-    return up().flatMap(link -> link.feeder.feed().stream());
+  Stream<LinkSession> feedSessions() {
+    return activeSessions().flatMap(link -> link.feedSender.feed().stream());
   }
 }

@@ -14,19 +14,19 @@ import java.util.Deque;
  */
 public final class Sessions {
   /**
-   * Maximum number of session increases caused by another process per {@link #LEAP_PAUSE_MILLIS}.
+   * Maximum number of session increases caused by another process per {@link #BUMP_WINDOW_MILLIS}.
    * Further ones wait.
    */
-  public static final int LEAPS_MAX = 3;
+  public static final int BUMPS_MAX = 3;
 
-  /** Rate-limit window for {@link #LEAPS_MAX}. */
-  public static final long LEAP_PAUSE_MILLIS = 600_000;
+  /** Rate-limit window for {@link #BUMPS_MAX}. */
+  public static final long BUMP_WINDOW_MILLIS = 600_000;
 
   private final SyncHost host;
   private long session;
   private long counter;
-  private Message.Stamp otherProcess = new Message.Stamp(0, 0);
-  private final Deque<Long> leapsMono = new ArrayDeque<>();
+  private Message.Stamp otherProcessStamp = new Message.Stamp(0, 0);
+  private final Deque<Long> bumpTimesMono = new ArrayDeque<>();
 
   public Sessions(long session, SyncHost host) {
     this.session = session;
@@ -47,7 +47,7 @@ public final class Sessions {
     return new Message.Stamp(session, counter);
   }
 
-  Message.Stamp next() {
+  Message.Stamp nextStamp() {
     return new Message.Stamp(session, ++counter);
   }
 
@@ -55,12 +55,12 @@ public final class Sessions {
    * Notes a stamp that another process signed; returns whether it is new and its session is at
    * least this node's.
    */
-  boolean otherProcess(Message.Stamp stamp) {
+  boolean recordOtherProcess(Message.Stamp stamp) {
     boolean ahead =
         stamp.session() < SyncEngine.SESSION_MAX
-            && stamp.compareTo(otherProcess) > 0
+            && stamp.compareTo(otherProcessStamp) > 0
             && stamp.session() >= session;
-    otherProcess = ahead ? stamp : otherProcess;
+    otherProcessStamp = ahead ? stamp : otherProcessStamp;
     return ahead;
   }
 
@@ -68,23 +68,23 @@ public final class Sessions {
    * Resets the rate limit, so that a new session can start immediately. Otherwise peers would
    * mistake a duplicate's shutdown for this node's.
    */
-  void endPause() {
-    leapsMono.clear();
+  void resetRateLimit() {
+    bumpTimesMono.clear();
   }
 
   /**
    * Begins a session above that of another process, if one is needed and the rate limit allows it.
    */
-  void leap(long nowMono) {
-    if (otherProcess.session() < session) {
+  void bumpIfNeeded(long nowMono) {
+    if (otherProcessStamp.session() < session) {
       return;
     }
-    leapsMono.removeIf(at -> nowMono - at >= LEAP_PAUSE_MILLIS);
-    if (leapsMono.size() < LEAPS_MAX) {
-      leapsMono.add(nowMono);
-      session = otherProcess.session() + 1;
+    bumpTimesMono.removeIf(at -> nowMono - at >= BUMP_WINDOW_MILLIS);
+    if (bumpTimesMono.size() < BUMPS_MAX) {
+      bumpTimesMono.add(nowMono);
+      session = otherProcessStamp.session() + 1;
       counter = 0;
-      host.session(session);
+      host.saveSession(session);
     }
   }
 }

@@ -17,13 +17,13 @@ final class SignatureSender implements MessageSender {
   static final int LOGS_MAX = 1_024;
 
   /** Maximum time for which a signature waits for the outbox to empty on a radio link. */
-  private static final long AFTER_ENTRIES_MILLIS_MAX = 1_800_000;
+  private static final long OUTBOX_WAIT_MILLIS_MAX = 1_800_000;
 
   private final LinkSession link;
   private final NavigableSet<LogId> logs = new TreeSet<>();
   // The log served last. Logs are served round-robin, so that a frequently signed one cannot starve
   // the others.
-  private Optional<LogId> last = Optional.empty();
+  private Optional<LogId> lastSentLog = Optional.empty();
   private long dueMono = NEVER;
 
   SignatureSender(LinkSession link) {
@@ -37,7 +37,7 @@ final class SignatureSender implements MessageSender {
   }
 
   /** Sends the signature of a log, which now covers more entries. */
-  void signed(LogId log, long nowMono) {
+  void enqueue(LogId log, long nowMono) {
     if (link.up && logs.size() < LOGS_MAX) {
       logs.add(log);
       dueMono = Math.min(dueMono, nowMono);
@@ -47,12 +47,12 @@ final class SignatureSender implements MessageSender {
   /** Sends the signatures batched for a slow line, before a digest causes peers to request them. */
   void flush(long nowMono) {
     while (link.servesSlowLine() && !logs.isEmpty()) {
-      perform(nowMono);
+      sendDue(nowMono);
     }
   }
 
   /** Drops a signature that another member sent on this link. */
-  void overheard(LogId log) {
+  void onOverheard(LogId log) {
     logs.remove(log);
   }
 
@@ -60,20 +60,20 @@ final class SignatureSender implements MessageSender {
   public long dueMono() {
     // By radio, wait for the outbox: a signature costs as much as the entries, and the next one
     // replaces it.
-    boolean early = link.limits.onAir() && link.outbox.hasNews();
+    boolean early = link.limits.onAir() && link.outbox.hasNewEntries();
     if (logs.isEmpty()) {
       return NEVER;
     }
     return early
-        ? dueMono + AFTER_ENTRIES_MILLIS_MAX
-        : Math.max(dueMono, link.load.pauseEndMono(dueMono + LineLoad.REPORT_MILLIS));
+        ? dueMono + OUTBOX_WAIT_MILLIS_MAX
+        : Math.max(dueMono, link.load.batchEndMono(dueMono + LineLoad.REPORT_MILLIS));
   }
 
   @Override
-  public void perform(long nowMono) {
-    LogId log = last.map(logs::higher).orElse(logs.first());
+  public void sendDue(long nowMono) {
+    LogId log = lastSentLog.map(logs::higher).orElse(logs.first());
     logs.remove(log);
-    last = Optional.of(log);
+    lastSentLog = Optional.of(log);
     dueMono = logs.isEmpty() ? NEVER : nowMono;
     link.context
         .ledger()

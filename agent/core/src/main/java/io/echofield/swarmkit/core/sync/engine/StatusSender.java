@@ -22,7 +22,7 @@ final class StatusSender implements MessageSender {
 
   private final LinkSession link;
   private long dueMono = NEVER;
-  private long lastMono = -NEVER / 2;
+  private long lastSentMono = -NEVER / 2;
 
   StatusSender(LinkSession link) {
     this.link = link;
@@ -30,19 +30,19 @@ final class StatusSender implements MessageSender {
 
   @Override
   public void linkUp(long nowMono) {
-    long wait = link.context.host().knowsHealth() ? 0 : FIRST_HEALTH_MILLIS;
+    long wait = link.context.host().hasHealthReport() ? 0 : FIRST_HEALTH_MILLIS;
     dueMono = link.limits.radio() ? nowMono + wait : NEVER;
   }
 
   /** Sends a status soon: health changed, a member disappeared, or a peer is new. */
-  void changed(long nowMono) {
+  void onChanged(long nowMono) {
     if (link.limits.radio()) {
-      dueMono = Math.min(dueMono, Math.max(nowMono, lastMono + CHANGE_MILLIS));
+      dueMono = Math.min(dueMono, Math.max(nowMono, lastSentMono + CHANGE_MILLIS));
     }
   }
 
   /** Sends a status now. */
-  void now(long nowMono) {
+  void scheduleNow(long nowMono) {
     if (link.limits.radio()) {
       dueMono = nowMono;
     }
@@ -54,19 +54,19 @@ final class StatusSender implements MessageSender {
   }
 
   @Override
-  public void perform(long nowMono) {
-    Message.Stamp stamp = link.context.sessions().next();
+  public void sendDue(long nowMono) {
+    Message.Stamp stamp = link.context.sessions().nextStamp();
     Message.Beacon status =
-        link.beacon(stamp, SyncHost.BeaconForm.STATUS)
+        link.buildBeacon(stamp, SyncHost.BeaconForm.STATUS)
             .with(
-                new Message.Beacon.Manner(
-                    0, Message.Beacon.Feeding.NONE, link.context.host().traits(link.name)));
-    link.began(stamp);
+                new Message.Beacon.LinkUsage(
+                    0, Message.Beacon.FeedRole.NONE, link.context.host().traits(link.name)));
+    link.onOwnBeacon(stamp);
     boolean signed = status.goodbye() || !status.leases().isEmpty();
     link.sendBeacon(status, signed, nowMono);
-    lastMono = nowMono;
+    lastSentMono = nowMono;
     // Add jitter, or radio nodes that start together would keep colliding.
-    long early = link.limits.onAir() ? link.context.random().nextLong(CHANGE_MILLIS) : 0;
-    dueMono = nowMono + STATUS_MILLIS - early;
+    long jitter = link.limits.onAir() ? link.context.random().nextLong(CHANGE_MILLIS) : 0;
+    dueMono = nowMono + STATUS_MILLIS - jitter;
   }
 }

@@ -86,7 +86,7 @@ public final class SyncContext {
   }
 
   /** Returns a copy with a different host. */
-  SyncContext with(SyncHost other) {
+  SyncContext withHost(SyncHost other) {
     return new SyncContext(
         self, hash, ledger, heads, codec, random, settings, other, sessions, confirmed);
   }

@@ -50,7 +50,7 @@ public final class SyncEngine {
   /** Greatest session number on the wire. */
   public static final long SESSION_MAX = 0xffff_ffffL;
 
-  private static final long OWN_REPAIR_MILLIS = 10_000;
+  private static final long REPUBLISH_INTERVAL_MILLIS = 10_000;
 
   // Set at construction.
   private final SyncContext context;
@@ -61,12 +61,12 @@ public final class SyncEngine {
   private final SessionTable links = new SessionTable();
 
   /** Links of which the store has a cursor, but which this process does not have. */
-  private final SortedSet<LinkName> gone = new TreeSet<>();
+  private final SortedSet<LinkName> unusedLinks = new TreeSet<>();
 
   private long changedMono;
-  private final SortedMap<LinkName, Long> ownRepairedMono = new TreeMap<>();
-  private boolean storing = true;
-  private boolean requesting = true;
+  private final SortedMap<LinkName, Long> republishMonoByLink = new TreeMap<>();
+  private boolean canStore = true;
+  private boolean requestsEnabled = true;
 
   public SyncEngine(
       Author self,
@@ -91,16 +91,16 @@ public final class SyncEngine {
             new Sessions(session, host),
             new ConfirmedEntries());
     cursors.forEach((name, cursor) -> links.put(new LinkSession(name, cursor, context)));
-    gone.addAll(cursors.keySet());
+    unusedLinks.addAll(cursors.keySet());
     this.announcements = new Announcements(links);
     this.reachability = new Reachability(links, settings);
   }
 
-  public Announcements announce() {
+  public Announcements announcements() {
     return announcements;
   }
 
-  public Reachability reach() {
+  public Reachability reachability() {
     return reachability;
   }
 
@@ -110,77 +110,77 @@ public final class SyncEngine {
    */
   public void resume(SyncEngine earlier) {
     context.sessions().resume(earlier.context.sessions());
-    gone.retainAll(earlier.gone);
-    requesting = earlier.requesting;
+    unusedLinks.retainAll(earlier.unusedLinks);
+    requestsEnabled = earlier.requestsEnabled;
   }
 
   /**
    * Sets whether received entries can be stored. If not, the node notes what is missing without
    * requesting it. Once it can store again, it requests that and announces what it holds.
    */
-  public void storing(boolean possible, long nowMono) {
-    boolean before = requests();
-    storing = possible;
-    followRequests(before, nowMono);
+  public void setCanStore(boolean possible, long nowMono) {
+    boolean before = mayRequest();
+    canStore = possible;
+    onRequestStateChanged(before, nowMono);
   }
 
-  /** Like {@link #storing}, for a node that is writable but at a resource limit. */
-  public void requesting(boolean wanted, long nowMono) {
-    boolean before = requests();
-    requesting = wanted;
-    followRequests(before, nowMono);
+  /** Like {@link #canStore}, for a node that is writable but at a resource limit. */
+  public void setRequestsEnabled(boolean wanted, long nowMono) {
+    boolean before = mayRequest();
+    requestsEnabled = wanted;
+    onRequestStateChanged(before, nowMono);
   }
 
-  private boolean requests() {
-    return storing && requesting;
+  private boolean mayRequest() {
+    return canStore && requestsEnabled;
   }
 
-  private void followRequests(boolean before, long nowMono) {
-    if (requests() && !before) {
-      links.up().forEach(link -> link.wants.hurry(nowMono));
-      links.up().forEach(link -> link.tailFetcher.resume(nowMono));
-      changed(Optional.empty(), true, nowMono);
-    } else if (before && !requests()) {
-      links.up().forEach(link -> link.tailFetcher.stop());
+  private void onRequestStateChanged(boolean before, long nowMono) {
+    if (mayRequest() && !before) {
+      links.activeSessions().forEach(link -> link.wants.retrySoon(nowMono));
+      links.activeSessions().forEach(link -> link.tailFetcher.resume(nowMono));
+      onDigestsChanged(Optional.empty(), true, nowMono);
+    } else if (before && !mayRequest()) {
+      links.activeSessions().forEach(link -> link.tailFetcher.stop());
     }
   }
 
   /** Declares a configured link that is not up yet, so that its pending entries are shown. */
   public void configure(LinkName name) {
-    added(name);
+    markInUse(name);
     open(name);
   }
 
   /** Marks a link as in use by this process, so that its pending entries are counted again. */
-  public void added(LinkName name) {
-    gone.remove(name);
+  public void markInUse(LinkName name) {
+    unusedLinks.remove(name);
   }
 
   /**
    * Starts a fallback link at the highest cursor of the other links, so that a metered one does not
    * replay the whole ledger. Reconciliation finds what its peers lack.
    */
-  public void standIn(LinkName name) {
+  public void addFallbackLink(LinkName name) {
     long cursor = links.values().stream().mapToLong(link -> link.outbox.cursor()).max().orElse(0);
     links.put(new LinkSession(name, cursor, context));
-    context.host().cursor(name, cursor);
+    context.host().saveCursor(name, cursor);
   }
 
   /** Whether only an earlier process had this link. Its cursor stays, in case it returns. */
-  public boolean isGone(LinkName name) {
-    return gone.contains(name);
+  public boolean isUnused(LinkName name) {
+    return unusedLinks.contains(name);
   }
 
   private void open(LinkName name) {
     if (links.get(name) == null) {
       links.put(new LinkSession(name, 0, context));
       // Store the cursor now: it tells the store that every entry is pending on this link.
-      context.host().cursor(name, 0);
+      context.host().saveCursor(name, 0);
     }
   }
 
   /** Returns the receiver of the messages that arrive on a configured link. */
-  public LinkReceiver on(LinkName name) {
+  public LinkReceiver receiver(LinkName name) {
     return links.get(name).receiver;
   }
 
@@ -195,14 +195,14 @@ public final class SyncEngine {
   }
 
   /** Applies a new channel share to a link that is up. */
-  public void paced(LinkName name, LinkLimits limits, long nowMono) {
-    links.ifUp(name).ifPresent(link -> link.paced(limits, nowMono));
+  public void updateLimits(LinkName name, LinkLimits limits, long nowMono) {
+    links.getIfUp(name).ifPresent(link -> link.updateLimits(limits, nowMono));
   }
 
   /** Sets the multiplier for the intervals of periodic messages on a metered link. */
-  public void slow(LinkName name, int times) {
+  public void setIntervalFactor(LinkName name, int factor) {
     configure(name);
-    links.get(name).slower = times;
+    links.get(name).intervalFactor = factor;
   }
 
   /** Removes a link. If it returns, reconciliation finds what is pending there. */
@@ -211,8 +211,8 @@ public final class SyncEngine {
   }
 
   /** Notes that the link refused frames; the outbox resends them later. */
-  public void refused(LinkName name, long nowMono) {
-    links.ifUp(name).ifPresent(link -> link.outbox.refused(nowMono));
+  public void onRefused(LinkName name, long nowMono) {
+    links.getIfUp(name).ifPresent(link -> link.outbox.onRefused(nowMono));
   }
 
   /**
@@ -220,27 +220,27 @@ public final class SyncEngine {
    *
    * @param from the link on which the entry arrived; empty for this node's own
    */
-  public void merged(StoredEntry stored, Optional<LinkName> from, long nowMono) {
+  public void onMerged(StoredEntry stored, Optional<LinkName> from, long nowMono) {
     Entry entry = stored.entry();
-    context.heads().changed(entry.log());
+    context.heads().markChanged(entry.log());
     for (LinkSession link : links.values()) {
       if (from.filter(link.name::equals).isPresent()) {
-        link.learned(stored.arrival(), nowMono);
-      } else if (entry.body().isOfTask()) {
-        link.head.forwards(entry.author());
+        link.onEntryReceived(stored.arrival(), nowMono);
+      } else if (entry.body().isTaskLifecycle()) {
+        link.head.onForwarded(entry.author());
       }
     }
     links
-        .feeds()
-        .filter(feed -> feed.peers.isOnly(entry.log().author()))
-        .forEach(feed -> feed.learned(stored.arrival(), nowMono));
+        .feedSessions()
+        .filter(feed -> feed.peers.isOnlyPeer(entry.log().author()))
+        .forEach(feed -> feed.onEntryReceived(stored.arrival(), nowMono));
     // A fragmented copy may have begun to arrive on any link: request no more of it.
     links.values().forEach(link -> link.fragments.forget(entry.id()));
-    links.values().forEach(link -> link.tailFetcher.merged(nowMono));
+    links.values().forEach(link -> link.tailFetcher.onMerged(nowMono));
     if (entry.body() instanceof Body.Life life && life.phase() == Phase.CLAIMED) {
-      links.values().forEach(link -> link.claimed(nowMono));
+      links.values().forEach(link -> link.onClaim(nowMono));
     }
-    changed(from, entry.seq() <= context.ledger().log(entry.log()).signedSeq(), nowMono);
+    onDigestsChanged(from, entry.seq() <= context.ledger().log(entry.log()).signedSeq(), nowMono);
   }
 
   /**
@@ -249,23 +249,23 @@ public final class SyncEngine {
    *
    * @param from empty if this node signed
    */
-  public void signed(LogId log, Optional<LinkName> from, long nowMono) {
-    context.heads().changed(log);
+  public void onSigned(LogId log, Optional<LinkName> from, long nowMono) {
+    context.heads().markChanged(log);
     links
-        .up()
+        .activeSessions()
         .filter(link -> from.filter(link.name::equals).isEmpty())
-        .forEach(link -> link.signatures.signed(log, nowMono));
+        .forEach(link -> link.signatures.enqueue(log, nowMono));
     links
-        .feeds()
-        .filter(feed -> !feed.peers.isOnly(log.author()))
-        .forEach(feed -> feed.signatures.signed(log, nowMono));
-    changed(from, true, nowMono);
+        .feedSessions()
+        .filter(feed -> !feed.peers.isOnlyPeer(log.author()))
+        .forEach(feed -> feed.signatures.enqueue(log, nowMono));
+    onDigestsChanged(from, true, nowMono);
   }
 
   /** Announces that a floor has changed the states of these logs, or the live set. */
-  public void forgot(Collection<LogId> logs, long nowMono) {
-    logs.forEach(context.heads()::changed);
-    changed(Optional.empty(), true, nowMono);
+  public void onPruned(Collection<LogId> logs, long nowMono) {
+    logs.forEach(context.heads()::markChanged);
+    onDigestsChanged(Optional.empty(), true, nowMono);
   }
 
   /** Returns the time since the digests last changed. */
@@ -279,14 +279,14 @@ public final class SyncEngine {
    * @param from the link over which the change came, empty for this node's own
    * @param signed false if a head signature is likely to follow
    */
-  private void changed(Optional<LinkName> from, boolean signed, long nowMono) {
+  private void onDigestsChanged(Optional<LinkName> from, boolean signed, long nowMono) {
     changedMono = nowMono;
     for (LinkSession link : links.values()) {
       if (link.up) {
-        link.changed(from.filter(link.name::equals).isPresent(), signed, nowMono);
+        link.onDigestsChanged(from.filter(link.name::equals).isPresent(), signed, nowMono);
       }
     }
-    links.feeds().forEach(feed -> feed.beacon.changed(false, nowMono));
+    links.feedSessions().forEach(feed -> feed.beacon.onDigestsChanged(false, nowMono));
   }
 
   /**
@@ -294,21 +294,22 @@ public final class SyncEngine {
    *
    * @param link the link whose transport holds the file; empty if there is none
    */
-  public void carried(Optional<LinkName> link, Author maker, Message.Heads heads, long nowMono) {
-    context.confirmed().carried(maker, heads, context.ledger());
+  public void onBundleHeads(
+      Optional<LinkName> link, Author exporter, Message.Heads heads, long nowMono) {
+    context.confirmed().onBundleHeads(exporter, heads, context.ledger());
     link.ifPresent(
         name -> {
           configure(name);
           LinkSession session = links.get(name);
           // A bundle has no meaningful arrival time, so its exporter never times out.
-          session.peers.reached(maker, 0, Long.MAX_VALUE, nowMono);
-          session.peers.holdings(maker).show(heads, context.ledger());
-          session.outbox.confirmed(nowMono);
+          session.peers.markReachable(exporter, 0, Long.MAX_VALUE, nowMono);
+          session.peers.holdings(exporter).recordHeads(heads, context.ledger());
+          session.outbox.advanceOverConfirmed(nowMono);
         });
   }
 
   /** Returns whether a member has confirmed this entry since this process started. */
-  public boolean holds(Author member, StoredEntry entry) {
+  public boolean hasConfirmed(Author member, StoredEntry entry) {
     return context.confirmed().holds(member, entry, context.ledger())
         || links.values().stream()
             .anyMatch(link -> link.peers.holdings(member).holds(entry, context.ledger()));
@@ -322,36 +323,37 @@ public final class SyncEngine {
    * @param otherProcess whether another process signed the frame with this node's key. If its
    *     session is at least this node's, a higher one starts, subject to a rate limit.
    */
-  public void ownHeard(
+  public void onOwnMessage(
       LinkName name, Channel channel, Message.Stamp stamp, boolean otherProcess, long nowMono) {
     LinkSession link = links.get(name);
     Message.Stamp published = channel == Channel.BEACON ? link.beacon.stamp() : link.head.stamp();
     boolean stale = stamp.compareTo(published) < 0;
-    boolean ahead = otherProcess && context.sessions().otherProcess(stamp);
+    boolean ahead = otherProcess && context.sessions().recordOtherProcess(stamp);
     if (stale || ahead) {
       // A late, older message has replaced the newest one, if the transport retains any.
-      long repaired = ownRepairedMono.getOrDefault(name, -MessageSender.NEVER / 2);
+      long repaired = republishMonoByLink.getOrDefault(name, -MessageSender.NEVER / 2);
       // One planned repair serves all frames that arrive before it.
-      long atMono = repaired > nowMono ? repaired : Math.max(nowMono, repaired + OWN_REPAIR_MILLIS);
-      ownRepairedMono.put(name, atMono);
+      long atMono =
+          repaired > nowMono ? repaired : Math.max(nowMono, repaired + REPUBLISH_INTERVAL_MILLIS);
+      republishMonoByLink.put(name, atMono);
       if (ahead || channel == Channel.BEACON) {
-        link.beacon.now(atMono);
+        link.beacon.scheduleNow(atMono);
       }
       if (ahead || channel == Channel.HEAD) {
-        link.head.now(atMono);
+        link.head.scheduleNow(atMono);
       }
     }
-    leap(nowMono);
+    bumpSessionIfNeeded(nowMono);
   }
 
-  /** Call before {@link #ownHeard} if the frame is the shutdown notice of another process. */
-  public void otherProcessLeft() {
-    context.sessions().endPause();
+  /** Call before {@link #onOwnMessage} if the frame is the shutdown notice of another process. */
+  public void onOtherProcessShutdown() {
+    context.sessions().resetRateLimit();
   }
 
-  private void leap(long nowMono) {
-    if (storing) {
-      context.sessions().leap(nowMono);
+  private void bumpSessionIfNeeded(long nowMono) {
+    if (canStore) {
+      context.sessions().bumpIfNeeded(nowMono);
     }
   }
 
@@ -366,11 +368,11 @@ public final class SyncEngine {
 
   /** Sends what is due on all links. */
   public void pump(long nowMono) {
-    leap(nowMono);
+    bumpSessionIfNeeded(nowMono);
     context.ledger().liveIndex().build();
     for (LinkSession link : links.values()) {
       if (link.up) {
-        link.pump(nowMono, requests());
+        link.pump(nowMono, mayRequest());
       }
     }
   }
@@ -378,12 +380,12 @@ public final class SyncEngine {
   /** Returns when {@link #pump} has something to do next. */
   public long wakeMono(long nowMono) {
     boolean building =
-        context.ledger().liveIndex().wanted() && !context.ledger().liveIndex().ready();
+        context.ledger().liveIndex().isRequested() && !context.ledger().liveIndex().isReady();
     long wake = building ? nowMono + 1 : MessageSender.NEVER;
     for (LinkSession link : links.values()) {
       wake = Math.min(wake, link.catchUp.dueMono());
       if (link.up) {
-        wake = Math.min(wake, link.wakeMono(nowMono, requests()));
+        wake = Math.min(wake, link.wakeMono(nowMono, mayRequest()));
       }
     }
     return wake;
@@ -391,11 +393,11 @@ public final class SyncEngine {
 
   /** Returns whether a large group on some link is in a burst of entries. */
   public boolean isBusy(long nowMono) {
-    return links.up().anyMatch(link -> link.isBusy(nowMono));
+    return links.activeSessions().anyMatch(link -> link.isBusy(nowMono));
   }
 
   /** Sets the number of received frames that are queued behind the current event. */
-  public void unreadFrames(int frames) {
+  public void setUnreadFrames(int frames) {
     links.values().forEach(link -> link.unreadFrames = frames);
   }
 
@@ -409,7 +411,7 @@ public final class SyncEngine {
               link.up,
               link.outbox.backlog(),
               link.outbox.cursor(),
-              link.outbox.resync(),
+              link.outbox.needsResync(),
               link.peers.authors()));
     }
     return views;
@@ -417,12 +419,12 @@ public final class SyncEngine {
 
   /** Returns a view of every link, up or not, for claiming any-node tasks. */
   public List<ClaimLink> claimLinks() {
-    return links.values().stream().map(link -> link.forClaims).toList();
+    return links.values().stream().map(link -> link.claimLink).toList();
   }
 
   /** Returns one of {@link #claimLinks}; empty if it was removed. */
   public Optional<ClaimLink> claimLink(LinkName name) {
-    return Optional.ofNullable(links.get(name)).map(link -> link.forClaims);
+    return Optional.ofNullable(links.get(name)).map(link -> link.claimLink);
   }
 
   /** Finds out on which links this node has caught up. Call before it decides about tasks. */
@@ -454,7 +456,7 @@ public final class SyncEngine {
     long withoutPeers = 0;
     boolean anyOther = false;
     for (LinkSession link : links.values()) {
-      if (isGone(link.name)) {
+      if (isUnused(link.name)) {
         continue;
       }
       long pending = link.outbox.backlog();

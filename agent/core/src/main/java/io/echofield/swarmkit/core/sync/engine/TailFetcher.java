@@ -31,7 +31,7 @@ final class TailFetcher implements MessageSender {
    * Delay before reading a tail while no peer is known to be reachable: enough for one request and
    * its answer.
    */
-  private static final long ALONE_MILLIS = 1_000;
+  private static final long NO_PEER_DELAY_MILLIS = 1_000;
 
   /**
    * Delay before reading a tail while peers are reachable: enough for two requests and their
@@ -52,20 +52,20 @@ final class TailFetcher implements MessageSender {
    * Number of missing entries at which the entire tail is read immediately, which saves peers from
    * answering.
    */
-  private static final long MANY_ENTRIES = 512;
+  private static final long FULL_READ_ENTRIES_MIN = 512;
 
   /** Time for a whole tail to arrive if no HEAD shows what to expect. */
-  private static final long WHOLE_MILLIS = 15_000;
+  private static final long FULL_READ_MILLIS = 15_000;
 
   /** Maximum number of tails read concurrently although no HEAD lists missing entries in them. */
-  private static final int UNLISTED_MAX = TailFilter.FILTERS_MAX - 1;
+  private static final int UNLISTED_TAILS_MAX = TailFilter.FILTERS_MAX - 1;
 
   /** A node that does not say when its next beacon comes is expected within this many intervals. */
   private static final int SILENT_INTERVALS = 4;
 
   // A step is an index into TailRing.SMALL_SLOTS, or one of these.
   private static final int UNREAD = -1;
-  private static final int WHOLE = TailRing.SMALL_SLOTS.size();
+  private static final int ALL_SLOTS = TailRing.SMALL_SLOTS.size();
 
   /** The progress of reading one node's tail. */
   private static final class Tail {
@@ -73,11 +73,11 @@ final class TailFetcher implements MessageSender {
     int step = UNREAD;
     long stepMono;
     // When the node's last beacon or HEAD arrived.
-    long heardMono;
-    long patienceMillis;
+    long lastSeenMono;
+    long silenceTimeoutMillis;
     // The number of listed entries that are missing, when the wait for them started, and the node's
     // author ID.
-    long missing;
+    long missingCount;
     long missingMono;
     Optional<Author> author = Optional.empty();
 
@@ -86,33 +86,34 @@ final class TailFetcher implements MessageSender {
     }
 
     /** Returns how many of the missing entries its node wrote. */
-    long authored() {
+    long missingAuthoredCount() {
       return writer.missingEntries(log -> author.filter(log.author()::equals).isPresent());
     }
   }
 
   private final LinkSession link;
   // State that survives a reconnect.
-  private final SortedMap<NodeId, Tail> tails = new TreeMap<>();
+  private final SortedMap<NodeId, Tail> tailByNode = new TreeMap<>();
   // State of the current connection.
   private List<TailFilter> filters = List.of();
-  private int stepOfAll = UNREAD;
+  private int wildcardStep = UNREAD;
   private long dueMono = NEVER;
 
   TailFetcher(LinkSession link) {
     this.link = link;
   }
 
-  private boolean applies() {
-    boolean onDemand = !link.limits.metered() || (link.onFreeSlowLine() && link.listening.unfed());
+  private boolean isEnabled() {
+    boolean onDemand =
+        !link.limits.metered() || (link.onFreeSlowLine() && link.listening.hasNoFeed());
     return link.limits.retained() && onDemand && !link.isFeed();
   }
 
   @Override
   public void linkUp(long nowMono) {
     stop();
-    for (Tail tail : tails.values()) {
-      tail.heardMono = nowMono;
+    for (Tail tail : tailByNode.values()) {
+      tail.lastSeenMono = nowMono;
       tail.missingMono = nowMono;
     }
     resume(nowMono);
@@ -120,115 +121,124 @@ final class TailFetcher implements MessageSender {
 
   /** Reads no tails until {@link #resume}: the link is down, or their entries cannot be stored. */
   void stop() {
-    tails.values().forEach(tail -> tail.step = UNREAD);
-    stepOfAll = UNREAD;
+    tailByNode.values().forEach(tail -> tail.step = UNREAD);
+    wildcardStep = UNREAD;
     filters = List.of();
     dueMono = NEVER;
-    if (applies() || link.onFreeSlowLine()) {
+    if (isEnabled() || link.onFreeSlowLine()) {
       link.context.host().readTails(link.name, filters);
     }
   }
 
   void resume(long nowMono) {
-    dueMono = applies() && !tails.isEmpty() ? nowMono : NEVER;
+    dueMono = isEnabled() && !tailByNode.isEmpty() ? nowMono : NEVER;
   }
 
   /** Notes a new entry from any link, which may be the last missing one. */
-  void merged(long nowMono) {
+  void onMerged(long nowMono) {
     dueMono = filters.isEmpty() ? dueMono : Math.min(dueMono, nowMono);
   }
 
-  void beacon(NodeId name, Message.Beacon beacon, long nowMono) {
-    heard(name, nowMono)
+  void onBeacon(NodeId name, Message.Beacon beacon, long nowMono) {
+    trackWriter(name, nowMono)
         .ifPresent(
             tail -> {
               boolean liveOnly = beacon.liveOnly() || link.context.settings().liveOnly();
-              tail.writer.beacon(beacon, (liveOnly ? link.live : link.heads).equal(beacon));
-              tail.patienceMillis =
-                  HealthBoard.patienceMillis(beacon.manner().nextSeconds() * 1_000L);
-              plan(tail);
+              tail.writer.onBeacon(
+                  beacon,
+                  (liveOnly ? link.liveReconciler : link.headsReconciler).hasEqualDigest(beacon));
+              tail.silenceTimeoutMillis =
+                  HealthBoard.silenceTimeoutMillis(beacon.linkUsage().nextBeaconSeconds() * 1_000L);
+              schedule(tail);
             });
   }
 
-  void head(NodeId name, Author sender, Message.Heads heads, boolean live, long nowMono) {
+  void onHead(NodeId name, Author sender, Message.Heads heads, boolean live, long nowMono) {
     if (link.context.settings().liveOnly()) {
       return; // A live-only node never holds all entries of a log.
     }
-    heard(name, nowMono)
+    trackWriter(name, nowMono)
         .ifPresent(
             tail -> {
-              count(tail, nowMono);
-              tail.writer.head(heads, live);
-              count(tail, nowMono);
+              updateMissingCount(tail, nowMono);
+              tail.writer.onHead(heads, live);
+              updateMissingCount(tail, nowMono);
               tail.author = Optional.of(sender);
-              if (!live && tail.authored() >= MANY_ENTRIES && !link.onSlowLine()) {
-                readWhole(tail, nowMono);
+              if (!live
+                  && tail.missingAuthoredCount() >= FULL_READ_ENTRIES_MIN
+                  && !link.onSlowLine()) {
+                readAllSlots(tail, nowMono);
               }
-              plan(tail);
+              schedule(tail);
             });
   }
 
   /** Reads the tail with this node's name immediately if necessary, before the node replaces it. */
-  void ownHead(NodeId self, Message.Heads heads, long nowMono) {
-    heard(self, nowMono)
+  void onOwnHead(NodeId self, Message.Heads heads, long nowMono) {
+    trackWriter(self, nowMono)
         .ifPresent(
             tail -> {
-              tail.writer.head(heads, false);
-              tail.writer.read();
-              if (tail.writer.showsMissing() && !link.context.settings().liveOnly()) {
-                readWhole(tail, nowMono);
+              tail.writer.onHead(heads, false);
+              tail.writer.markRead();
+              if (tail.writer.listsMissingEntries() && !link.context.settings().liveOnly()) {
+                readAllSlots(tail, nowMono);
               }
             });
   }
 
-  private Optional<Tail> heard(NodeId name, long nowMono) {
-    if (!applies() || (tails.size() >= WRITERS_MAX && !tails.containsKey(name))) {
+  private Optional<Tail> trackWriter(NodeId name, long nowMono) {
+    if (!isEnabled() || (tailByNode.size() >= WRITERS_MAX && !tailByNode.containsKey(name))) {
       return Optional.empty();
     }
-    Tail tail = tails.computeIfAbsent(name, any -> new Tail(new TailWriter(link.context.ledger())));
-    tail.heardMono = nowMono;
+    Tail tail =
+        tailByNode.computeIfAbsent(name, any -> new Tail(new TailWriter(link.context.ledger())));
+    tail.lastSeenMono = nowMono;
     return Optional.of(tail);
   }
 
-  private void readWhole(Tail tail, long nowMono) {
-    if (tail.step != WHOLE) {
-      tail.step = WHOLE;
+  private void readAllSlots(Tail tail, long nowMono) {
+    if (tail.step != ALL_SLOTS) {
+      tail.step = ALL_SLOTS;
       tail.stepMono = nowMono;
       dueMono = Math.min(dueMono, nowMono);
     }
   }
 
   /** Counts the missing entries; the wait for peers begins again when some have arrived. */
-  private static void count(Tail tail, long nowMono) {
-    long missing = tail.writer.showsMissing() ? tail.writer.missingEntries(log -> true) : 0;
-    tail.missingMono = tail.missing == 0 || missing < tail.missing ? nowMono : tail.missingMono;
-    tail.missing = missing;
+  private static void updateMissingCount(Tail tail, long nowMono) {
+    long missingCount =
+        tail.writer.listsMissingEntries() ? tail.writer.missingEntries(log -> true) : 0;
+    tail.missingMono =
+        tail.missingCount == 0 || missingCount < tail.missingCount ? nowMono : tail.missingMono;
+    tail.missingCount = missingCount;
   }
 
-  private void plan(Tail tail) {
+  private void schedule(Tail tail) {
     dueMono = Math.min(dueMono, nextMono(tail));
   }
 
   /** Returns when to read more of a tail, or to stop reading it. */
   private long nextMono(Tail tail) {
     boolean alone = link.groupSize() == 0;
-    if (tail.step == WHOLE) {
+    if (tail.step == ALL_SLOTS) {
       // While entries are missing the subscription stays: a new one would bring everything again.
-      return tail.missing > 0 ? NEVER : tail.stepMono + WHOLE_MILLIS;
+      return tail.missingCount > 0 ? NEVER : tail.stepMono + FULL_READ_MILLIS;
     } else if (tail.step != UNREAD) {
       return tail.stepMono + STEP_MILLIS + link.lagMillis();
-    } else if (tail.missing > 0) {
-      long answerMillis = alone ? ALONE_MILLIS : ANSWER_MILLIS + 2 * link.lagMillis();
-      return tail.missingMono + answerMillis + (tail.authored() > 0 ? 0 : FORWARDER_MILLIS);
-    } else if (!tail.writer.mayHideMissing() || link.onSlowLine()) {
+    } else if (tail.missingCount > 0) {
+      long answerMillis = alone ? NO_PEER_DELAY_MILLIS : ANSWER_MILLIS + 2 * link.lagMillis();
+      return tail.missingMono
+          + answerMillis
+          + (tail.missingAuthoredCount() > 0 ? 0 : FORWARDER_MILLIS);
+    } else if (!tail.writer.mayHaveUnlistedEntries() || link.onSlowLine()) {
       return NEVER;
     } else if (tail.writer.hasLeft()) {
-      return tail.heardMono + ALONE_MILLIS;
+      return tail.lastSeenMono + NO_PEER_DELAY_MILLIS;
     }
     // If the writer is reachable, reconciliation delivers all of its entries.
     long interval = link.context.settings().beaconMillis();
-    long silence = Math.max(SILENT_INTERVALS * interval, tail.patienceMillis);
-    return tail.heardMono + (alone ? interval + ALONE_MILLIS : silence);
+    long silence = Math.max(SILENT_INTERVALS * interval, tail.silenceTimeoutMillis);
+    return tail.lastSeenMono + (alone ? interval + NO_PEER_DELAY_MILLIS : silence);
   }
 
   @Override
@@ -237,25 +247,28 @@ final class TailFetcher implements MessageSender {
   }
 
   @Override
-  public void perform(long nowMono) {
+  public void sendDue(long nowMono) {
     dueMono = NEVER;
-    tails.values().forEach(tail -> finish(tail, nowMono));
-    long unlisted = tails.values().stream().filter(t -> t.step == WHOLE && t.missing == 0).count();
-    for (Tail tail : tails.values()) {
+    tailByNode.values().forEach(tail -> finishIfDone(tail, nowMono));
+    long unlisted =
+        tailByNode.values().stream()
+            .filter(t -> t.step == ALL_SLOTS && t.missingCount == 0)
+            .count();
+    for (Tail tail : tailByNode.values()) {
       if (nextMono(tail) <= nowMono) {
-        if (tail.missing == 0 && unlisted++ >= UNLISTED_MAX) {
+        if (tail.missingCount == 0 && unlisted++ >= UNLISTED_TAILS_MAX) {
           continue; // Retry when one of the current reads ends, which is already scheduled.
         }
-        tail.step = tail.missing > 0 ? tail.step + 1 : WHOLE;
+        tail.step = tail.missingCount > 0 ? tail.step + 1 : ALL_SLOTS;
         tail.stepMono = nowMono;
       }
-      plan(tail);
+      schedule(tail);
     }
-    List<TailFilter> wanted = wanted();
-    if (stepOfAll == WHOLE && !link.small()) {
-      wanted = mostUseful();
+    List<TailFilter> wanted = desiredFilters();
+    if (wildcardStep == ALL_SLOTS && !link.isSmallGroup()) {
+      wanted = mostUsefulFilters();
       // Check again later, because the group may become small.
-      dueMono = Math.min(dueMono, nowMono + WHOLE_MILLIS);
+      dueMono = Math.min(dueMono, nowMono + FULL_READ_MILLIS);
     }
     if (!wanted.equals(filters)) {
       filters = wanted;
@@ -264,60 +277,61 @@ final class TailFetcher implements MessageSender {
   }
 
   /** Stops reading a tail that has nothing more to bring. */
-  private static void finish(Tail tail, long nowMono) {
-    count(tail, nowMono);
-    if (tail.missing > 0) {
+  private static void finishIfDone(Tail tail, long nowMono) {
+    updateMissingCount(tail, nowMono);
+    if (tail.missingCount > 0) {
       return;
     }
-    if (tail.step == WHOLE && nowMono >= tail.stepMono + WHOLE_MILLIS) {
-      tail.writer.read();
+    if (tail.step == ALL_SLOTS && nowMono >= tail.stepMono + FULL_READ_MILLIS) {
+      tail.writer.markRead();
     }
-    tail.step = tail.step == WHOLE && tail.writer.mayHideMissing() ? WHOLE : UNREAD;
+    tail.step = tail.step == ALL_SLOTS && tail.writer.mayHaveUnlistedEntries() ? ALL_SLOTS : UNREAD;
   }
 
   /**
    * Returns one filter per tail being read, or a single wildcard filter if there are too many. The
    * wildcard then stays until all are finished.
    */
-  private List<TailFilter> wanted() {
+  private List<TailFilter> desiredFilters() {
     List<TailFilter> named = new ArrayList<>();
     int furthest = UNREAD;
-    for (Map.Entry<NodeId, Tail> tail : tails.entrySet()) {
+    for (Map.Entry<NodeId, Tail> tail : tailByNode.entrySet()) {
       int step = tail.getValue().step;
       if (step != UNREAD) {
         named.add(filter(Optional.of(tail.getKey()), step));
         furthest = Math.max(furthest, step);
       }
     }
-    boolean ofAll = named.size() > (stepOfAll == UNREAD ? TailFilter.FILTERS_MAX : 0);
-    stepOfAll = ofAll ? Math.max(stepOfAll, furthest) : UNREAD;
-    return ofAll ? List.of(filter(Optional.empty(), stepOfAll)) : List.copyOf(named);
+    boolean useWildcard = named.size() > (wildcardStep == UNREAD ? TailFilter.FILTERS_MAX : 0);
+    wildcardStep = useWildcard ? Math.max(wildcardStep, furthest) : UNREAD;
+    return useWildcard ? List.of(filter(Optional.empty(), wildcardStep)) : List.copyOf(named);
   }
 
   /**
    * Returns filters for the few most useful tails. Reading all tails of a large group would bring
    * mostly old entries and delay live messages. Peers send whatever is not in its author's tail.
    */
-  private List<TailFilter> mostUseful() {
+  private List<TailFilter> mostUsefulFilters() {
     Comparator<NodeId> order =
         // Tails without listed entries come first, since reading them ends after a timeout.
-        Comparator.comparing((NodeId name) -> tails.get(name).missing > 0)
-            .thenComparing(name -> !filters.contains(filter(Optional.of(name), WHOLE)))
-            .thenComparingLong(name -> -tails.get(name).authored());
-    return tails.entrySet().stream()
-        .filter(tail -> tail.getValue().step == WHOLE)
-        .filter(tail -> tail.getValue().missing == 0 || tail.getValue().authored() > 0)
+        Comparator.comparing((NodeId name) -> tailByNode.get(name).missingCount > 0)
+            .thenComparing(name -> !filters.contains(filter(Optional.of(name), ALL_SLOTS)))
+            .thenComparingLong(name -> -tailByNode.get(name).missingAuthoredCount());
+    return tailByNode.entrySet().stream()
+        .filter(tail -> tail.getValue().step == ALL_SLOTS)
+        .filter(
+            tail -> tail.getValue().missingCount == 0 || tail.getValue().missingAuthoredCount() > 0)
         .map(Map.Entry::getKey)
         .sorted(order)
         .limit(TailFilter.FILTERS_MAX)
         .sorted()
-        .map(name -> filter(Optional.of(name), WHOLE))
+        .map(name -> filter(Optional.of(name), ALL_SLOTS))
         .toList();
   }
 
   private static TailFilter filter(Optional<NodeId> writer, int step) {
     return new TailFilter(
         writer,
-        step == WHOLE ? OptionalInt.empty() : OptionalInt.of(TailRing.SMALL_SLOTS.get(step)));
+        step == ALL_SLOTS ? OptionalInt.empty() : OptionalInt.of(TailRing.SMALL_SLOTS.get(step)));
   }
 }

@@ -23,17 +23,17 @@ final class TailSender implements MessageSender {
   private static final long CHANGE_MILLIS_MAX = 10_000;
 
   /** Debounce delay after a change that arrived on this link. */
-  private static final long HEARD_MILLIS = 10_000;
+  private static final long RECEIVED_DELAY_MILLIS = 10_000;
 
   /** Maximum debounce delay while changes keep arriving on this link. */
-  private static final long HEARD_MILLIS_MAX = 120_000;
+  private static final long RECEIVED_DELAY_MILLIS_MAX = 120_000;
 
   /** Approximate number of entries packed and compressed per event. The next event continues. */
   private static final int SLICE_ENTRIES = 768;
 
   private final LinkSession link;
   // Arrival numbers of the entries received on this link. Survives a reconnect.
-  private SeqRanges heard = SeqRanges.NONE;
+  private SeqRanges receivedArrivals = SeqRanges.NONE;
   private TailRing ring;
   private int ringFrameBytes;
   // State of the current connection.
@@ -44,7 +44,7 @@ final class TailSender implements MessageSender {
   private boolean urgent;
 
   private long dueMono = NEVER;
-  private long latestMono = NEVER;
+  private long deadlineMono = NEVER;
 
   TailSender(LinkSession link) {
     this.link = link;
@@ -55,50 +55,50 @@ final class TailSender implements MessageSender {
     SyncContext context = link.context;
     long arrivals = context.ledger().arrivals();
     int frameBytes = link.limits.frameBytesMax();
-    if (frameBytes != ringFrameBytes || !ring.resume(arrivals, heard)) {
+    if (frameBytes != ringFrameBytes || !ring.resume(arrivals, receivedArrivals)) {
       ring = new TailRing(link.packer, frameBytes, context.codec().overheadBytes(), arrivals);
       ringFrameBytes = frameBytes;
     }
     dueMono = NEVER;
-    latestMono = NEVER;
+    deadlineMono = NEVER;
     unsent.clear();
     sliceMono = NEVER;
-    renew(nowMono + CHANGE_MILLIS, NEVER);
+    schedule(nowMono + CHANGE_MILLIS, NEVER);
   }
 
   /** Notes an entry that came over this link. */
-  void heard(long arrival) {
-    if (link.retains()) {
-      heard = heard.plus(arrival);
+  void onEntryReceived(long arrival) {
+    if (link.usesRetention()) {
+      receivedArrivals = receivedArrivals.plus(arrival);
     }
   }
 
   /**
    * Renews the tail later: stored or pending entries changed, or a peer is new.
    *
-   * @param heardHere whether a message on this link caused the change, which shows that a peer is
-   *     present
+   * @param fromThisLink whether a message on this link caused the change, which shows that a peer
+   *     is present
    */
-  void changed(boolean heardHere, long nowMono) {
-    if (heardHere) {
-      renew(nowMono + HEARD_MILLIS, nowMono + HEARD_MILLIS_MAX);
+  void onChanged(boolean fromThisLink, long nowMono) {
+    if (fromThisLink) {
+      schedule(nowMono + RECEIVED_DELAY_MILLIS, nowMono + RECEIVED_DELAY_MILLIS_MAX);
     } else if (link.peers.count() > 0) {
-      renew(nowMono + CHANGE_MILLIS, nowMono + CHANGE_MILLIS_MAX);
+      schedule(nowMono + CHANGE_MILLIS, nowMono + CHANGE_MILLIS_MAX);
     } else {
-      renew(Math.min(dueMono, nowMono + CHANGE_MILLIS), NEVER);
+      schedule(Math.min(dueMono, nowMono + CHANGE_MILLIS), NEVER);
     }
   }
 
   /** Renews the tail now, for nodes that come after this one has stopped. */
-  void now(long nowMono) {
+  void scheduleNow(long nowMono) {
     urgent = true;
-    renew(nowMono, nowMono);
+    schedule(nowMono, nowMono);
   }
 
-  private void renew(long atMono, long mostMono) {
-    if (link.retains()) {
-      latestMono = Math.min(latestMono, mostMono);
-      dueMono = Math.min(atMono, latestMono);
+  private void schedule(long atMono, long limitMono) {
+    if (link.usesRetention()) {
+      deadlineMono = Math.min(deadlineMono, limitMono);
+      dueMono = Math.min(atMono, deadlineMono);
     }
   }
 
@@ -108,11 +108,11 @@ final class TailSender implements MessageSender {
   }
 
   @Override
-  public void perform(long nowMono) {
+  public void sendDue(long nowMono) {
     if (unsent.isEmpty()) {
       refresh();
       if (!unsent.isEmpty()) {
-        link.head.beforeTail(nowMono);
+        link.head.flushBeforeTail(nowMono);
       }
     }
     int entries = 0;
@@ -130,10 +130,10 @@ final class TailSender implements MessageSender {
 
   private void refresh() {
     dueMono = NEVER;
-    latestMono = NEVER;
+    deadlineMono = NEVER;
     Ledger ledger = link.context.ledger();
     long cursor = link.outbox.cursor();
-    unsent.addAll(ring.refresh(ledger.reader(), ledger.arrivals(), cursor, heard));
-    heard = heard.above(Math.min(cursor, ring.from()));
+    unsent.addAll(ring.refresh(ledger.reader(), ledger.arrivals(), cursor, receivedArrivals));
+    receivedArrivals = receivedArrivals.above(Math.min(cursor, ring.openSegmentStart()));
   }
 }

@@ -21,18 +21,18 @@ public final class WantContent {
   private static final int ITEM_BYTES = 15;
 
   /** Number of log ranges for which each request reserves space, next to fragments and IDs. */
-  private static final int LOGS_RANGES_MIN = 2;
+  private static final int RESERVED_LOG_RANGES = 2;
 
   private final List<Message.Want.LogRange> ranges = new ArrayList<>();
   private final List<Message.Want.Item> items = new ArrayList<>();
   private final List<LogId> signatures = new ArrayList<>();
-  private int room;
+  private int remainingBytes;
   private long entriesLeft = Long.MAX_VALUE;
   private long gapEntries;
 
-  /** Creates an empty request with {@code room} bytes of capacity. */
-  WantContent(int room) {
-    this.room = room;
+  /** Creates an empty request with {@code remainingBytes} bytes of capacity. */
+  WantContent(int remainingBytes) {
+    this.remainingBytes = remainingBytes;
   }
 
   public List<Message.Want.LogRange> ranges() {
@@ -47,7 +47,7 @@ public final class WantContent {
     return signatures;
   }
 
-  Message.Want message(Message.Stamp stamp) {
+  Message.Want toMessage(Message.Stamp stamp) {
     return new Message.Want(stamp, ranges, items, signatures);
   }
 
@@ -56,10 +56,10 @@ public final class WantContent {
   }
 
   int rangesLeft() {
-    return Math.min(RANGES_MAX - ranges.size(), room / RANGE_BYTES);
+    return Math.min(RANGES_MAX - ranges.size(), remainingBytes / RANGE_BYTES);
   }
 
-  boolean full() {
+  boolean isFull() {
     return rangesLeft() <= 0 || entriesLeft <= 0 || signatures.size() >= SIGNATURES_MAX;
   }
 
@@ -67,28 +67,30 @@ public final class WantContent {
    * Returns the bytes available for fragments and IDs, after reserving space for one fork and one
    * gap if any log is wanted.
    */
-  int roomBesideLogs(boolean anyLog) {
-    return room - (anyLog ? LOGS_RANGES_MIN * RANGE_BYTES : 0);
+  int bytesForItems(boolean anyLog) {
+    return remainingBytes - (anyLog ? RESERVED_LOG_RANGES * RANGE_BYTES : 0);
   }
 
-  void range(Message.Want.LogRange range) {
+  void addRange(Message.Want.LogRange range) {
     ranges.add(range);
-    room -= RANGE_BYTES;
+    remainingBytes -= RANGE_BYTES;
   }
 
-  /** Limits how many entries {@link #gaps} requests, because the answer has to fit a slow line. */
+  /**
+   * Limits how many entries {@link #addGaps} requests, because the answer has to fit a slow line.
+   */
   void limitEntries(long entriesMax) {
     entriesLeft = entriesMax;
   }
 
   /** Requests the gaps of a log up to the limit of entries, and returns the requested parts. */
-  List<SeqRanges.Range> gaps(LogId log, List<SeqRanges.Range> gaps) {
+  List<SeqRanges.Range> addGaps(LogId log, List<SeqRanges.Range> gaps) {
     List<SeqRanges.Range> requested = new ArrayList<>();
     for (int i = 0; i < gaps.size() && entriesLeft > 0; i++) {
       long from = gaps.get(i).from();
       long count = Math.min(entriesLeft, gaps.get(i).to() - from + 1);
       requested.add(new SeqRanges.Range(from, from + count - 1));
-      range(new Message.Want.LogRange(log, from, from + count - 1));
+      addRange(new Message.Want.LogRange(log, from, from + count - 1));
       entriesLeft -= count;
       gapEntries += count;
     }
@@ -100,18 +102,18 @@ public final class WantContent {
     return gapEntries;
   }
 
-  void signature(LogId log) {
+  void addSignature(LogId log) {
     signatures.add(log);
-    room -= SIGNATURE_BYTES;
+    remainingBytes -= SIGNATURE_BYTES;
   }
 
-  void item(Message.Want.Item item) {
+  void addItem(Message.Want.Item item) {
     items.add(item);
-    room -= itemBytes(item.id());
+    remainingBytes -= itemBytes(item.id());
   }
 
   /** Returns how many requests by ID prefix fit in the given number of bytes. */
-  static int itemsIn(int bytes) {
+  static int itemCapacity(int bytes) {
     return bytes / ITEM_BYTES;
   }
 

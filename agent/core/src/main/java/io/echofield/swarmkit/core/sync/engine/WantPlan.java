@@ -30,16 +30,16 @@ public final class WantPlan implements MessageSender {
    * An answer has ended when no frame came for this many times the longest pause between two of its
    * frames: a slow link or a busy node stretches it.
    */
-  private static final long SLOW = 4;
+  private static final long FRAME_GAP_FACTOR = 4;
 
-  private static final long SLOW_MILLIS_MAX = 10_000;
+  private static final long FRAME_TIMEOUT_MILLIS_MAX = 10_000;
 
   /**
    * Maximum size of an encoded entry. An answer on a LAN that is this close to its limit has ended.
    */
   private static final int LAST_ENTRY_BYTES_MAX = Entry.BYTES_MAX + 8;
 
-  private static final long PAUSE_MILLIS = 2_000;
+  private static final long RETRY_MILLIS = 2_000;
 
   /**
    * Maximum number of entries per request on a slow line, because new tasks queue behind the
@@ -55,17 +55,17 @@ public final class WantPlan implements MessageSender {
   private long dueMono = NEVER;
   // Whether requesting is suspended because all requests went unanswered. It resumes when a peer
   // lists the data again, new entries arrive or a peer joins.
-  private boolean resting;
-  private boolean awaiting;
+  private boolean suspended;
+  private boolean awaitingAnswer;
   // Whether the next request has been postponed. That happens only once, or a member that keeps
   // requesting would block this node for ever.
   private boolean postponed;
-  private long askedMono = -NEVER / 2;
+  private long lastRequestMono = -NEVER / 2;
   private int answeredBytes;
   private long awaitedEntries;
   // The time of the current answer's latest frame, and the longest gap between its frames.
   private long progressMono = -NEVER;
-  private long slowestMillis;
+  private long longestFrameGapMillis;
 
   WantPlan(LinkSession link) {
     this.link = link;
@@ -78,39 +78,41 @@ public final class WantPlan implements MessageSender {
    * @param live false for a retained message: the link may deliver the missing entries next, so the
    *     request waits until nothing more arrives
    */
-  public void heard(Message.Heads.Item item, boolean live, long nowMono) {
+  public void onPeerHead(Message.Heads.Item item, boolean live, long nowMono) {
     // Entries that a peer listed earlier may be permanently lost, for example after a restore.
-    if (logs.lacks(item) && (!resting || logs.showsMore(item))) {
-      boolean news = logs.add(item);
-      long againMono = Math.max(askedMono + pauseMillis(), logs.nextMono(item.log()));
-      wish(news, nowMono + (live ? 0 : quietMillis()), againMono);
+    if (logs.hasMissing(item) && (!suspended || logs.revealsMissing(item))) {
+      boolean isNew = logs.add(item);
+      long retryMono = Math.max(lastRequestMono + retryMillis(), logs.nextMono(item.log()));
+      scheduleRequest(isNew, nowMono + (live ? 0 : quietMillis()), retryMono);
     }
   }
 
   /** Notes entries that a peer listed and that are missing here. */
-  void lists(List<Bytes> idPrefixes, long nowMono) {
-    boolean news = ids.add(idPrefixes);
+  void addMissingIds(List<Bytes> idPrefixes, long nowMono) {
+    boolean isNew = ids.add(idPrefixes);
     if (!ids.isEmpty()) {
-      wish(news, nowMono, askedMono + pauseMillis());
+      scheduleRequest(isNew, nowMono, lastRequestMono + retryMillis());
     }
   }
 
-  private void wish(boolean news, long fromMono, long againMono) {
-    resting &= !news;
-    if (resting) {
+  private void scheduleRequest(boolean isNew, long fromMono, long retryMono) {
+    suspended &= !isNew;
+    if (suspended) {
       // A peer still lists the data, so request it once more after the backoff.
-      dueMono = Math.min(dueMono, Math.max(fromMono, againMono));
+      dueMono = Math.min(dueMono, Math.max(fromMono, retryMono));
     } else if (dueMono == NEVER
-        || (news && !link.keepsWait(dueMono, fromMono + link.backoffMaxMillis()))) {
+        || (isNew && !link.keepsSchedule(dueMono, fromMono + link.backoffMaxMillis()))) {
       long wait =
-          link.small() ? link.context.random().nextLong(JITTER_MILLIS) : link.backoffMillis();
+          link.isSmallGroup()
+              ? link.context.random().nextLong(JITTER_MILLIS)
+              : link.backoffMillis();
       dueMono = Math.min(dueMono, fromMono + wait);
     }
   }
 
   /** Postpones the next request if a peer requests the same: one answer serves both. */
-  void overheard(Message.Want want, long nowMono) {
-    if (link.small() || postponed || dueMono == NEVER || logs.isEmpty()) {
+  void onOverheard(Message.Want want, long nowMono) {
+    if (link.isSmallGroup() || postponed || dueMono == NEVER || logs.isEmpty()) {
       return;
     }
     if (want.logs().stream().anyMatch(range -> logs.isNext(range.log()))) {
@@ -122,12 +124,12 @@ public final class WantPlan implements MessageSender {
   @Override
   public void linkUp(long nowMono) {
     awaitedEntries = 0;
-    hurry(nowMono);
+    retrySoon(nowMono);
   }
 
   /** See {@link WantedLogs#missingEntries}. */
-  long missingEntries(boolean answerable) {
-    return logs.missingEntries(answerable);
+  long missingEntries(boolean hasReachablePeer) {
+    return logs.missingEntries(hasReachablePeer);
   }
 
   /**
@@ -135,39 +137,39 @@ public final class WantPlan implements MessageSender {
    *
    * @return whether the entries answer a request
    */
-  boolean progress(List<Entry> entries, long nowMono) {
-    resting &= nowMono - askedMono > pauseMillis();
-    boolean wanted = !resting && anyWanted(entries);
+  boolean onEntries(List<Entry> entries, long nowMono) {
+    suspended &= nowMono - lastRequestMono > retryMillis();
+    boolean wanted = !suspended && anyWanted(entries);
     if (wanted) {
-      logs.answerComes();
+      logs.onAnswerArriving();
       awaitedEntries -= entries.size();
       answeredBytes += link.packer.costBytes(entries);
       // An answer that reached its limit has ended: the next part can be requested immediately.
-      boolean over = answeredBytes > AnswerPlan.LAN_BYTES_MAX - LAST_ENTRY_BYTES_MAX;
-      if (awaiting && progressMono >= askedMono) {
-        slowestMillis = Math.max(slowestMillis, nowMono - progressMono);
+      boolean limitReached = answeredBytes > AnswerPlan.LAN_BYTES_MAX - LAST_ENTRY_BYTES_MAX;
+      if (awaitingAnswer && progressMono >= lastRequestMono) {
+        longestFrameGapMillis = Math.max(longestFrameGapMillis, nowMono - progressMono);
       }
       progressMono = nowMono;
       dueMono =
           nowMono
-              + (over
+              + (limitReached
                   ? NEXT_PART_MILLIS
-                  : Math.max(quietMillis(), slowMillis()) + link.staggerMillis());
+                  : Math.max(quietMillis(), frameTimeoutMillis()) + link.staggerMillis());
     }
-    return wanted && awaiting;
+    return wanted && awaitingAnswer;
   }
 
   private boolean anyWanted(List<Entry> entries) {
     boolean any = false;
     for (Entry entry : entries) {
-      any |= logs.arrived(entry);
+      any |= logs.onEntry(entry);
       any |= ids.wants(entry.id().bytes());
     }
     return any;
   }
 
-  private long slowMillis() {
-    return Math.min(SLOW * slowestMillis, SLOW_MILLIS_MAX);
+  private long frameTimeoutMillis() {
+    return Math.min(FRAME_GAP_FACTOR * longestFrameGapMillis, FRAME_TIMEOUT_MILLIS_MAX);
   }
 
   private boolean nothingWanted() {
@@ -180,7 +182,7 @@ public final class WantPlan implements MessageSender {
   }
 
   /** Returns the minimum interval before a request is repeated. */
-  private long pauseMillis() {
+  private long retryMillis() {
     if (link.limits.onAir()) {
       return link.backoffMaxMillis(); // A single radio backoff already lasts minutes.
     }
@@ -189,15 +191,15 @@ public final class WantPlan implements MessageSender {
       return 4 * link.backoffMaxMillis();
     }
     return Math.max(
-        link.servesSlowLine() ? SlowLine.DELAY_MILLIS : PAUSE_MILLIS, 2 * link.backoffMaxMillis());
+        link.servesSlowLine() ? SlowLine.DELAY_MILLIS : RETRY_MILLIS, 2 * link.backoffMaxMillis());
   }
 
   /** Requests everything again soon: a new peer may answer. */
-  void hurry(long nowMono) {
+  void retrySoon(long nowMono) {
     if (!nothingWanted()) {
-      resting = false;
-      logs.hurry();
-      if (!link.keepsWait(dueMono, nowMono + quietMillis() + 2 * link.backoffMaxMillis())) {
+      suspended = false;
+      logs.resetBackoffs();
+      if (!link.keepsSchedule(dueMono, nowMono + quietMillis() + 2 * link.backoffMaxMillis())) {
         dueMono = Math.min(dueMono, nowMono + quietMillis() + link.staggerMillis());
       }
     }
@@ -208,51 +210,53 @@ public final class WantPlan implements MessageSender {
     long due = Math.min(dueMono, link.fragments.dueMono());
     if (link.isFeed()) {
       // Each request delays the acknowledgements that a slow reader needs before it can answer.
-      return Math.max(due, link.load.pauseEndMono(askedMono + SlowLine.DELAY_MILLIS));
+      return Math.max(due, link.load.batchEndMono(lastRequestMono + SlowLine.DELAY_MILLIS));
     }
     // A request that crosses its answer would make a slow line carry that answer twice.
     return link.onSlowLine() && awaitedEntries > 0
-        ? Math.max(due, askedMono + link.roundTripLagMillis())
+        ? Math.max(due, lastRequestMono + link.roundTripLagMillis())
         : due;
   }
 
   @Override
-  public void perform(long nowMono) {
+  public void sendDue(long nowMono) {
     // If only fragments are due, request nothing else: peers had no time to answer the rest.
-    WantContent want = nowMono >= dueMono ? ask(nowMono) : askFragments(nowMono);
+    WantContent want = nowMono >= dueMono ? buildRequest(nowMono) : buildFragmentRequest(nowMono);
     if (!want.isEmpty()) {
-      Message.Stamp stamp = link.context.sessions().next();
-      link.send(Channel.SYNC, 0, want.message(stamp), nowMono);
+      Message.Stamp stamp = link.context.sessions().nextStamp();
+      link.send(Channel.SYNC, 0, want.toMessage(stamp), nowMono);
     }
   }
 
-  private WantContent askFragments(long nowMono) {
-    WantContent want = new WantContent(room());
-    link.fragments.missing(WantContent.itemsIn(room()), nowMono).forEach(want::item);
+  private WantContent buildFragmentRequest(long nowMono) {
+    WantContent want = new WantContent(capacityBytes());
+    link.fragments
+        .pollDueRequests(WantContent.itemCapacity(capacityBytes()), nowMono)
+        .forEach(want::addItem);
     return want;
   }
 
   /** Returns what to request now, empty if nothing is missing, and plans the next request. */
-  public WantContent ask(long nowMono) {
-    logs.settle();
-    ids.settle(id -> !link.context.ledger().reader().byPrefix(id, 1).isEmpty());
-    WantContent want = new WantContent(room());
+  public WantContent buildRequest(long nowMono) {
+    logs.removeCompleted();
+    ids.prune(id -> !link.context.ledger().reader().byPrefix(id, 1).isEmpty());
+    WantContent want = new WantContent(capacityBytes());
     if (link.onSlowLine()) {
       want.limitEntries(SLOW_LINE_ENTRIES_MAX);
     }
     // Reserve room for one branch and one gap, or fragments and IDs that nobody sends would crowd
     // them out.
-    int fragments = WantContent.itemsIn(want.roomBesideLogs(!logs.isEmpty()));
-    link.fragments.missing(fragments, nowMono).forEach(want::item);
-    for (Bytes id : ids.next(want.roomBesideLogs(!logs.isEmpty()))) {
-      want.item(new Message.Want.Item(id, 0));
+    int fragments = WantContent.itemCapacity(want.bytesForItems(!logs.isEmpty()));
+    link.fragments.pollDueRequests(fragments, nowMono).forEach(want::addItem);
+    for (Bytes id : ids.next(want.bytesForItems(!logs.isEmpty()))) {
+      want.addItem(new Message.Want.Item(id, 0));
     }
     if (!logs.isEmpty()) {
-      askFloors(want);
+      addFloorRequests(want);
     }
-    logs.request(want, nowMono, pauseMillis());
+    logs.request(want, nowMono, retryMillis());
     awaitedEntries = want.gapEntries();
-    plan(!want.isEmpty(), nowMono);
+    scheduleNext(!want.isEmpty(), nowMono);
     return want;
   }
 
@@ -260,35 +264,36 @@ public final class WantPlan implements MessageSender {
    * Requests the missing parts of a floor first. Until it is complete, the entries that it prunes
    * look like gaps.
    */
-  private void askFloors(WantContent want) {
+  private void addFloorRequests(WantContent want) {
     Ledger ledger = link.context.ledger();
-    for (ArrivingFloors.Parts parts : ledger.floors().awaitedParts()) {
+    for (ArrivingFloors.PartRange parts : ledger.floors().awaitedParts()) {
       ledger
           .log(parts.log())
           .held()
           .missing(parts.fromSeq(), parts.toSeq(), want.rangesLeft() / 2)
-          .forEach(gap -> want.range(new Message.Want.LogRange(parts.log(), gap.from(), gap.to())));
+          .forEach(
+              gap -> want.addRange(new Message.Want.LogRange(parts.log(), gap.from(), gap.to())));
     }
   }
 
-  private int room() {
+  private int capacityBytes() {
     return link.limits.frameBytesMax() - link.context.codec().overheadBytes() - WANT_BYTES;
   }
 
-  private void plan(boolean asked, long nowMono) {
+  private void scheduleNext(boolean requestSent, long nowMono) {
     // Suspending is safe: a peer that holds the data lists it while the digests differ, which
     // resumes the requests.
-    resting = logs.allVain() && ids.allVain(WantedLogs.VAIN_MAX);
-    if (nothingWanted() || resting) {
+    suspended = logs.allUnanswered() && ids.allUnanswered(WantedLogs.UNANSWERED_MAX);
+    if (nothingWanted() || suspended) {
       dueMono = NEVER;
     } else {
       long next = ids.isEmpty() ? logs.nextMono() : nowMono;
-      dueMono = Math.max(next, nowMono + pauseMillis());
+      dueMono = Math.max(next, nowMono + retryMillis());
     }
     answeredBytes = 0;
-    slowestMillis = 0;
-    awaiting = !nothingWanted();
+    longestFrameGapMillis = 0;
+    awaitingAnswer = !nothingWanted();
     postponed = false;
-    askedMono = asked ? nowMono : askedMono;
+    lastRequestMono = requestSent ? nowMono : lastRequestMono;
   }
 }

@@ -14,34 +14,34 @@ import java.util.TreeMap;
  * send must not hold others back, and are requested less and less often.
  *
  * <p>Logs are served round-robin. If only part of a log fits in a request, its next turn continues
- * from there. A complete pass over a log that brings no entry counts towards {@link #vain}. Not
- * thread-safe. Times are monotonic milliseconds.
+ * from there. A complete pass over a log that brings no entry counts towards {@link
+ * #unansweredCount}. Not thread-safe. Times are monotonic milliseconds.
  */
 final class WantScheduler {
   private static final int DOUBLINGS_MAX = 5;
 
   /** Shared state for all logs that have not been requested yet. Never modified. */
-  private static final Place UNASKED = new Place();
+  private static final RequestState INITIAL_STATE = new RequestState();
 
-  private final NavigableMap<LogId, Place> places = new TreeMap<>();
-  private Optional<LogId> last = Optional.empty();
+  private final NavigableMap<LogId, RequestState> stateByLog = new TreeMap<>();
+  private Optional<LogId> lastServed = Optional.empty();
 
   /** Where and when the requests of a log continue. */
-  private static final class Place {
-    private long gapsFrom = 1;
-    private long branchesBelow;
-    private boolean allGaps;
-    private boolean allBranches;
-    private int vain;
+  private static final class RequestState {
+    private long nextGapSeq = 1;
+    private long forksBelowSeq;
+    private boolean allGapsRequested;
+    private boolean allForksRequested;
+    private int unansweredCount;
     private long nextMono = -MessageSender.NEVER;
   }
 
   /** Returns the wanted logs in round-robin order, starting after the one served last. */
-  <T> List<Map.Entry<LogId, T>> inTurn(NavigableMap<LogId, T> wanted) {
+  <T> List<Map.Entry<LogId, T>> inRoundRobinOrder(NavigableMap<LogId, T> wanted) {
     List<Map.Entry<LogId, T>> turn = new ArrayList<>();
-    if (last.isPresent()) {
-      turn.addAll(wanted.tailMap(last.get(), false).entrySet());
-      turn.addAll(wanted.headMap(last.get(), true).entrySet());
+    if (lastServed.isPresent()) {
+      turn.addAll(wanted.tailMap(lastServed.get(), false).entrySet());
+      turn.addAll(wanted.headMap(lastServed.get(), true).entrySet());
     } else {
       turn.addAll(wanted.entrySet());
     }
@@ -49,55 +49,55 @@ final class WantScheduler {
   }
 
   /** Returns the log that had its turn last; empty if none had. */
-  Optional<LogId> last() {
-    return last;
+  Optional<LogId> lastServed() {
+    return lastServed;
   }
 
-  void turnOver(LogId log) {
-    last = Optional.of(log);
+  void markServed(LogId log) {
+    lastServed = Optional.of(log);
   }
 
   /** Discards the state of all logs except the given ones. */
   void retain(Collection<LogId> wanted) {
-    places.keySet().retainAll(wanted);
+    stateByLog.keySet().retainAll(wanted);
   }
 
   /** Returns the sequence number at which the next request for a log's gaps starts. */
-  long gapsFrom(LogId log) {
-    return peek(log).gapsFrom;
+  long nextGapSeq(LogId log) {
+    return peek(log).nextGapSeq;
   }
 
   /** Sets the sequence number at which the next request for a log's gaps starts. */
-  void gapsGoOnFrom(LogId log, long seq) {
-    place(log).gapsFrom = seq;
+  void setNextGapSeq(LogId log, long seq) {
+    stateOf(log).nextGapSeq = seq;
   }
 
   /** Notes that the last gap was requested; the next request begins with the first one. */
-  void allGapsAsked(LogId log) {
-    place(log).gapsFrom = 1;
-    place(log).allGaps = true;
+  void markAllGapsRequested(LogId log) {
+    stateOf(log).nextGapSeq = 1;
+    stateOf(log).allGapsRequested = true;
   }
 
   /**
    * Returns the sequence number below which forks are requested next; empty to start at the newest
    * entry.
    */
-  Optional<Long> branchesBelow(LogId log) {
-    return Optional.of(peek(log).branchesBelow).filter(seq -> seq > 0);
+  Optional<Long> forksBelowSeq(LogId log) {
+    return Optional.of(peek(log).forksBelowSeq).filter(seq -> seq > 0);
   }
 
   /**
    * Records that forks were requested down to a sequence number. The next request continues below
    * it, wrapping from 1 to the newest entry.
    */
-  void branchesAskedFrom(LogId log, long seq) {
-    place(log).branchesBelow = seq > 1 ? seq : 0;
-    place(log).allBranches |= seq == 1;
+  void markForksRequested(LogId log, long seq) {
+    stateOf(log).forksBelowSeq = seq > 1 ? seq : 0;
+    stateOf(log).allForksRequested |= seq == 1;
   }
 
   /** Notes that no branch of a log seems to be missing now. */
-  void noBranchMissing(LogId log) {
-    place(log).allBranches = true;
+  void markNoForkMissing(LogId log) {
+    stateOf(log).allForksRequested = true;
   }
 
   /** Returns whether a log may be requested. */
@@ -109,54 +109,54 @@ final class WantScheduler {
    * Records a request. The log's next part is due after the given pause; repeating the entire log
    * uses an exponential backoff.
    */
-  void asked(LogId log, long nowMono, long pauseMillis) {
-    Place place = place(log);
-    if (place.allGaps && place.allBranches) {
-      place.allGaps = false;
-      place.allBranches = false;
-      place.nextMono = nowMono + (pauseMillis << Math.min(DOUBLINGS_MAX, place.vain));
-      place.vain++;
+  void recordRequest(LogId log, long nowMono, long pauseMillis) {
+    RequestState state = stateOf(log);
+    if (state.allGapsRequested && state.allForksRequested) {
+      state.allGapsRequested = false;
+      state.allForksRequested = false;
+      state.nextMono = nowMono + (pauseMillis << Math.min(DOUBLINGS_MAX, state.unansweredCount));
+      state.unansweredCount++;
     } else {
-      place.nextMono = nowMono + pauseMillis;
+      state.nextMono = nowMono + pauseMillis;
     }
   }
 
   /**
    * Returns the number of complete request passes over a log since one of its entries last arrived.
    */
-  int vain(LogId log) {
-    return peek(log).vain;
+  int unansweredCount(LogId log) {
+    return peek(log).unansweredCount;
   }
 
   /**
    * Returns whether each of these logs was requested at least {@code times} times without an
    * answer.
    */
-  boolean allVain(Collection<LogId> wanted, int times) {
-    return wanted.stream().allMatch(log -> vain(log) >= times);
+  boolean allUnanswered(Collection<LogId> wanted, int times) {
+    return wanted.stream().allMatch(log -> unansweredCount(log) >= times);
   }
 
   /** Resets a log's backoff, because one of its entries arrived or a peer listed more of it. */
-  void news(LogId log) {
-    Optional.ofNullable(places.get(log)).ifPresent(WantScheduler::reset);
+  void resetBackoff(LogId log) {
+    Optional.ofNullable(stateByLog.get(log)).ifPresent(WantScheduler::reset);
   }
 
   /** Resets the backoff of all logs: a new peer may have any of them. */
-  void newsOfAll() {
-    places.values().forEach(WantScheduler::reset);
+  void resetAllBackoffs() {
+    stateByLog.values().forEach(WantScheduler::reset);
   }
 
-  private static void reset(Place place) {
-    place.vain = 0;
-    place.nextMono = -MessageSender.NEVER;
+  private static void reset(RequestState state) {
+    state.unansweredCount = 0;
+    state.nextMono = -MessageSender.NEVER;
   }
 
   /**
    * Ends the pause of logs that were requested once: an answer is arriving, and theirs may follow.
    */
-  void answerComes() {
-    for (Place place : places.values()) {
-      place.nextMono = place.vain <= 1 ? -MessageSender.NEVER : place.nextMono;
+  void onAnswerArriving() {
+    for (RequestState state : stateByLog.values()) {
+      state.nextMono = state.unansweredCount <= 1 ? -MessageSender.NEVER : state.nextMono;
     }
   }
 
@@ -172,12 +172,12 @@ final class WantScheduler {
     return next;
   }
 
-  private Place place(LogId log) {
-    return places.computeIfAbsent(log, key -> new Place());
+  private RequestState stateOf(LogId log) {
+    return stateByLog.computeIfAbsent(log, key -> new RequestState());
   }
 
   /** Returns a log's request state without creating it. The result must not be modified. */
-  private Place peek(LogId log) {
-    return places.getOrDefault(log, UNASKED);
+  private RequestState peek(LogId log) {
+    return stateByLog.getOrDefault(log, INITIAL_STATE);
   }
 }

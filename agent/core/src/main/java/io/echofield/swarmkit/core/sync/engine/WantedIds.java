@@ -18,62 +18,64 @@ final class WantedIds {
   static final int IDS_MAX = 4_096;
 
   /** Maximum number of IDs per WANT; further ones wait for the next. */
-  static final int ASKED_MAX = 1_000;
+  static final int IDS_PER_REQUEST_MAX = 1_000;
 
   /** Number of unanswered requests after which an ID is dropped. */
   static final int REQUESTS_MAX = 4;
 
   /** IDs with the number of requests so far. */
-  private final NavigableMap<Bytes, Integer> ids = new TreeMap<>();
+  private final NavigableMap<Bytes, Integer> requestCountById = new TreeMap<>();
 
-  private Bytes last = Bytes.EMPTY;
+  private Bytes lastRequested = Bytes.EMPTY;
 
   /** Adds IDs; returns whether any of them is new. */
   boolean add(Collection<Bytes> wanted) {
-    boolean news = false;
+    boolean anyNew = false;
     for (Bytes id : wanted) {
-      news |= ids.size() < IDS_MAX && ids.putIfAbsent(id, 0) == null;
+      anyNew |= requestCountById.size() < IDS_MAX && requestCountById.putIfAbsent(id, 0) == null;
     }
-    return news;
+    return anyNew;
   }
 
   boolean isEmpty() {
-    return ids.isEmpty();
+    return requestCountById.isEmpty();
   }
 
   /** Returns whether any wanted prefix matches the given ID. */
   boolean wants(Bytes id) {
-    Bytes wanted = ids.floorKey(id);
+    Bytes wanted = requestCountById.floorKey(id);
     return wanted != null && id.startsWith(wanted);
   }
 
   /** Forgets IDs of stored entries, and those that were requested too often without an answer. */
-  void settle(Predicate<Bytes> held) {
-    ids.entrySet().removeIf(id -> id.getValue() >= REQUESTS_MAX || held.test(id.getKey()));
+  void prune(Predicate<Bytes> isStored) {
+    requestCountById
+        .entrySet()
+        .removeIf(id -> id.getValue() >= REQUESTS_MAX || isStored.test(id.getKey()));
   }
 
   /** Returns the next IDs to request, within the byte limit, and counts them as requested. */
   List<Bytes> next(int bytes) {
-    List<Bytes> turn = new ArrayList<>(ids.tailMap(last, false).keySet());
-    turn.addAll(ids.headMap(last, true).keySet());
-    List<Bytes> asked = new ArrayList<>();
+    List<Bytes> turn = new ArrayList<>(requestCountById.tailMap(lastRequested, false).keySet());
+    turn.addAll(requestCountById.headMap(lastRequested, true).keySet());
+    List<Bytes> requested = new ArrayList<>();
     int left = bytes;
     for (Bytes id : turn) {
       left -= WantContent.itemBytes(id);
-      if (left < 0 || asked.size() == ASKED_MAX) {
+      if (left < 0 || requested.size() == IDS_PER_REQUEST_MAX) {
         break;
       }
-      asked.add(id);
+      requested.add(id);
     }
-    for (Bytes id : asked) {
-      ids.merge(id, 1, Integer::sum);
-      last = id;
+    for (Bytes id : requested) {
+      requestCountById.merge(id, 1, Integer::sum);
+      lastRequested = id;
     }
-    return asked;
+    return requested;
   }
 
   /** Returns whether every ID has been requested at least {@code times} times. */
-  boolean allVain(int times) {
-    return ids.values().stream().allMatch(requests -> requests >= times);
+  boolean allUnanswered(int times) {
+    return requestCountById.values().stream().allMatch(requests -> requests >= times);
   }
 }

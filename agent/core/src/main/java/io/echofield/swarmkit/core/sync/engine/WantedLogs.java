@@ -26,15 +26,15 @@ final class WantedLogs {
    * Number of sequence numbers requested at a time when searching for a missing fork. The search
    * starts at the newest entries.
    */
-  static final int BRANCH_SEQS = 256;
+  static final int FORK_WINDOW_SEQS = 256;
 
   /**
    * Size of the fork search window on a radio or slow line: as many entries as fit in one radio
    * answer.
    */
-  static final int RADIO_BRANCH_SEQS = AnswerPlan.RADIO_FRAMES_MAX;
+  static final int RADIO_FORK_WINDOW_SEQS = AnswerPlan.RADIO_FRAMES_MAX;
 
-  private static final int BRANCH_HALVINGS_MAX = 8;
+  private static final int FORK_WINDOW_HALVINGS_MAX = 8;
 
   /**
    * Maximum number of missing entries for which the head signature is requested along with them.
@@ -43,11 +43,11 @@ final class WantedLogs {
   static final int SIGNED_GAP_MAX = 1_024;
 
   /** Number of unanswered requests after which no peer is expected to fill a gap. */
-  static final int VAIN_MAX = 3;
+  static final int UNANSWERED_MAX = 3;
 
   private final LinkSession link;
-  private final NavigableMap<LogId, Target> targets = new TreeMap<>();
-  private final WantScheduler turns = new WantScheduler();
+  private final NavigableMap<LogId, Target> targetByLog = new TreeMap<>();
+  private final WantScheduler scheduler = new WantScheduler();
 
   WantedLogs(LinkSession link) {
     this.link = link;
@@ -62,7 +62,7 @@ final class WantedLogs {
   private record Target(long maxSeq, long count, long signedSeq, IdSum sum) {
     static final Target NOTHING = new Target(0, 0, 0, IdSum.ZERO);
 
-    Target or(Message.Heads.Item item) {
+    Target mergedWith(Message.Heads.Item item) {
       boolean most = item.maxSeq() >= maxSeq && item.count() >= count;
       return new Target(
           Math.max(maxSeq, item.maxSeq()),
@@ -76,60 +76,62 @@ final class WantedLogs {
      * current state.
      */
     boolean lacksMore(Target before, LogState state) {
-      return gap(state) > before.gap(state)
+      return missingSeqCount(state) > before.missingSeqCount(state)
           || Math.max(state.count(), count) > Math.max(state.count(), before.count)
           || Math.max(state.signedSeq(), signedSeq) > Math.max(state.signedSeq(), before.signedSeq)
-          || (otherBranch(state) && !before.otherBranch(state));
+          || (hasDivergentFork(state) && !before.hasDivergentFork(state));
     }
 
     /** Returns how many sequence numbers up to the highest shown are missing here. */
-    long gap(LogState state) {
+    long missingSeqCount(LogState state) {
       return maxSeq - state.held().countTo(maxSeq);
     }
 
     /** Returns whether each side has a branch that the other lacks: equal counts, other entries. */
-    boolean otherBranch(LogState state) {
+    boolean hasDivergentFork(LogState state) {
       return state.maxSeq() == maxSeq && state.count() == count && !state.sum().equals(sum);
     }
 
-    boolean reached(LogState state) {
+    boolean isReached(LogState state) {
       return state.held().missing(1, maxSeq, 1).isEmpty()
           && state.count() >= count
-          && !otherBranch(state)
+          && !hasDivergentFork(state)
           && state.signedSeq() >= signedSeq;
     }
   }
 
   /** Returns whether this node lacks part of a log, according to this item and earlier ones. */
-  boolean lacks(Message.Heads.Item item) {
-    return !target(item.log()).or(item).reached(state(item.log()));
+  boolean hasMissing(Message.Heads.Item item) {
+    return !target(item.log()).mergedWith(item).isReached(state(item.log()));
   }
 
   /** Returns whether this item alone shows something that is missing here. */
-  boolean showsMore(Message.Heads.Item item) {
+  boolean revealsMissing(Message.Heads.Item item) {
     LogState state = state(item.log());
     // A peer with the same entries has the same gaps, and cannot fill them.
     boolean same = item.count() == state.count() && item.sum().equals(state.sum());
-    return same ? item.signedSeq() > state.signedSeq() : !Target.NOTHING.or(item).reached(state);
+    return same
+        ? item.signedSeq() > state.signedSeq()
+        : !Target.NOTHING.mergedWith(item).isReached(state);
   }
 
   /** Adds what a peer holds of a log; returns whether more is missing than was known. */
   boolean add(Message.Heads.Item item) {
-    if (targets.size() >= TARGETS_MAX && !targets.containsKey(item.log())) {
+    if (targetByLog.size() >= TARGETS_MAX && !targetByLog.containsKey(item.log())) {
       makeRoom();
     }
     Target before = target(item.log());
-    Target target = before.or(item);
-    targets.put(item.log(), target);
-    boolean news = target.lacksMore(before, state(item.log()));
-    if (news) {
-      turns.news(item.log());
+    Target target = before.mergedWith(item);
+    targetByLog.put(item.log(), target);
+    boolean isNew = target.lacksMore(before, state(item.log()));
+    if (isNew) {
+      scheduler.resetBackoff(item.log());
     }
-    return news;
+    return isNew;
   }
 
   private Target target(LogId log) {
-    return targets.getOrDefault(log, Target.NOTHING);
+    return targetByLog.getOrDefault(log, Target.NOTHING);
   }
 
   private LogState state(LogId log) {
@@ -137,26 +139,26 @@ final class WantedLogs {
   }
 
   private void makeRoom() {
-    LogId victim = turns.last().map(targets::floorKey).orElse(null);
-    targets.remove(victim != null ? victim : targets.firstKey());
+    LogId victim = scheduler.lastServed().map(targetByLog::floorKey).orElse(null);
+    targetByLog.remove(victim != null ? victim : targetByLog.firstKey());
   }
 
   boolean isEmpty() {
-    return targets.isEmpty();
+    return targetByLog.isEmpty();
   }
 
   /**
    * Returns how many announced entries are missing.
    *
-   * @param answerable whether a peer is reachable, in which case logs with repeatedly unanswered
-   *     requests are excluded
+   * @param hasReachablePeer whether a peer is reachable, in which case logs with repeatedly
+   *     unanswered requests are excluded
    */
-  long missingEntries(boolean answerable) {
+  long missingEntries(boolean hasReachablePeer) {
     long missing = 0;
-    for (Map.Entry<LogId, Target> wanted : targets.entrySet()) {
+    for (Map.Entry<LogId, Target> wanted : targetByLog.entrySet()) {
       LogState state = state(wanted.getKey());
       Target target = wanted.getValue();
-      if (!answerable || turns.vain(wanted.getKey()) < VAIN_MAX) {
+      if (!hasReachablePeer || scheduler.unansweredCount(wanted.getKey()) < UNANSWERED_MAX) {
         missing +=
             Math.max(0, Math.max(target.count() - state.count(), target.maxSeq() - state.maxSeq()));
       }
@@ -166,33 +168,33 @@ final class WantedLogs {
 
   /** Returns whether this log is the first in the next request. */
   boolean isNext(LogId log) {
-    LogId after = turns.last().map(targets::higherKey).orElse(null);
-    return log.equals(after != null ? after : targets.firstKey());
+    LogId after = scheduler.lastServed().map(targetByLog::higherKey).orElse(null);
+    return log.equals(after != null ? after : targetByLog.firstKey());
   }
 
   /** Returns whether an entry was wanted; if so, its log is requested again without a pause. */
-  boolean arrived(Entry entry) {
-    Target target = targets.get(entry.log());
+  boolean onEntry(Entry entry) {
+    Target target = targetByLog.get(entry.log());
     boolean wanted = target != null && entry.seq() <= target.maxSeq();
     if (wanted) {
-      turns.news(entry.log());
+      scheduler.resetBackoff(entry.log());
     }
     return wanted;
   }
 
   /** An answer is arriving: logs that were requested once need not wait for their pause. */
-  void answerComes() {
-    turns.answerComes();
+  void onAnswerArriving() {
+    scheduler.onAnswerArriving();
   }
 
   /** Resets all backoffs, because a new peer may have any of the wanted logs. */
-  void hurry() {
-    turns.newsOfAll();
+  void resetBackoffs() {
+    scheduler.resetAllBackoffs();
   }
 
-  /** Returns whether every log was requested {@link #VAIN_MAX} times without an answer. */
-  boolean allVain() {
-    return turns.allVain(targets.keySet(), VAIN_MAX);
+  /** Returns whether every log was requested {@link #UNANSWERED_MAX} times without an answer. */
+  boolean allUnanswered() {
+    return scheduler.allUnanswered(targetByLog.keySet(), UNANSWERED_MAX);
   }
 
   /**
@@ -200,36 +202,36 @@ final class WantedLogs {
    * requested.
    */
   long nextMono() {
-    return turns.nextMono(targets.keySet());
+    return scheduler.nextMono(targetByLog.keySet());
   }
 
   long nextMono(LogId log) {
-    return turns.nextMono(List.of(log));
+    return scheduler.nextMono(List.of(log));
   }
 
   /** Forgets logs of which nothing is missing any more. */
-  void settle() {
-    targets.entrySet().removeIf(t -> t.getValue().reached(state(t.getKey())));
-    turns.retain(targets.keySet());
+  void removeCompleted() {
+    targetByLog.entrySet().removeIf(t -> t.getValue().isReached(state(t.getKey())));
+    scheduler.retain(targetByLog.keySet());
   }
 
   /** Adds the logs whose turn it is to a request, as far as they fit. */
   void request(WantContent want, long nowMono, long pauseMillis) {
     boolean first = true;
-    for (Map.Entry<LogId, Target> wanted : turns.inTurn(targets)) {
+    for (Map.Entry<LogId, Target> wanted : scheduler.inRoundRobinOrder(targetByLog)) {
       LogId log = wanted.getKey();
       // Include every log that is due within half a retry interval, to save requests.
-      if (!turns.isDue(log, nowMono + pauseMillis / 2)) {
+      if (!scheduler.isDue(log, nowMono + pauseMillis / 2)) {
         continue;
       }
-      if (want.full()) {
+      if (want.isFull()) {
         break;
       }
       boolean all = request(wanted.getValue(), state(log), want);
-      turns.asked(log, nowMono, pauseMillis);
+      scheduler.recordRequest(log, nowMono, pauseMillis);
       // A log that did not fit begins the next request.
       if (all || first) {
-        turns.turnOver(log);
+        scheduler.markServed(log);
       }
       first = false;
     }
@@ -238,63 +240,65 @@ final class WantedLogs {
   /** Adds one log to a request. Returns whether all its remaining gaps fitted. */
   private boolean request(Target target, LogState state, WantContent want) {
     // Request forks first, or a gap that no peer can fill would always use up the space.
-    boolean first = turns.branchesBelow(state.log()).isEmpty();
-    boolean branches = requestBranches(target, state, want);
-    List<SeqRanges.Range> gaps = want.gaps(state.log(), gaps(target, state, want.rangesLeft()));
+    boolean first = scheduler.forksBelowSeq(state.log()).isEmpty();
+    boolean branches = requestForks(target, state, want);
+    List<SeqRanges.Range> gaps = want.addGaps(state.log(), gaps(target, state, want.rangesLeft()));
     long missing = gaps.stream().mapToLong(gap -> gap.to() - gap.from() + 1).sum();
-    boolean soon = missing <= SIGNED_GAP_MAX || turns.vain(state.log()) >= VAIN_MAX;
-    boolean another = branches && first && mayProve(target, state);
-    if (soon && (another || target.signedSeq() > state.signedSeq())) {
-      want.signature(state.log());
+    boolean signatureDue =
+        missing <= SIGNED_GAP_MAX || scheduler.unansweredCount(state.log()) >= UNANSWERED_MAX;
+    boolean needsForkSignature = branches && first && mayHaveForkSignature(target, state);
+    if (signatureDue && (needsForkSignature || target.signedSeq() > state.signedSeq())) {
+      want.addSignature(state.log());
     }
-    long next = gaps.isEmpty() ? turns.gapsFrom(state.log()) : gaps.get(gaps.size() - 1).to() + 1;
+    long next =
+        gaps.isEmpty() ? scheduler.nextGapSeq(state.log()) : gaps.get(gaps.size() - 1).to() + 1;
     boolean all = state.held().missing(next, target.maxSeq(), 1).isEmpty();
     if (all) {
-      turns.allGapsAsked(state.log());
+      scheduler.markAllGapsRequested(state.log());
     } else {
-      turns.gapsGoOnFrom(state.log(), next);
+      scheduler.setNextGapSeq(state.log(), next);
     }
     return all;
   }
 
   /** Returns the next gaps to request, wrapping to the first gap after the last. */
   private List<SeqRanges.Range> gaps(Target target, LogState state, int max) {
-    long from = turns.gapsFrom(state.log());
+    long from = scheduler.nextGapSeq(state.log());
     if (state.held().missing(from, target.maxSeq(), 1).isEmpty()) {
-      turns.allGapsAsked(state.log());
+      scheduler.markAllGapsRequested(state.log());
     }
-    return state.held().missing(turns.gapsFrom(state.log()), target.maxSeq(), max);
+    return state.held().missing(scheduler.nextGapSeq(state.log()), target.maxSeq(), max);
   }
 
   /**
    * Returns whether a fork may have its own signature that would verify entries here, even if it
    * covers no additional ones.
    */
-  private boolean mayProve(Target target, LogState state) {
+  private boolean mayHaveForkSignature(Target target, LogState state) {
     boolean own = state.log().author().equals(link.context.self());
-    return target.signedSeq() > (own ? 0 : state.provenSeq());
+    return target.signedSeq() > (own ? 0 : state.verifiedSeq());
   }
 
   /**
    * Requests the next search window of a log if a fork is missing. Returns whether one is missing.
    */
-  private boolean requestBranches(Target target, LogState state, WantContent want) {
-    boolean missing = branchMissing(target, state);
+  private boolean requestForks(Target target, LogState state, WantContent want) {
+    boolean missing = isForkMissing(target, state);
     if (!missing) {
-      turns.noBranchMissing(state.log());
+      scheduler.markNoForkMissing(state.log());
     } else if (want.rangesLeft() > 0) {
-      want.range(nextBranches(target, state));
+      want.addRange(nextForkWindow(target, state));
     }
     return missing;
   }
 
-  private boolean branchMissing(Target target, LogState state) {
-    long gap = target.gap(state);
+  private boolean isForkMissing(Target target, LogState state) {
+    long gap = target.missingSeqCount(state);
     return state.maxSeq() > 0
-        && (target.otherBranch(state)
+        && (target.hasDivergentFork(state)
             || target.count() > state.count() + gap
             || (target.count() > state.count()
-                && (gap == 0 || turns.vain(state.log()) >= VAIN_MAX)));
+                && (gap == 0 || scheduler.unansweredCount(state.log()) >= UNANSWERED_MAX)));
   }
 
   /**
@@ -302,18 +306,18 @@ final class WantedLogs {
    * number down to 1, then wrap: a fork shares its numbers with local entries, and higher numbers
    * may be forged.
    */
-  private Message.Want.LogRange nextBranches(Target target, LogState state) {
-    long to = turns.branchesBelow(state.log()).orElse(state.maxSeq() + 1) - 1;
+  private Message.Want.LogRange nextForkWindow(Target target, LogState state) {
+    long to = scheduler.forksBelowSeq(state.log()).orElse(state.maxSeq() + 1) - 1;
     // Shrink the window after unanswered requests, or a truncated answer would keep bringing the
     // same part.
-    int halvings = Math.min(BRANCH_HALVINGS_MAX, branchVain(target, state));
+    int halvings = Math.min(FORK_WINDOW_HALVINGS_MAX, unansweredForkRequests(target, state));
     long seqs =
         Math.max(
             1,
-            (link.limits.radio() || link.onSlowLine() ? RADIO_BRANCH_SEQS : BRANCH_SEQS)
+            (link.limits.radio() || link.onSlowLine() ? RADIO_FORK_WINDOW_SEQS : FORK_WINDOW_SEQS)
                 >> halvings);
     long from = Math.max(1, to - seqs + 1);
-    turns.branchesAskedFrom(state.log(), from);
+    scheduler.markForksRequested(state.log(), from);
     return new Message.Want.LogRange(state.log(), from, to);
   }
 
@@ -321,8 +325,8 @@ final class WantedLogs {
    * Returns the number of unanswered fork requests. If the log has gaps, the first requests were
    * only for those.
    */
-  private int branchVain(Target target, LogState state) {
-    int before = target.gap(state) > 0 ? VAIN_MAX : 0;
-    return Math.max(0, turns.vain(state.log()) - before);
+  private int unansweredForkRequests(Target target, LogState state) {
+    int before = target.missingSeqCount(state) > 0 ? UNANSWERED_MAX : 0;
+    return Math.max(0, scheduler.unansweredCount(state.log()) - before);
   }
 }

@@ -21,15 +21,15 @@ public final class BeaconFit {
   private static final int LEASE_BYTES = 15;
 
   /** Maximum size of a signed beacon with a health state, excluding its leases. */
-  private static final int REST_BYTES = 150;
+  private static final int BASE_BYTES = 150;
 
   private static final int SIGNATURE_BYTES = 66;
 
   private BeaconFit() {}
 
   /** Returns how many leases fit a beacon on a link with frames of this size. */
-  public static int leases(int frameBytesMax) {
-    return Math.min(LEASES_MAX, (frameBytesMax - REST_BYTES) / LEASE_BYTES);
+  public static int leaseCapacity(int frameBytesMax) {
+    return Math.min(LEASES_MAX, (frameBytesMax - BASE_BYTES) / LEASE_BYTES);
   }
 
   /**
@@ -45,12 +45,12 @@ public final class BeaconFit {
             || !fitting.name().isEmpty()
             || !fitting.version().isEmpty())
         && codec.encode(fitting, Optional.empty()).size() > room) {
-      fitting = without(fitting);
+      fitting = dropLeastImportantPart(fitting);
     }
     return fitting;
   }
 
-  private static Message.Beacon without(Message.Beacon beacon) {
+  private static Message.Beacon dropLeastImportantPart(Message.Beacon beacon) {
     Optional<HealthReport> health = beacon.health();
     String name = beacon.name();
     String version = beacon.version();
@@ -60,7 +60,7 @@ public final class BeaconFit {
       version = "";
     } else if (health.filter(report -> !report.readings().isEmpty()).isPresent()) {
       List<Reading> readings = health.get().readings();
-      health = health.map(report -> report.with(readings.subList(0, readings.size() - 1)));
+      health = health.map(report -> report.withReadings(readings.subList(0, readings.size() - 1)));
     } else if (!name.isEmpty()) {
       name = "";
     } else {

@@ -36,14 +36,14 @@ public final class Fragments {
   private final Map<Key, Partial> partials = new LinkedHashMap<>();
 
   // Number of conflicting fragments refused so far.
-  private long refused;
+  private long refusedCount;
 
   private record Key(Bytes id, int total) {}
 
   private static final class Partial {
     private final byte[] bytes;
     private final BitSet present = new BitSet();
-    private long askMono;
+    private long nextRequestMono;
     private int requests;
 
     Partial(int total) {
@@ -66,17 +66,17 @@ public final class Fragments {
    * @param offset first byte; beyond the end there are no fragments
    * @throws IllegalArgumentException if not even one byte fits
    */
-  static List<Message.Frag> cut(Entry entry, int offset, FrameCodec codec, int frameBytesMax) {
+  static List<Message.Frag> split(Entry entry, int offset, FrameCodec codec, int frameBytesMax) {
     int room = frameBytesMax - codec.fragOverheadBytes();
     if (room < 1) {
       throw new IllegalArgumentException(
           "a frame of " + frameBytesMax + " bytes is too small for a fragment");
     }
-    Bytes whole = entry.canonical();
+    Bytes entryBytes = entry.canonical();
     List<Message.Frag> pieces = new ArrayList<>();
-    for (int at = offset; at < whole.size(); at += room) {
-      Bytes piece = whole.slice(at, Math.min(whole.size(), at + room));
-      pieces.add(new Message.Frag(entry.id().prefix(), whole.size(), at, piece));
+    for (int at = offset; at < entryBytes.size(); at += room) {
+      Bytes piece = entryBytes.slice(at, Math.min(entryBytes.size(), at + room));
+      pieces.add(new Message.Frag(entry.id().prefix(), entryBytes.size(), at, piece));
     }
     return pieces;
   }
@@ -88,21 +88,21 @@ public final class Fragments {
    * @param frag a fragment that lies within its total size, which is at most {@link
    *     Entry#BYTES_MAX}; the codec checks both
    */
-  public Optional<Bytes> take(Message.Frag frag, long nowMono) {
+  public Optional<Bytes> add(Message.Frag frag, long nowMono) {
     Key key = new Key(frag.id(), frag.total());
     Partial partial = partials.get(key);
     if (partial == null) {
       makeRoom();
       partial = new Partial(frag.total());
     } else if (contradicts(partial, frag)) {
-      refused++;
+      refusedCount++;
       return Optional.empty();
     }
     int before = partial.present.cardinality();
     frag.bytes().copyTo(partial.bytes, frag.offset());
     partial.present.set(frag.offset(), frag.offset() + frag.bytes().size());
     if (partial.present.cardinality() > before) {
-      partial.askMono = nowMono + waitMillis;
+      partial.nextRequestMono = nowMono + waitMillis;
     }
     partials.remove(key);
     if (partial.present.cardinality() < frag.total()) {
@@ -119,26 +119,29 @@ public final class Fragments {
    *
    * @param max the maximum number of items to return; the others remain due
    */
-  public List<Message.Want.Item> missing(int max, long nowMono) {
+  public List<Message.Want.Item> pollDueRequests(int max, long nowMono) {
     List<Message.Want.Item> missing = new ArrayList<>();
     Iterator<Map.Entry<Key, Partial>> all = partials.entrySet().iterator();
     while (all.hasNext()) {
       Map.Entry<Key, Partial> next = all.next();
       Partial partial = next.getValue();
-      if (nowMono >= partial.askMono && partial.requests == REQUESTS_MAX) {
+      if (nowMono >= partial.nextRequestMono && partial.requests == REQUESTS_MAX) {
         all.remove();
-      } else if (nowMono >= partial.askMono && missing.size() < max) {
+      } else if (nowMono >= partial.nextRequestMono && missing.size() < max) {
         partial.requests++;
-        partial.askMono = nowMono + waitMillis;
+        partial.nextRequestMono = nowMono + waitMillis;
         missing.add(new Message.Want.Item(next.getKey().id(), partial.present.nextClearBit(0)));
       }
     }
     return missing;
   }
 
-  /** Returns when {@link #missing} next returns something, or {@link Long#MAX_VALUE}. */
+  /** Returns when {@link #pollDueRequests} next returns something, or {@link Long#MAX_VALUE}. */
   public long dueMono() {
-    return partials.values().stream().mapToLong(p -> p.askMono).min().orElse(Long.MAX_VALUE);
+    return partials.values().stream()
+        .mapToLong(p -> p.nextRequestMono)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Drops the fragments of an entry that arrived otherwise or is no longer wanted. */
@@ -152,8 +155,8 @@ public final class Fragments {
   }
 
   /** Returns the number of fragments that contradicted earlier ones. */
-  long refused() {
-    return refused;
+  long refusedCount() {
+    return refusedCount;
   }
 
   private void makeRoom() {

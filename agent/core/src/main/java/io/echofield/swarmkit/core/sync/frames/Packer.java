@@ -51,17 +51,17 @@ public final class Packer {
     return units;
   }
 
-  private Unit unit(List<Entry> part, Message whole) {
+  private Unit unit(List<Entry> part, Message message) {
     Entry first = part.get(0);
     boolean fits =
         part.size() > 1
             || codec.overheadBytes() + codec.entryBytes(first.canonical().size()) <= frameBytesMax;
-    return new Unit(fits ? List.of(whole) : List.copyOf(pieces(first, 0)), part);
+    return new Unit(fits ? List.of(message) : List.copyOf(fragments(first, 0)), part);
   }
 
   /** Returns a large entry from an offset on as fragments. */
-  public List<Message.Frag> pieces(Entry entry, int offset) {
-    return Fragments.cut(entry, offset, codec, frameBytesMax);
+  public List<Message.Frag> fragments(Entry entry, int offset) {
+    return Fragments.split(entry, offset, codec, frameBytesMax);
   }
 
   /** Returns the most bytes that this entry adds to a frame. */
@@ -90,7 +90,7 @@ public final class Packer {
     List<List<Entry>> parts = new ArrayList<>();
     int from = 0;
     while (from < run.size()) {
-      int to = from + codec.deltaFits(run.subList(from, run.size()), frameBytesMax);
+      int to = from + codec.countFittingDelta(run.subList(from, run.size()), frameBytesMax);
       parts.add(List.copyOf(run.subList(from, to)));
       from = to;
     }

@@ -67,17 +67,17 @@ public final class TailRing {
   // State of the ring of newest entries.
   private final ArrayDeque<Long> slotStarts = new ArrayDeque<>();
   private int slot;
-  private long slotFrom;
-  private long newestTo;
-  private long connectedFrom;
+  private long slotStartArrival;
+  private long ringEndArrival;
+  private long arrivalsAtConnect;
   // The last arrival number in the ring's open segment, and how far each slot covers that segment.
-  private long openLast;
-  private long slotTo;
-  private final long[] smallTo = new long[SMALL_SLOTS.size()];
+  private long openSegmentEnd;
+  private long slotEndArrival;
+  private final long[] smallSlotEnds = new long[SMALL_SLOTS.size()];
   // State of the window over the oldest pending entries.
-  private long backlogFrom = -1;
-  private long backlogTo = -1;
-  private long lastSegmentFrom;
+  private long backlogStart = -1;
+  private long backlogEnd = -1;
+  private long lastSegmentStart;
   private int backlogSegments;
   private boolean unfinished;
 
@@ -87,8 +87,8 @@ public final class TailRing {
   public TailRing(Packer packer, int frameBytesMax, int overheadBytes, long arrivals) {
     this.packer = packer;
     this.segmentBytesMax = Math.min(SEGMENT_BYTES_MAX, frameBytesMax) - overheadBytes;
-    this.slotFrom = arrivals;
-    this.newestTo = arrivals;
+    this.slotStartArrival = arrivals;
+    this.ringEndArrival = arrivals;
   }
 
   /**
@@ -97,12 +97,12 @@ public final class TailRing {
    *
    * @return false if a new ring is cheaper
    */
-  public boolean resume(long arrivals, SeqRanges heard) {
-    connectedFrom = arrivals;
-    backlogFrom = -1;
+  public boolean resume(long arrivals, SeqRanges receivedArrivals) {
+    arrivalsAtConnect = arrivals;
+    backlogStart = -1;
     backlogSegments = 0;
     unfinished = false;
-    return fresh(arrivals, heard) <= RESUMED_ENTRIES_MAX;
+    return countNewEntries(arrivals, receivedArrivals) <= RESUMED_ENTRIES_MAX;
   }
 
   /**
@@ -110,30 +110,31 @@ public final class TailRing {
    *
    * @param arrivals number of the last arrival
    * @param cursor number of the last arrival that is not pending
-   * @param heard arrivals that came over this link, as far as they lie above {@link #from} and the
-   *     cursor
+   * @param receivedArrivals arrivals that came over this link, as far as they lie above {@link
+   *     #openSegmentStart} and the cursor
    */
-  public List<Segment> refresh(LedgerReader reader, long arrivals, long cursor, SeqRanges heard) {
+  public List<Segment> refresh(
+      LedgerReader reader, long arrivals, long cursor, SeqRanges receivedArrivals) {
     Map<Integer, Segment> changed = new TreeMap<>();
     unfinished = false;
-    long before = newestTo;
-    List<StoredEntry> open = newest(reader, arrivals, heard, changed);
+    long before = ringEndArrival;
+    List<StoredEntry> open = refreshRing(reader, arrivals, receivedArrivals, changed);
     Optional<StoredEntry> revision =
         Stream.concat(changed.values().stream().flatMap(s -> s.entries().stream()), open.stream())
-            .filter(entry -> entry.arrival() > before && revises(entry))
+            .filter(entry -> entry.arrival() > before && isRevision(entry))
             .findFirst();
     boolean inBulk = !changed.isEmpty();
-    backlog(reader, cursor, heard, changed);
-    boolean smallTaken =
-        cursor < ringFrom() && backlogSegments > BACKLOG_SLOTS - SMALL_SLOTS.size();
-    if (smallTaken && open.isEmpty() && openLast > slotTo) {
-      open = fill(reader, slotFrom, arrivals, heard).entries();
+    refreshBacklog(reader, cursor, receivedArrivals, changed);
+    boolean smallSlotsInUse =
+        cursor < ringStart() && backlogSegments > BACKLOG_SLOTS - SMALL_SLOTS.size();
+    if (smallSlotsInUse && open.isEmpty() && openSegmentEnd > slotEndArrival) {
+      open = fill(reader, slotStartArrival, arrivals, receivedArrivals).entries();
     }
     if (!open.isEmpty()) {
-      Segment segment = smallest(open, !inBulk && !smallTaken && revision.isEmpty());
+      Segment segment = smallestSegment(open, !inBulk && !smallSlotsInUse && revision.isEmpty());
       changed.put(segment.slot(), segment);
     }
-    if (!smallTaken) {
+    if (!smallSlotsInUse) {
       revision.ifPresent(entry -> overwriteSmall(entry, changed));
     }
     return List.copyOf(changed.values());
@@ -145,80 +146,88 @@ public final class TailRing {
   }
 
   /** Returns the arrival number after which entries may be read again for the newest ring. */
-  public long from() {
-    return slotFrom;
+  public long openSegmentStart() {
+    return slotStartArrival;
   }
 
   /**
    * Whether an entry cancels or edits a task. A reader starts a task as soon as it arrives, so such
    * entries must share a segment with the task's creation.
    */
-  private static boolean revises(StoredEntry stored) {
+  private static boolean isRevision(StoredEntry stored) {
     return stored.entry().body() instanceof Body.Cancel
         || stored.entry().body() instanceof Body.Edit;
   }
 
   /** Replaces the small segments, which may have the creation of a task without its revision. */
   private void overwriteSmall(StoredEntry revision, Map<Integer, Segment> changed) {
-    for (int i = 0; i < smallTo.length; i++) {
-      if (smallTo[i] > 0) {
+    for (int i = 0; i < smallSlotEnds.length; i++) {
+      if (smallSlotEnds[i] > 0) {
         changed.put(SMALL_SLOTS.get(i), new Segment(SMALL_SLOTS.get(i), List.of(revision)));
-        smallTo[i] = 0;
+        smallSlotEnds[i] = 0;
       }
     }
   }
 
-  private long fresh(long arrivals, SeqRanges heard) {
-    return arrivals - newestTo - (heard.countTo(arrivals) - heard.countTo(newestTo));
+  private long countNewEntries(long arrivals, SeqRanges receivedArrivals) {
+    return arrivals
+        - ringEndArrival
+        - (receivedArrivals.countTo(arrivals) - receivedArrivals.countTo(ringEndArrival));
   }
 
   /** Adds the segments that became full; returns the entries of the open one if it has grown. */
-  private List<StoredEntry> newest(
-      LedgerReader reader, long arrivals, SeqRanges heard, Map<Integer, Segment> changed) {
+  private List<StoredEntry> refreshRing(
+      LedgerReader reader,
+      long arrivals,
+      SeqRanges receivedArrivals,
+      Map<Integer, Segment> changed) {
     List<StoredEntry> open = List.of();
-    if (fresh(arrivals, heard) > NEW_ENTRIES_MAX) {
+    if (countNewEntries(arrivals, receivedArrivals) > NEW_ENTRIES_MAX) {
       slotStarts.clear();
-      slotFrom = arrivals - NEW_ENTRIES_MAX;
-      newestTo = slotFrom;
+      slotStartArrival = arrivals - NEW_ENTRIES_MAX;
+      ringEndArrival = slotStartArrival;
     }
-    while (newestTo < arrivals) {
-      Filled filled = fill(reader, slotFrom, arrivals, heard);
-      if (filled.entries().isEmpty()) {
-        slotFrom = arrivals;
-      } else if (filled.full() && filled.last() > slotTo) {
-        changed.put(slot, smallest(filled.entries(), false));
-        slotWritten();
-      } else if (filled.last() > newestTo) {
-        open = filled.entries();
-        slotWritten();
+    while (ringEndArrival < arrivals) {
+      SegmentContent content = fill(reader, slotStartArrival, arrivals, receivedArrivals);
+      if (content.entries().isEmpty()) {
+        slotStartArrival = arrivals;
+      } else if (content.full() && content.last() > slotEndArrival) {
+        changed.put(slot, smallestSegment(content.entries(), false));
+        recordSlotStart();
+      } else if (content.last() > ringEndArrival) {
+        open = content.entries();
+        recordSlotStart();
       }
-      newestTo = filled.to();
-      if (filled.full()) {
+      ringEndArrival = content.to();
+      if (content.full()) {
         slot = (slot + 1) % NEWEST_SLOTS;
-        slotFrom = newestTo;
+        slotStartArrival = ringEndArrival;
       }
     }
     return open;
   }
 
   /** Returns the smallest segment that puts all of these entries into the tail. */
-  private Segment smallest(List<StoredEntry> entries, boolean maySplit) {
-    openLast = entries.get(entries.size() - 1).arrival();
-    for (int i = 0; maySplit && i < smallTo.length; i++) {
-      long larger = Math.max(slotTo, Arrays.stream(smallTo, i + 1, smallTo.length).max().orElse(0));
+  private Segment smallestSegment(List<StoredEntry> entries, boolean maySplit) {
+    openSegmentEnd = entries.get(entries.size() - 1).arrival();
+    for (int i = 0; maySplit && i < smallSlotEnds.length; i++) {
+      long larger =
+          Math.max(
+              slotEndArrival,
+              Arrays.stream(smallSlotEnds, i + 1, smallSlotEnds.length).max().orElse(0));
       List<StoredEntry> rest = entries.stream().filter(entry -> entry.arrival() > larger).toList();
       if (rest.stream().mapToInt(packer::costBytes).sum() <= SMALL_BYTES_MAX.get(i)) {
-        smallTo[i] = openLast;
+        smallSlotEnds[i] = openSegmentEnd;
         return new Segment(SMALL_SLOTS.get(i), rest);
       }
     }
-    slotTo = openLast;
+    slotEndArrival = openSegmentEnd;
     return new Segment(slot, entries);
   }
 
-  private void slotWritten() {
-    if (slotStarts.isEmpty() || slotStarts.getLast() != slotFrom) {
-      slotStarts.addLast(slotFrom);
+  private void recordSlotStart() {
+    if (slotStarts.isEmpty() || slotStarts.getLast() != slotStartArrival) {
+      slotStarts.addLast(slotStartArrival);
     }
     if (slotStarts.size() > NEWEST_SLOTS) {
       slotStarts.removeFirst();
@@ -226,52 +235,54 @@ public final class TailRing {
   }
 
   /** Returns the arrival number after which every entry is in the newest ring. */
-  private long ringFrom() {
-    return Math.max(connectedFrom, slotStarts.isEmpty() ? slotFrom : slotStarts.getFirst());
+  private long ringStart() {
+    return Math.max(
+        arrivalsAtConnect, slotStarts.isEmpty() ? slotStartArrival : slotStarts.getFirst());
   }
 
   /**
    * Covers the pending entries that are not in the newest ring. The window starts again when the
    * cursor has passed its middle, and grows when the ring has moved on.
    */
-  private void backlog(
-      LedgerReader reader, long cursor, SeqRanges heard, Map<Integer, Segment> changed) {
-    if (cursor >= ringFrom()) {
+  private void refreshBacklog(
+      LedgerReader reader, long cursor, SeqRanges receivedArrivals, Map<Integer, Segment> changed) {
+    if (cursor >= ringStart()) {
       return;
     }
     boolean inFirstHalf =
-        backlogFrom >= 0 && cursor >= backlogFrom && cursor <= (backlogFrom + backlogTo) / 2;
+        backlogStart >= 0 && cursor >= backlogStart && cursor <= (backlogStart + backlogEnd) / 2;
     if (!inFirstHalf) {
-      backlogFrom = cursor;
-      backlogTo = cursor;
-      lastSegmentFrom = cursor;
+      backlogStart = cursor;
+      backlogEnd = cursor;
+      lastSegmentStart = cursor;
       backlogSegments = 0;
     }
-    extend(reader, heard, changed);
+    extendBacklog(reader, receivedArrivals, changed);
   }
 
   /** Fills the last segment of the window and adds further ones while there is room. */
-  private void extend(LedgerReader reader, SeqRanges heard, Map<Integer, Segment> changed) {
+  private void extendBacklog(
+      LedgerReader reader, SeqRanges receivedArrivals, Map<Integer, Segment> changed) {
     int index = Math.max(0, backlogSegments - 1);
-    long from = lastSegmentFrom;
-    while (index < BACKLOG_SLOTS && backlogTo < ringFrom()) {
+    long from = lastSegmentStart;
+    while (index < BACKLOG_SLOTS && backlogEnd < ringStart()) {
       if (changed.values().stream().mapToInt(done -> done.entries().size()).sum()
           >= SLICE_ENTRIES) {
         unfinished = true;
         return;
       }
-      Filled filled = fill(reader, from, ringFrom(), heard);
-      if (filled.entries().isEmpty()) {
-        backlogTo = ringFrom();
+      SegmentContent content = fill(reader, from, ringStart(), receivedArrivals);
+      if (content.entries().isEmpty()) {
+        backlogEnd = ringStart();
         return;
       }
-      if (filled.last() > backlogTo) {
-        changed.put(NEWEST_SLOTS + index, new Segment(NEWEST_SLOTS + index, filled.entries()));
-        lastSegmentFrom = from;
+      if (content.last() > backlogEnd) {
+        changed.put(NEWEST_SLOTS + index, new Segment(NEWEST_SLOTS + index, content.entries()));
+        lastSegmentStart = from;
         backlogSegments = index + 1;
       }
-      backlogTo = Math.max(backlogTo, filled.to());
-      from = filled.to();
+      backlogEnd = Math.max(backlogEnd, content.to());
+      from = content.to();
       index++;
     }
   }
@@ -282,42 +293,43 @@ public final class TailRing {
    * @param to arrival number up to which the segment has all entries that belong there
    * @param full whether the segment ends because no more entries fit
    */
-  private record Filled(List<StoredEntry> entries, long to, boolean full) {
+  private record SegmentContent(List<StoredEntry> entries, long to, boolean full) {
     long last() {
       return entries.get(entries.size() - 1).arrival();
     }
   }
 
-  private Filled fill(LedgerReader reader, long after, long to, SeqRanges heard) {
+  private SegmentContent fill(
+      LedgerReader reader, long after, long to, SeqRanges receivedArrivals) {
     List<StoredEntry> segment = new ArrayList<>();
     int bytes = 0;
-    long last = heard.runAfter(after, to);
+    long last = receivedArrivals.contiguousEndAfter(after, to);
     while (last < to) {
       List<StoredEntry> page = reader.arrivals(last, PAGE_ENTRIES);
       if (page.isEmpty()) {
-        return new Filled(segment, to, false);
+        return new SegmentContent(segment, to, false);
       }
       for (StoredEntry entry : page) {
         if (entry.arrival() > to) {
-          return new Filled(segment, to, false);
+          return new SegmentContent(segment, to, false);
         }
         int cost = packer.costBytes(entry);
         // Entries too large for a segment come by reconciliation.
-        if (cost <= segmentBytesMax && !heard.contains(entry.arrival())) {
+        if (cost <= segmentBytesMax && !receivedArrivals.contains(entry.arrival())) {
           bytes += cost;
           if (bytes > segmentBytesMax) {
-            return new Filled(segment, last, true);
+            return new SegmentContent(segment, last, true);
           }
           segment.add(entry);
         }
         last = entry.arrival();
         if (!segment.isEmpty() && last - segment.get(0).arrival() >= SPAN_MAX) {
-          return new Filled(segment, last, true);
+          return new SegmentContent(segment, last, true);
         }
       }
-      last = segment.isEmpty() ? heard.runAfter(last, to) : last;
+      last = segment.isEmpty() ? receivedArrivals.contiguousEndAfter(last, to) : last;
     }
-    return new Filled(segment, to, false);
+    return new SegmentContent(segment, to, false);
   }
 
   /** Returns the entries of a segment as a message; empty if there are none. */

@@ -9,48 +9,55 @@ package io.echofield.swarmkit.core.sync.pace;
  */
 public final class BeaconPace {
   /** Beacon interval per member, which gives 17 beacons a minute in total. */
-  static final long MEMBER_MILLIS = 3_600;
+  static final long MILLIS_PER_MEMBER = 3_600;
 
   /**
    * Maximum interval, in configured intervals, if an earlier release is present. Those do not read
    * the announced interval, and may consider a member unreachable after four.
    */
-  private static final double EARLIER_PAUSES = 3.6;
+  private static final double LEGACY_INTERVALS_MAX = 3.6;
 
   /** Multiplier for the beacon interval while nothing changes. */
-  private static final int CALM_TIMES = 5;
+  private static final int IDLE_FACTOR = 5;
 
   /** Maximum idle interval, as a multiple of the configured interval. */
-  private static final int CALM_INTERVALS_MAX = 17;
+  private static final int IDLE_INTERVALS_MAX = 17;
 
   /**
    * Maximum idle interval as a fraction of the maximum report age, chosen so that every second
    * beacon is a full one.
    */
-  private static final double CALM_AGES_MAX = 17 / 90.0;
+  private static final double IDLE_AGE_FRACTION_MAX = 17 / 90.0;
 
   /** Minimum number of beacons within the time after which a member is considered silent. */
-  private static final int SIGNS_A_MAX_AGE = 3;
+  private static final int BEACONS_PER_MAX_AGE = 3;
 
   private BeaconPace() {}
 
   /**
    * Returns the beacon interval in milliseconds.
    *
-   * @param usualMillis the configured interval, which is the shortest pause
+   * @param configuredMillis the configured interval, which is the shortest pause
    * @param maxAgeMillis age at which a member counts as silent
    * @param members number of nodes on the link, with this one
-   * @param earlier whether any of the nodes runs an earlier release
-   * @param calm whether the node's recent beacons contained no changes
+   * @param hasEarlierRelease whether any of the nodes runs an earlier release
+   * @param idle whether the node's recent beacons contained no changes
    */
   public static long millis(
-      long usualMillis, long maxAgeMillis, int members, boolean earlier, boolean calm) {
-    long shared = members * MEMBER_MILLIS;
-    long calmMax =
-        Math.min(CALM_INTERVALS_MAX * usualMillis, Math.round(CALM_AGES_MAX * maxAgeMillis));
-    long longer = calm && members > 1 ? Math.min(CALM_TIMES * shared, calmMax) : 0;
-    long pause = Math.min(Math.max(shared, longer), maxAgeMillis / SIGNS_A_MAX_AGE);
-    long longest = earlier ? (long) (EARLIER_PAUSES * usualMillis) : Long.MAX_VALUE;
-    return Math.max(usualMillis, Math.min(pause, longest));
+      long configuredMillis,
+      long maxAgeMillis,
+      int members,
+      boolean hasEarlierRelease,
+      boolean idle) {
+    long shared = members * MILLIS_PER_MEMBER;
+    long idleMax =
+        Math.min(
+            IDLE_INTERVALS_MAX * configuredMillis,
+            Math.round(IDLE_AGE_FRACTION_MAX * maxAgeMillis));
+    long longer = idle && members > 1 ? Math.min(IDLE_FACTOR * shared, idleMax) : 0;
+    long pause = Math.min(Math.max(shared, longer), maxAgeMillis / BEACONS_PER_MAX_AGE);
+    long longest =
+        hasEarlierRelease ? (long) (LEGACY_INTERVALS_MAX * configuredMillis) : Long.MAX_VALUE;
+    return Math.max(configuredMillis, Math.min(pause, longest));
   }
 }

@@ -6,7 +6,7 @@ import java.util.Deque;
 /** Notices many arrivals in a short time. Not thread-safe; times are monotonic milliseconds. */
 public final class BurstDetector {
   private final int arrivalsMin;
-  private final Deque<Long> newestMono = new ArrayDeque<>();
+  private final Deque<Long> recentArrivalsMono = new ArrayDeque<>();
 
   /**
    * Creates a detector for bursts of at least {@code arrivalsMin} arrivals, which must be 1 or
@@ -17,15 +17,16 @@ public final class BurstDetector {
   }
 
   /** Notes an arrival. */
-  public void heard(long nowMono) {
-    newestMono.addLast(nowMono);
-    if (newestMono.size() > arrivalsMin) {
-      newestMono.removeFirst();
+  public void recordArrival(long nowMono) {
+    recentArrivalsMono.addLast(nowMono);
+    if (recentArrivalsMono.size() > arrivalsMin) {
+      recentArrivalsMono.removeFirst();
     }
   }
 
   /** Returns whether enough arrivals for a burst occurred within the window. */
   public boolean isBurst(long windowMillis, long nowMono) {
-    return newestMono.size() == arrivalsMin && nowMono - newestMono.getFirst() < windowMillis;
+    return recentArrivalsMono.size() == arrivalsMin
+        && nowMono - recentArrivalsMono.getFirst() < windowMillis;
   }
 }

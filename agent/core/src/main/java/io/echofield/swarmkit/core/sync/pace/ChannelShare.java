@@ -8,16 +8,16 @@ package io.echofield.swarmkit.core.sync.pace;
  * thread-safe; times are monotonic milliseconds and never go back.
  */
 public final class ChannelShare {
-  private static final long MILLIS_A_SECOND = 1_000;
+  private static final long MILLIS_PER_SECOND = 1_000;
 
   // The refill rate; 0 means unlimited.
   private long bytesPerSecond;
-  private final long burst;
+  private final long capacity;
 
   // The balance in thousandths of a byte, so that every millisecond adds to it. Negative after an
   // overdraft.
-  private long left;
-  private long leftMono;
+  private long balance;
+  private long lastRefillMono;
 
   /**
    * Creates a full bucket.
@@ -27,7 +27,7 @@ public final class ChannelShare {
    * @throws IllegalArgumentException if outside these ranges
    */
   public ChannelShare(int bytesPerSecond, int burstBytes, long nowMono) {
-    this((long) bytesPerSecond, burstBytes * MILLIS_A_SECOND, nowMono);
+    this((long) bytesPerSecond, burstBytes * MILLIS_PER_SECOND, nowMono);
     if (bytesPerSecond < 1 || burstBytes < 1) {
       throw new IllegalArgumentException(
           "rate and burst must be at least 1 but were "
@@ -38,11 +38,11 @@ public final class ChannelShare {
     }
   }
 
-  private ChannelShare(long bytesPerSecond, long burst, long nowMono) {
+  private ChannelShare(long bytesPerSecond, long capacity, long nowMono) {
     this.bytesPerSecond = bytesPerSecond;
-    this.burst = burst;
-    this.left = burst;
-    this.leftMono = nowMono;
+    this.capacity = capacity;
+    this.balance = capacity;
+    this.lastRefillMono = nowMono;
   }
 
   /** Returns a share without a limit. */
@@ -58,31 +58,31 @@ public final class ChannelShare {
     if (bytesPerSecond == 0) {
       return nowMono;
     }
-    fill(nowMono);
-    long lacking = Math.min(bytes * MILLIS_A_SECOND, burst) - left;
-    return lacking <= 0 ? nowMono : nowMono + (lacking + bytesPerSecond - 1) / bytesPerSecond;
+    refill(nowMono);
+    long deficit = Math.min(bytes * MILLIS_PER_SECOND, capacity) - balance;
+    return deficit <= 0 ? nowMono : nowMono + (deficit + bytesPerSecond - 1) / bytesPerSecond;
   }
 
   /** Charges a sent frame to the bucket, whose balance may become negative. */
-  public void take(int bytes, long nowMono) {
+  public void consume(int bytes, long nowMono) {
     if (bytesPerSecond > 0) {
-      fill(nowMono);
-      left -= bytes * MILLIS_A_SECOND;
+      refill(nowMono);
+      balance -= bytes * MILLIS_PER_SECOND;
     }
   }
 
   /** Changes the rate of a limited share from now on. */
-  void fillAt(int newBytesPerSecond, long nowMono) {
+  void setRate(int newBytesPerSecond, long nowMono) {
     if (bytesPerSecond > 0) {
-      fill(nowMono);
+      refill(nowMono);
       bytesPerSecond = Math.max(1, newBytesPerSecond);
     }
   }
 
-  private void fill(long nowMono) {
-    long millisToFull = (burst - left + bytesPerSecond - 1) / bytesPerSecond;
-    long millis = Math.min(nowMono - leftMono, millisToFull);
-    left = Math.min(burst, left + millis * bytesPerSecond);
-    leftMono = nowMono;
+  private void refill(long nowMono) {
+    long millisToFull = (capacity - balance + bytesPerSecond - 1) / bytesPerSecond;
+    long millis = Math.min(nowMono - lastRefillMono, millisToFull);
+    balance = Math.min(capacity, balance + millis * bytesPerSecond);
+    lastRefillMono = nowMono;
   }
 }

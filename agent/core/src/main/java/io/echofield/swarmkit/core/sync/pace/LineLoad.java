@@ -25,17 +25,18 @@ public final class LineLoad {
    */
   private static final long QUEUE_MILLIS_MAX = 60_000;
 
-  private long emptyMono = Long.MIN_VALUE / 2;
+  private long queueEmptyMono = Long.MIN_VALUE / 2;
 
-  public void sent(int frameBytes, long nowMono) {
+  public void onSent(int frameBytes, long nowMono) {
     long millis = (frameBytes + OVERHEAD_BYTES) * 1_000L / BYTES_PER_SECOND;
-    emptyMono = Math.min(Math.max(emptyMono, nowMono) + millis, nowMono + QUEUE_MILLIS_MAX);
+    queueEmptyMono =
+        Math.min(Math.max(queueEmptyMono, nowMono) + millis, nowMono + QUEUE_MILLIS_MAX);
   }
 
   /**
    * Returns until when to batch messages: the given time, or earlier if the line has room by then.
    */
-  public long pauseEndMono(long latestMono) {
-    return Math.min(latestMono, emptyMono - QUEUE_MILLIS);
+  public long batchEndMono(long latestMono) {
+    return Math.min(latestMono, queueEmptyMono - QUEUE_MILLIS);
   }
 }

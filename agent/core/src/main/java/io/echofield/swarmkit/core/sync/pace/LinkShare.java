@@ -19,7 +19,7 @@ public final class LinkShare {
   private final ChannelShare bucket;
   private long pauseEndMono = Long.MIN_VALUE;
   private long yieldEndMono;
-  private long spreadMillis;
+  private long jitterMillis;
 
   /** Creates a share that has room for a whole burst. */
   public LinkShare(LinkLimits limits, long nowMono) {
@@ -33,20 +33,20 @@ public final class LinkShare {
   }
 
   /** Applies new limits to the link. Traffic already sent remains charged. */
-  public void follow(LinkLimits paced, long nowMono) {
-    limits = paced;
-    bucket.fillAt(rate(), nowMono);
+  public void updateLimits(LinkLimits newLimits, long nowMono) {
+    limits = newLimits;
+    bucket.setRate(rate(), nowMono);
   }
 
   /** Returns when a whole frame may be sent: {@code nowMono} or later. */
   public long whenAllowed(long nowMono) {
     return Math.max(
-        pauseEndMono + spreadMillis, bucket.whenAllowed(cost(limits.frameBytesMax()), nowMono));
+        pauseEndMono + jitterMillis, bucket.whenAllowed(cost(limits.frameBytesMax()), nowMono));
   }
 
   /** Charges a sent frame to the budget, which may become negative. */
-  public void take(int bytes, long nowMono) {
-    bucket.take(cost(bytes), nowMono);
+  public void consume(int bytes, long nowMono) {
+    bucket.consume(cost(bytes), nowMono);
     if (limits.air().isPresent()) {
       pauseEndMono = Math.max(pauseEndMono, nowMono) + limits.air().get().pauseMillis(bytes);
       yieldEndMono = pauseEndMono + YIELD_MILLIS_MAX;
@@ -54,11 +54,11 @@ public final class LinkShare {
   }
 
   /** Extends the pause for a frame that a peer sent by radio. */
-  public void heard(int bytes, long nowMono) {
+  public void onPeerFrame(int bytes, long nowMono) {
     if (!limits.onAir()) {
       return;
     }
-    if (nowMono > pauseEndMono + spreadMillis) {
+    if (nowMono > pauseEndMono + jitterMillis) {
       yieldEndMono = nowMono + YIELD_MILLIS_MAX;
     }
     long pauseMillis = limits.air().orElseThrow().pauseMillis(bytes);
@@ -66,16 +66,16 @@ public final class LinkShare {
   }
 
   /** Adds random jitter to the pause, up to the airtime of one frame and its relay per member. */
-  public void spread(RandomGenerator random, int peers, long nowMono) {
+  public void addJitter(RandomGenerator random, int peers, long nowMono) {
     if (limits.onAir()) {
       pauseEndMono = Math.max(pauseEndMono, nowMono);
       long frameMillis = cost(limits.frameBytesMax()) / 1_000;
-      spreadMillis = random.nextLong(1 + 2 * frameMillis * (peers + 1));
+      jitterMillis = random.nextLong(1 + 2 * frameMillis * (peers + 1));
     }
   }
 
   /** Ends the pause, for a frame that cannot wait. */
-  public void hurry() {
+  public void endPause() {
     pauseEndMono = Long.MIN_VALUE;
   }
 

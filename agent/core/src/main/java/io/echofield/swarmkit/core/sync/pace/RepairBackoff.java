@@ -14,7 +14,7 @@ public final class RepairBackoff {
   /** Largest group size that is distinguished, in members; a power of ten. */
   static final int GROUP_MAX = 1_000_000;
 
-  private static final long PEER_MILLIS = 50;
+  private static final long MILLIS_PER_PEER = 50;
   private static final long LONGEST_MILLIS = 15_000;
 
   private RepairBackoff() {}
@@ -47,9 +47,9 @@ public final class RepairBackoff {
    * Returns the number of reachable members rounded up to a power of ten, 1 to {@link #GROUP_MAX}.
    * The size of a group is known only roughly, and the time depends little on it.
    */
-  public static int group(int heard) {
+  public static int roundGroupSize(int members) {
     int group = 1;
-    while (group < heard && group < GROUP_MAX) {
+    while (group < members && group < GROUP_MAX) {
       group *= 10;
     }
     return group;
@@ -61,6 +61,7 @@ public final class RepairBackoff {
    * before they read the first answer, and so prolong the burst.
    */
   public static long longestMillis(int peers) {
-    return Math.max(LinkLimits.LAN_BACKOFF_MILLIS, Math.min(LONGEST_MILLIS, peers * PEER_MILLIS));
+    return Math.max(
+        LinkLimits.LAN_BACKOFF_MILLIS, Math.min(LONGEST_MILLIS, peers * MILLIS_PER_PEER));
   }
 }

@@ -23,7 +23,7 @@ public final class Trickle {
   private long endMono;
   private long sendMono;
   private boolean sent;
-  private int heard;
+  private int consistentCount;
 
   /**
    * Begins the first interval, the shortest one.
@@ -51,15 +51,15 @@ public final class Trickle {
   }
 
   /** Notes an equal digest of another member. */
-  public void consistent() {
-    heard = Math.min(k, heard + 1);
+  public void onConsistent() {
+    consistentCount = Math.min(k, consistentCount + 1);
   }
 
   /**
    * Handles an inconsistency by restarting with the shortest interval, unless that is already the
    * current one.
    */
-  public void inconsistent(long nowMono) {
+  public void onInconsistent(long nowMono) {
     if (intervalMillis > shortestMillis) {
       begin(shortestMillis, nowMono);
     }
@@ -77,7 +77,7 @@ public final class Trickle {
    * next one begins now with twice its length, so nothing is made up for after a long sleep.
    */
   public boolean fire(long nowMono) {
-    boolean send = !sent && nowMono >= sendMono && heard < k;
+    boolean send = !sent && nowMono >= sendMono && consistentCount < k;
     sent |= nowMono >= sendMono;
     if (nowMono >= endMono) {
       begin(Math.min(2 * intervalMillis, longestMillis), nowMono);
@@ -95,6 +95,6 @@ public final class Trickle {
     endMono = nowMono + millis;
     sendMono = nowMono + random.nextLong(millis / 2, millis);
     sent = false;
-    heard = 0;
+    consistentCount = 0;
   }
 }

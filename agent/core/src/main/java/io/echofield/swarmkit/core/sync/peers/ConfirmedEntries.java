@@ -20,39 +20,42 @@ public final class ConfirmedEntries {
   /**
    * Maximum number of bundle exporters whose log heads are remembered. Further ones are ignored.
    */
-  static final int MAKERS_MAX = 64;
+  static final int EXPORTERS_MAX = 64;
 
-  private final SortedMap<Author, Long> agreed = new TreeMap<>();
-  private final SortedMap<Author, PeerHoldings> carried = new TreeMap<>();
+  private final SortedMap<Author, Long> confirmedArrivalByMember = new TreeMap<>();
+  private final SortedMap<Author, PeerHoldings> holdingsByExporter = new TreeMap<>();
 
   /** Notes that a member reported an equal fingerprint of all entries stored here. */
-  public void agrees(Author member, long arrivals) {
-    if (agreed.size() < MEMBERS_MAX || agreed.containsKey(member)) {
-      agreed.put(member, arrivals);
+  public void onPeerInSync(Author member, long arrivals) {
+    if (confirmedArrivalByMember.size() < MEMBERS_MAX
+        || confirmedArrivalByMember.containsKey(member)) {
+      confirmedArrivalByMember.put(member, arrivals);
     }
   }
 
   /** Forgets a member: it restarted and may have lost its store. */
   public void forget(Author member) {
-    agreed.remove(member);
-    carried.remove(member);
+    confirmedArrivalByMember.remove(member);
+    holdingsByExporter.remove(member);
   }
 
   /**
    * Notes what a member held when it wrote a file; the first part of a file replaces earlier ones.
    */
-  public void carried(Author maker, Message.Heads heads, Ledger ledger) {
+  public void onBundleHeads(Author exporter, Message.Heads heads, Ledger ledger) {
     if (heads.lower().isEmpty()) {
-      forget(maker);
+      forget(exporter);
     }
-    if (carried.size() < MAKERS_MAX || carried.containsKey(maker)) {
-      carried.computeIfAbsent(maker, any -> new PeerHoldings()).show(heads, ledger);
+    if (holdingsByExporter.size() < EXPORTERS_MAX || holdingsByExporter.containsKey(exporter)) {
+      holdingsByExporter
+          .computeIfAbsent(exporter, any -> new PeerHoldings())
+          .recordHeads(heads, ledger);
     }
   }
 
   public boolean holds(Author member, StoredEntry entry, Ledger ledger) {
-    PeerHoldings holdings = carried.get(member);
-    return entry.arrival() <= agreed.getOrDefault(member, 0L)
+    PeerHoldings holdings = holdingsByExporter.get(member);
+    return entry.arrival() <= confirmedArrivalByMember.getOrDefault(member, 0L)
         || (holdings != null && holdings.holds(entry, ledger));
   }
 }

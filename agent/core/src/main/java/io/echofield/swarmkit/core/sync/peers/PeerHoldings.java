@@ -24,30 +24,30 @@ public final class PeerHoldings {
    * Maximum number of entries beyond a peer's head that are read to verify its sum. A peer that
    * lags further has confirmed nothing yet.
    */
-  static final int BEYOND_MAX = 4_096;
+  static final int LAG_ENTRIES_MAX = 4_096;
 
-  private final SortedMap<LogId, Message.Heads.Item> shown = new TreeMap<>();
-  private final SortedMap<LogId, Verdict> verdicts = new TreeMap<>();
+  private final SortedMap<LogId, Message.Heads.Item> headByLog = new TreeMap<>();
+  private final SortedMap<LogId, Confirmation> confirmationByLog = new TreeMap<>();
   private Message.Stamp stamp = new Message.Stamp(0, 0);
 
   /**
    * The sequence number up to which the peer holds everything that this node held when it had
    * {@code ownCount} entries of the log.
    */
-  private record Verdict(Message.Heads.Item item, long ownCount, long upTo) {}
+  private record Confirmation(Message.Heads.Item item, long ownCount, long confirmedSeq) {}
 
   /**
    * Returns whether a stamp is not older than the last one, and remembers it. A new session starts
    * from nothing: the peer may have lost its store.
    */
-  public boolean newest(Message.Stamp heard) {
-    if (heard.compareTo(stamp) < 0) {
+  public boolean acceptStamp(Message.Stamp received) {
+    if (received.compareTo(stamp) < 0) {
       return false;
     }
-    if (heard.session() > stamp.session()) {
+    if (received.session() > stamp.session()) {
       clear();
     }
-    stamp = heard;
+    stamp = received;
     return true;
   }
 
@@ -55,47 +55,50 @@ public final class PeerHoldings {
    * Records a peer's heads for the logs that this node also has. Entries of other logs cannot be
    * pending.
    */
-  public void show(Message.Heads heads, Ledger ledger) {
+  public void recordHeads(Message.Heads heads, Ledger ledger) {
     for (Message.Heads.Item item : heads.items()) {
       if (ledger.log(item.log()).count() > 0) {
-        shown.put(item.log(), item);
+        headByLog.put(item.log(), item);
       }
     }
   }
 
   /** Clears all records. Call when no pending entry is left to confirm. */
   public void clear() {
-    shown.clear();
-    verdicts.clear();
+    headByLog.clear();
+    confirmationByLog.clear();
   }
 
   /** Returns the number of logs of which the peer reported something. */
   public int size() {
-    return shown.size();
+    return headByLog.size();
   }
 
   public boolean holds(StoredEntry entry, Ledger ledger) {
-    return upTo(ledger.log(entry.entry().log()), ledger) >= entry.entry().seq();
+    return confirmedSeq(ledger.log(entry.entry().log()), ledger) >= entry.entry().seq();
   }
 
-  private long upTo(LogState own, Ledger ledger) {
-    Message.Heads.Item item = shown.get(own.log());
+  private long confirmedSeq(LogState own, Ledger ledger) {
+    Message.Heads.Item item = headByLog.get(own.log());
     if (item == null) {
       return 0;
     }
-    Verdict verdict = verdicts.get(own.log());
-    if (verdict == null || verdict.ownCount() != own.count() || !verdict.item().equals(item)) {
-      verdict = new Verdict(item, own.count(), judge(own, item, ledger));
-      verdicts.put(own.log(), verdict);
+    Confirmation confirmation = confirmationByLog.get(own.log());
+    if (confirmation == null
+        || confirmation.ownCount() != own.count()
+        || !confirmation.item().equals(item)) {
+      confirmation = new Confirmation(item, own.count(), computeConfirmedSeq(own, item, ledger));
+      confirmationByLog.put(own.log(), confirmation);
     }
-    return verdict.upTo();
+    return confirmation.confirmedSeq();
   }
 
-  private static long judge(LogState own, Message.Heads.Item item, Ledger ledger) {
+  private static long computeConfirmedSeq(LogState own, Message.Heads.Item item, Ledger ledger) {
     SeqRanges above = own.held().above(item.maxSeq());
-    boolean far =
-        own.count() - item.count() > BEYOND_MAX || above.countTo(own.maxSeq()) > BEYOND_MAX;
-    if (item.maxSeq() > own.maxSeq() || far) {
+    boolean lagsTooFar =
+        own.count() - item.count() > LAG_ENTRIES_MAX
+            || above.countTo(own.maxSeq()) > LAG_ENTRIES_MAX;
+    if (item.maxSeq() > own.maxSeq() || lagsTooFar) {
       return 0;
     }
     IdSum sum = own.sum();
@@ -103,8 +106,8 @@ public final class PeerHoldings {
     for (SeqRanges.Range range : above.ranges()) {
       for (long from = range.from(); from <= range.to(); from += PAGE_SEQS) {
         long to = Math.min(range.to(), from + PAGE_SEQS - 1);
-        List<StoredEntry> page = ledger.reader().log(own.log(), from, to, BEYOND_MAX + 1);
-        if (page.size() > BEYOND_MAX) {
+        List<StoredEntry> page = ledger.reader().log(own.log(), from, to, LAG_ENTRIES_MAX + 1);
+        if (page.size() > LAG_ENTRIES_MAX) {
           return 0;
         }
         for (StoredEntry beyond : page) {

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.sync.peers;
 import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.core.sync.Message.Beacon.Feeding;
+import io.echofield.swarmkit.core.sync.Message.Beacon.FeedRole;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,140 +25,148 @@ public final class ReachablePeers {
   private static final int REQUESTS_MAX = 8;
 
   /** Shortest time between two searches for silent members. */
-  private static final long FORGET_MILLIS = 60_000;
+  private static final long EVICTION_INTERVAL_MILLIS = 60_000;
 
   /**
    * A member that does not say when its next beacon comes is expected within this many beacon
    * intervals.
    */
-  private static final int PAUSES = 4;
+  private static final int MISSED_BEACONS_MAX = 4;
 
   /**
    * How long the peer count is remembered after the link breaks. With default settings every member
    * sends a beacon within this time.
    */
-  private static final long RECALL_MILLIS = 300_000;
+  private static final long PREVIOUS_COUNT_MILLIS = 300_000;
 
-  private final SortedMap<Author, Peer> heard = new TreeMap<>();
+  private final SortedMap<Author, Peer> peerByAuthor = new TreeMap<>();
 
   // The numbers of peers that run an earlier release, read the feed, send the feed, and are on a
   // slow line.
-  private int earlier;
-  private int hungry;
-  private int sending;
-  private int slow;
+  private int earlierReleaseCount;
+  private int feedReaderCount;
+  private int feedSenderCount;
+  private int slowLineCount;
 
-  private long forgotMono = Long.MIN_VALUE / 2;
+  private long lastEvictionMono = Long.MIN_VALUE / 2;
 
   // The peer count when the link broke, and when that value expires.
-  private int recalled;
-  private long recalledUntilMono;
+  private int previousCount;
+  private long previousCountExpiryMono;
 
   /** A member from which live messages arrive on this link. */
   public static final class Peer {
     public final PeerHoldings holdings = new PeerHoldings();
     public final Receipts receipts = new Receipts();
-    long heardMono;
+    long lastSeenMono;
     long session;
-    private Message.Stamp beacon = new Message.Stamp(0, 0);
-    private Optional<Message.Beacon.Manner> manner = Optional.empty();
+    private Message.Stamp beaconStamp = new Message.Stamp(0, 0);
+    private Optional<Message.Beacon.LinkUsage> linkUsage = Optional.empty();
     private final Deque<Message.Stamp> requests = new ArrayDeque<>();
   }
 
   /** Returns whether this beacon is the newest of a reachable member, and remembers it. */
-  public boolean newestBeacon(Author sender, Message.Stamp stamp) {
-    Peer peer = heard.get(sender);
-    boolean newest = peer != null && stamp.compareTo(peer.beacon) > 0;
+  public boolean acceptBeacon(Author sender, Message.Stamp stamp) {
+    Peer peer = peerByAuthor.get(sender);
+    boolean newest = peer != null && stamp.compareTo(peer.beaconStamp) > 0;
     if (newest) {
-      peer.beacon = stamp;
+      peer.beaconStamp = stamp;
     }
     return newest;
   }
 
   /** Notes how a reachable member uses this link. */
-  public void uses(Author sender, Message.Beacon.Manner manner) {
-    Peer peer = heard.get(sender);
-    if (peer != null && !peer.manner.equals(Optional.of(manner))) {
+  public void setLinkUsage(Author sender, Message.Beacon.LinkUsage linkUsage) {
+    Peer peer = peerByAuthor.get(sender);
+    if (peer != null && !peer.linkUsage.equals(Optional.of(linkUsage))) {
       count(peer, -1);
-      peer.manner = Optional.of(manner);
+      peer.linkUsage = Optional.of(linkUsage);
       count(peer, 1);
     }
   }
 
   /** Adds a member to the counts, or takes it out. One that has sent no beacon is in none. */
   private void count(Peer peer, int change) {
-    earlier += promisedMillis(peer) == 0 ? change : 0;
-    hungry += reads(peer) ? change : 0;
-    slow +=
-        peer.manner.filter(one -> one.has(Message.Beacon.Trait.SLOW_LINE)).isPresent() ? change : 0;
-    sending += peer.manner.filter(one -> one.feeding() == Feeding.SENDS).isPresent() ? change : 0;
+    earlierReleaseCount += announcedIntervalMillis(peer) == 0 ? change : 0;
+    feedReaderCount += readsFeed(peer) ? change : 0;
+    slowLineCount +=
+        peer.linkUsage.filter(one -> one.has(Message.Beacon.Trait.SLOW_LINE)).isPresent()
+            ? change
+            : 0;
+    feedSenderCount +=
+        peer.linkUsage.filter(one -> one.feedRole() == FeedRole.SENDS).isPresent() ? change : 0;
   }
 
-  private void countAgain() {
-    earlier = 0;
-    hungry = 0;
-    sending = 0;
-    slow = 0;
-    heard.values().forEach(peer -> count(peer, 1));
+  private void recount() {
+    earlierReleaseCount = 0;
+    feedReaderCount = 0;
+    feedSenderCount = 0;
+    slowLineCount = 0;
+    peerByAuthor.values().forEach(peer -> count(peer, 1));
   }
 
-  private static boolean reads(Peer peer) {
-    return peer.manner.filter(manner -> manner.feeding().reads()).isPresent();
+  private static boolean readsFeed(Peer peer) {
+    return peer.linkUsage.filter(linkUsage -> linkUsage.feedRole().readsFeed()).isPresent();
   }
 
   /**
    * Returns the beacon interval that a member announced; 0 if its beacons announce none, -1 if it
    * has sent no beacon.
    */
-  private static long promisedMillis(Peer peer) {
-    return peer.manner.map(manner -> manner.nextSeconds() * 1_000L).orElse(-1L);
+  private static long announcedIntervalMillis(Peer peer) {
+    return peer.linkUsage.map(linkUsage -> linkUsage.nextBeaconSeconds() * 1_000L).orElse(-1L);
   }
 
   /** Returns the shortest time within which a member announced its next beacon; 0 if none did. */
-  public long shortestPauseMillis() {
-    return heard.values().stream().mapToLong(ReachablePeers::promisedMillis).min().orElse(0);
+  public long shortestIntervalMillis() {
+    return peerByAuthor.values().stream()
+        .mapToLong(ReachablePeers::announcedIntervalMillis)
+        .min()
+        .orElse(0);
   }
 
   /** Whether any member runs an earlier release, which ignores announced beacon intervals. */
-  public boolean anyEarlier() {
-    return earlier > 0;
+  public boolean anyEarlierRelease() {
+    return earlierReleaseCount > 0;
   }
 
   /** Whether any member reads only the feed. */
   public boolean anyNeedsFeed() {
-    return hungry > 0;
+    return feedReaderCount > 0;
   }
 
   public boolean anyOnSlowLine() {
-    return slow > 0;
+    return slowLineCount > 0;
   }
 
   /** Whether the newest beacon of a reachable member had this trait. */
   public boolean has(Author member, Message.Beacon.Trait trait) {
-    Peer peer = heard.get(member);
-    return peer != null && peer.manner.filter(manner -> manner.has(trait)).isPresent();
+    Peer peer = peerByAuthor.get(member);
+    return peer != null && peer.linkUsage.filter(linkUsage -> linkUsage.has(trait)).isPresent();
   }
 
   /** Returns a member's receipts for this node's entries; empty if it is not reachable. */
   public Receipts receipts(Author member) {
-    Peer peer = heard.get(member);
+    Peer peer = peerByAuthor.get(member);
     return peer != null ? peer.receipts : new Receipts();
   }
 
   /** Whether this member reads only the feed. */
   public boolean needsFeed(Author member) {
-    Peer peer = heard.get(member);
-    return peer != null && reads(peer);
+    Peer peer = peerByAuthor.get(member);
+    return peer != null && readsFeed(peer);
   }
 
   /** Returns the members that can send the feed, and whether each does. */
-  public SortedMap<Author, Boolean> feeders(long usualMillis, long nowMono) {
+  public SortedMap<Author, Boolean> feedCandidates(long defaultIntervalMillis, long nowMono) {
     SortedMap<Author, Boolean> feeders = new TreeMap<>();
-    heard.forEach(
+    peerByAuthor.forEach(
         (author, peer) -> {
-          Feeding feeding = peer.manner.map(Message.Beacon.Manner::feeding).orElse(Feeding.NONE);
-          boolean sends = feeding == Feeding.SENDS;
-          if ((sends || feeding == Feeding.CAN) && isHeard(peer, usualMillis, nowMono)) {
+          FeedRole feeding =
+              peer.linkUsage.map(Message.Beacon.LinkUsage::feedRole).orElse(FeedRole.NONE);
+          boolean sends = feeding == FeedRole.SENDS;
+          if ((sends || feeding == FeedRole.CAN)
+              && isWithinTimeout(peer, defaultIntervalMillis, nowMono)) {
             feeders.put(author, sends);
           }
         });
@@ -167,33 +175,36 @@ public final class ReachablePeers {
 
   /** Whether a member sends the feed, so that there are readers. */
   public boolean anySendsFeed() {
-    return sending > 0;
+    return feedSenderCount > 0;
   }
 
   /**
    * Returns whether a member has been silent no longer than normal.
    *
-   * @param usualMillis the beacon interval assumed for members that announce none
+   * @param defaultIntervalMillis the beacon interval assumed for members that announce none
    */
-  public boolean hears(Author member, long usualMillis, long nowMono) {
-    Peer peer = heard.get(member);
-    return peer != null && isHeard(peer, usualMillis, nowMono);
+  public boolean isReachable(Author member, long defaultIntervalMillis, long nowMono) {
+    Peer peer = peerByAuthor.get(member);
+    return peer != null && isWithinTimeout(peer, defaultIntervalMillis, nowMono);
   }
 
-  private static boolean isHeard(Peer peer, long usualMillis, long nowMono) {
-    long longest = Math.max(PAUSES * usualMillis, HealthBoard.patienceMillis(promisedMillis(peer)));
-    return nowMono - peer.heardMono <= longest;
+  private static boolean isWithinTimeout(Peer peer, long defaultIntervalMillis, long nowMono) {
+    long longest =
+        Math.max(
+            MISSED_BEACONS_MAX * defaultIntervalMillis,
+            HealthBoard.silenceTimeoutMillis(announcedIntervalMillis(peer)));
+    return nowMono - peer.lastSeenMono <= longest;
   }
 
   /** Returns whether a request is not a repeat of one of its sender's recent requests. */
-  public boolean isNewRequest(Author asker, Message.Stamp stamp) {
-    Peer peer = heard.get(asker);
+  public boolean isNewRequest(Author sender, Message.Stamp stamp) {
+    Peer peer = peerByAuthor.get(sender);
     return peer == null || !peer.requests.contains(stamp);
   }
 
   /** Remembers a request of a reachable member. */
-  public void asked(Author asker, Message.Stamp stamp) {
-    Peer peer = heard.get(asker);
+  public void recordRequest(Author sender, Message.Stamp stamp) {
+    Peer peer = peerByAuthor.get(sender);
     if (peer != null) {
       peer.requests.addLast(stamp);
       if (peer.requests.size() > REQUESTS_MAX) {
@@ -203,7 +214,7 @@ public final class ReachablePeers {
   }
 
   /** What a live message shows about its sender. */
-  public enum Meeting {
+  public enum SenderStatus {
     KNOWN,
     /** The sender has restarted, so all messages in flight to it are lost. */
     RESTARTED,
@@ -214,90 +225,91 @@ public final class ReachablePeers {
   /**
    * Records a live message and classifies its sender. {@code session} is from the message's stamp.
    */
-  public Meeting reached(Author sender, long session, long maxAgeMillis, long nowMono) {
-    Peer peer = heard.get(sender);
-    if (peer == null && heard.size() >= PEERS_MAX) {
-      return Meeting.KNOWN;
+  public SenderStatus markReachable(Author sender, long session, long maxAgeMillis, long nowMono) {
+    Peer peer = peerByAuthor.get(sender);
+    if (peer == null && peerByAuthor.size() >= PEERS_MAX) {
+      return SenderStatus.KNOWN;
     }
-    Meeting meeting = Meeting.KNOWN;
-    if (peer == null || nowMono - peer.heardMono > maxAgeMillis) {
-      meeting = Meeting.NEW;
+    SenderStatus status = SenderStatus.KNOWN;
+    if (peer == null || nowMono - peer.lastSeenMono > maxAgeMillis) {
+      status = SenderStatus.NEW;
     } else if (session > peer.session) {
-      meeting = Meeting.RESTARTED;
+      status = SenderStatus.RESTARTED;
     }
-    if (meeting != Meeting.KNOWN) {
-      Optional<Message.Beacon.Manner> manner =
+    if (status != SenderStatus.KNOWN) {
+      Optional<Message.Beacon.LinkUsage> linkUsage =
           // Keep the peer's link usage until its next beacon.
-          peer == null ? Optional.empty() : peer.manner;
+          peer == null ? Optional.empty() : peer.linkUsage;
       peer = new Peer();
-      peer.manner = manner;
+      peer.linkUsage = linkUsage;
       peer.session = session;
-      peer.beacon = new Message.Stamp(session, 0);
-      heard.put(sender, peer);
+      peer.beaconStamp = new Message.Stamp(session, 0);
+      peerByAuthor.put(sender, peer);
     }
     // A member that lost its store may continue in an earlier session: it is new again after a
     // while.
     if (session >= peer.session) {
-      peer.heardMono = nowMono;
+      peer.lastSeenMono = nowMono;
     }
-    return meeting;
+    return status;
   }
 
   /**
    * Removes the members that have been silent for longer than the maximum age. Scans at most once a
    * minute.
    */
-  public void forget(long maxAgeMillis, long nowMono) {
-    recalled = nowMono < recalledUntilMono ? recalled : 0;
-    if (nowMono - forgotMono >= FORGET_MILLIS) {
-      forgotMono = nowMono;
-      if (heard.values().removeIf(peer -> nowMono - peer.heardMono > maxAgeMillis)) {
-        countAgain();
+  public void evictSilent(long maxAgeMillis, long nowMono) {
+    previousCount = nowMono < previousCountExpiryMono ? previousCount : 0;
+    if (nowMono - lastEvictionMono >= EVICTION_INTERVAL_MILLIS) {
+      lastEvictionMono = nowMono;
+      if (peerByAuthor.values().removeIf(peer -> nowMono - peer.lastSeenMono > maxAgeMillis)) {
+        recount();
       }
     }
   }
 
   /** Returns what a member has confirmed; nothing if it is not reachable. */
   public PeerHoldings holdings(Author sender) {
-    Peer peer = heard.get(sender);
+    Peer peer = peerByAuthor.get(sender);
     return peer != null ? peer.holdings : new PeerHoldings();
   }
 
   public Collection<Peer> all() {
-    return heard.values();
+    return peerByAuthor.values();
   }
 
   public List<Author> authors() {
-    return new ArrayList<>(heard.keySet());
+    return new ArrayList<>(peerByAuthor.keySet());
   }
 
-  public boolean heardSince(Author member, long sinceMono) {
-    Peer peer = heard.get(member);
-    return peer != null && peer.heardMono >= sinceMono;
+  public boolean wasSeenSince(Author member, long sinceMono) {
+    Peer peer = peerByAuthor.get(member);
+    return peer != null && peer.lastSeenMono >= sinceMono;
   }
 
   /** Whether the given member is the only reachable one. */
-  public boolean isOnly(Author member) {
-    return heard.size() == 1 && heard.containsKey(member);
+  public boolean isOnlyPeer(Author member) {
+    return peerByAuthor.size() == 1 && peerByAuthor.containsKey(member);
   }
 
   public int count() {
-    return heard.size();
+    return peerByAuthor.size();
   }
 
   /** Returns how many members were reachable before the link broke; 0 if that is long ago. */
-  public int recalled() {
-    return recalled;
+  public int previousCount() {
+    return previousCount;
   }
 
   /** Removes all members, but remembers their number for a while. */
   public void clear() {
-    if (count() > 0 && count() >= recalled) {
-      recalled = count();
-      recalledUntilMono =
-          all().stream().mapToLong(peer -> peer.heardMono).max().orElseThrow() + RECALL_MILLIS;
+    if (count() > 0 && count() >= previousCount) {
+      previousCount = count();
+      previousCountExpiryMono =
+          all().stream().mapToLong(peer -> peer.lastSeenMono).max().orElseThrow()
+              + PREVIOUS_COUNT_MILLIS;
     }
-    heard.clear();
-    countAgain();
+    peerByAuthor.clear();
+    recount();
   }
 }

@@ -17,57 +17,58 @@ import java.util.TreeMap;
  */
 public final class Receipts {
   /** The oldest report with entries that are missing here, and the newest report. */
-  private List<Message.Heads.Item> oldest = List.of();
+  private List<Message.Heads.Item> oldestReport = List.of();
 
-  private List<Message.Heads.Item> newest = List.of();
-  private final SortedMap<LogId, Long> received = new TreeMap<>();
-  private long agreedArrivals;
+  private List<Message.Heads.Item> newestReport = List.of();
+  private final SortedMap<LogId, Long> receivedSeqByLog = new TreeMap<>();
+  private long arrivalsAtLastSync;
 
   /** Records a HEAD message from the peer. */
-  public void reported(List<Message.Heads.Item> items, Author self, Ledger ledger) {
-    settle(self, ledger, false);
-    oldest = oldest.isEmpty() ? items : oldest;
-    newest = items;
+  public void onHead(List<Message.Heads.Item> items, Author self, Ledger ledger) {
+    applyReports(self, ledger, false);
+    oldestReport = oldestReport.isEmpty() ? items : oldestReport;
+    newestReport = items;
   }
 
   /** Records that the peer's live set equalled this node's at the given arrival number. */
-  public void agreed(long arrivals) {
-    agreedArrivals = arrivals;
+  public void onPeerInSync(long arrivals) {
+    arrivalsAtLastSync = arrivals;
   }
 
   /**
    * Returns whether the peer has received an entry of this node.
    *
-   * @param behind whether this node still fetches older entries, and cannot wait for all that the
-   *     peer has
+   * @param catchingUp whether this node still fetches older entries, and cannot wait for all that
+   *     the peer has
    */
-  public boolean covers(StoredEntry own, Ledger ledger, boolean behind) {
-    settle(own.entry().author(), ledger, behind);
-    return own.arrival() <= agreedArrivals
-        || own.entry().seq() <= received.getOrDefault(own.entry().log(), 0L);
+  public boolean covers(StoredEntry own, Ledger ledger, boolean catchingUp) {
+    applyReports(own.entry().author(), ledger, catchingUp);
+    return own.arrival() <= arrivalsAtLastSync
+        || own.entry().seq() <= receivedSeqByLog.getOrDefault(own.entry().log(), 0L);
   }
 
-  private void settle(Author self, Ledger ledger, boolean behind) {
-    if (take(newest, self, ledger, behind)) {
-      newest = List.of();
-      oldest = List.of();
-    } else if (take(oldest, self, ledger, behind)) {
-      oldest = newest;
+  private void applyReports(Author self, Ledger ledger, boolean catchingUp) {
+    if (tryApply(newestReport, self, ledger, catchingUp)) {
+      newestReport = List.of();
+      oldestReport = List.of();
+    } else if (tryApply(oldestReport, self, ledger, catchingUp)) {
+      oldestReport = newestReport;
     }
   }
 
-  private boolean take(List<Message.Heads.Item> items, Author self, Ledger ledger, boolean behind) {
+  private boolean tryApply(
+      List<Message.Heads.Item> items, Author self, Ledger ledger, boolean catchingUp) {
     for (Message.Heads.Item item : items) {
-      LogState here = ledger.log(item.log());
+      LogState local = ledger.log(item.log());
       // Do not count entries beyond the reported head, which could mask a missing earlier one.
-      long later = here.held().countTo(here.maxSeq()) - here.held().countTo(item.maxSeq());
-      if (!behind && (here.maxSeq() < item.maxSeq() || here.count() - later < item.count())) {
+      long later = local.held().countTo(local.maxSeq()) - local.held().countTo(item.maxSeq());
+      if (!catchingUp && (local.maxSeq() < item.maxSeq() || local.count() - later < item.count())) {
         return false;
       }
     }
     for (Message.Heads.Item item : items) {
       if (item.log().author().equals(self) && item.count() >= item.maxSeq()) {
-        received.merge(item.log(), item.maxSeq(), Math::max);
+        receivedSeqByLog.merge(item.log(), item.maxSeq(), Math::max);
       }
     }
     return !items.isEmpty();

@@ -28,14 +28,14 @@ final class CheckedTree {
   }
 
   private static int height(TreeNode node, boolean root) {
-    assertThat(node.tooLarge()).isFalse();
-    assertThat(root || !node.tooSmall()).as("large enough").isTrue();
+    assertThat(node.isTooLarge()).isFalse();
+    assertThat(root || !node.isTooSmall()).as("large enough").isTrue();
     if (node instanceof TreeLeaf) {
       return 0;
     }
     TreeBranch branch = (TreeBranch) node;
     assertThat(branch.size).isGreaterThan(1);
-    assertThat(branch.first()).isSameAs(branch.children[0].first());
+    assertThat(branch.firstLeaf()).isSameAs(branch.children[0].firstLeaf());
     Tally tally = new Tally();
     int height = height(branch.children[0], false);
     for (int i = 0; i < branch.size; i++) {

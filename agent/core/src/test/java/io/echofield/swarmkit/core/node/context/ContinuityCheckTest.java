@@ -63,7 +63,7 @@ class ContinuityCheckTest {
     ContinuityFound found =
         new ContinuityFound(false, Optional.of(kept), ContinuityFound.Place.SAME, "");
     return new ContinuityCheck(SELF, restored, found, NOW_MILLIS)
-        .judge()
+        .findBreak()
         .map(broken -> broken.kind().word())
         .orElse("whole");
   }
@@ -82,7 +82,7 @@ class ContinuityCheckTest {
         List.of(),
         counters,
         0,
-        HealingState.NOTHING,
+        HealingState.EMPTY,
         StoredFloor.NONE);
   }
 }

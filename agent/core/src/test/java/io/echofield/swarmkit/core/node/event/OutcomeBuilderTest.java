@@ -21,20 +21,20 @@ class OutcomeBuilderTest {
   @Test
   void cursorsAndCountersAreDeferredAndOnlyTheLatestAreWritten() {
     out.cursor(new Write.Cursor(LINK, 1));
-    assertThat(out.take(0, false).writes()).isEmpty();
+    assertThat(out.buildAndReset(0, false).writes()).isEmpty();
     out.cursor(new Write.Cursor(LINK, 2));
     out.counter(Write.Counter.Name.SESSION, 7);
-    assertThat(out.take(0, false).writes()).isEmpty();
-    assertThat(out.take(0, true).writes())
+    assertThat(out.buildAndReset(0, false).writes()).isEmpty();
+    assertThat(out.buildAndReset(0, true).writes())
         .containsExactly(
             new Write.Counter(Write.Counter.Name.SESSION, 7), new Write.Cursor(LINK, 2));
-    assertThat(out.take(0, true).writes()).isEmpty();
+    assertThat(out.buildAndReset(0, true).writes()).isEmpty();
   }
 
   @Test
   void aLedgerChangeThatCannotBeMadeDurableIsAnInternalError() {
     out.due(task(1), true);
-    assertThatThrownBy(() -> out.take(0, false)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> out.buildAndReset(0, false)).isInstanceOf(IllegalStateException.class);
   }
 
   @Test
@@ -42,11 +42,11 @@ class OutcomeBuilderTest {
     List<EntryId> most = Collections.nCopies(OutcomeBuilder.LIVE_IDS_MAX, ID);
     out.live(new Write.Live(task(1), most));
     out.live(new Write.Live(task(1), most));
-    assertThat(out.full()).isFalse();
+    assertThat(out.isFull()).isFalse();
     out.live(new Write.Live(task(2), List.of(ID)));
-    assertThat(out.full()).isTrue();
-    assertThat(out.take(0, true).writes()).hasSize(2);
-    assertThat(out.full()).isFalse();
+    assertThat(out.isFull()).isTrue();
+    assertThat(out.buildAndReset(0, true).writes()).hasSize(2);
+    assertThat(out.isFull()).isFalse();
   }
 
   private static TaskKey task(int number) {

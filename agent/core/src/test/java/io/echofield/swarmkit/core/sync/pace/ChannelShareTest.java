@@ -38,7 +38,7 @@ class ChannelShareTest {
       assertThat(when == now || !allows(share, bytes, when - 1)).as("as soon as possible").isTrue();
       assertThat(allows(share, bytes, when)).isTrue();
       now = when;
-      share.take(bytes, now);
+      share.consume(bytes, now);
       all.add(new Sent(now, bytes));
     }
     for (int from = 0; from < all.size(); from++) {
@@ -67,14 +67,14 @@ class ChannelShareTest {
   })
   void aBucketFillsAtItsRate(int bytes, long now, long when) {
     ChannelShare share = new ChannelShare(100, 200, 0);
-    share.take(200, 0);
+    share.consume(200, 0);
     assertThat(share.whenAllowed(bytes, now)).isEqualTo(when);
   }
 
   @Test
   void everyMillisecondCounts() {
     ChannelShare share = new ChannelShare(1, 10, 0);
-    share.take(10, 0);
+    share.consume(10, 0);
     for (long now = 0; now < 1_000; now++) {
       assertThat(allows(share, 1, now)).isFalse();
     }
@@ -84,7 +84,7 @@ class ChannelShareTest {
   @Test
   void aFrameBeyondTheShareDelaysLaterFrames() {
     ChannelShare share = new ChannelShare(100, 200, 0);
-    share.take(500, 0);
+    share.consume(500, 0);
     assertThat(share.whenAllowed(1, 0)).isEqualTo(3_010);
     assertThat(share.whenAllowed(0, 0)).isEqualTo(3_000);
   }
@@ -93,7 +93,7 @@ class ChannelShareTest {
   void theLargestNumbersDoNotOverflow() {
     ChannelShare share = new ChannelShare(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MIN_VALUE / 2);
     assertThat(allows(share, Integer.MAX_VALUE, Long.MAX_VALUE / 2)).isTrue();
-    share.take(Integer.MAX_VALUE, Long.MAX_VALUE / 2);
+    share.consume(Integer.MAX_VALUE, Long.MAX_VALUE / 2);
     assertThat(share.whenAllowed(Integer.MAX_VALUE, Long.MAX_VALUE / 2))
         .isEqualTo(Long.MAX_VALUE / 2 + 1_000);
   }
@@ -104,7 +104,7 @@ class ChannelShareTest {
     for (long now = 7; now < 100; now++) {
       assertThat(share.whenAllowed(Integer.MAX_VALUE, now)).isEqualTo(now);
       assertThat(allows(share, Integer.MAX_VALUE, now)).isTrue();
-      share.take(Integer.MAX_VALUE, now);
+      share.consume(Integer.MAX_VALUE, now);
     }
   }
 

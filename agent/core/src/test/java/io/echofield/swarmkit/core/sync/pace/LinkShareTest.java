@@ -24,16 +24,16 @@ class LinkShareTest {
     long now = fromMono;
     for (int i = 0; i < frames; i++) {
       now = share.whenAllowed(now);
-      share.take(200, now);
+      share.consume(200, now);
     }
     return now;
   }
 
   @Test
   void aPauseFollowsEachFrameByItsTimeOnTheAir() {
-    share.take(100, 0);
+    share.consume(100, 0);
     assertThat(share.whenAllowed(0)).isEqualTo(15_000);
-    share.take(200, 0);
+    share.consume(200, 0);
     assertThat(share.whenAllowed(0)).isEqualTo(35_000);
   }
 
@@ -47,15 +47,15 @@ class LinkShareTest {
   @Test
   void aNewPaceBringsNoNewBurst() {
     long now = send(30, 0);
-    share.follow(air(12_500), now);
+    share.updateLimits(air(12_500), now);
     assertThat(share.whenAllowed(now)).isEqualTo(now + 160_000);
   }
 
   @Test
   void framesOfPeersHoldANodeBackForFiveMinutesAtMost() {
-    share.heard(200, 0);
+    share.onPeerFrame(200, 0);
     assertThat(share.whenAllowed(0)).isEqualTo(20_000);
-    LongStream.range(1, 100).forEach(i -> share.heard(200, i * 2_000));
+    LongStream.range(1, 100).forEach(i -> share.onPeerFrame(200, i * 2_000));
     assertThat(share.whenAllowed(200_000)).isEqualTo(LinkShare.YIELD_MILLIS_MAX);
   }
 
@@ -64,7 +64,7 @@ class LinkShareTest {
     SplittableRandom random = new SplittableRandom(1);
     long latest = 0;
     for (int i = 0; i < 1_000; i++) {
-      share.spread(random, 9, 0);
+      share.addJitter(random, 9, 0);
       latest = Math.max(latest, share.whenAllowed(0));
     }
     assertThat(latest).isBetween(39_000L, 40_000L);
@@ -72,18 +72,18 @@ class LinkShareTest {
 
   @Test
   void aFrameThatCannotWaitSkipsThePause() {
-    share.heard(200, 0);
-    share.hurry();
+    share.onPeerFrame(200, 0);
+    share.endPause();
     assertThat(share.whenAllowed(1)).isEqualTo(1);
   }
 
   @Test
   void aShareInBytesHasNoPauses() {
     LinkShare bytes = new LinkShare(LinkLimits.radio(200, 100), 0);
-    bytes.heard(200, 0);
-    bytes.take(800, 0);
+    bytes.onPeerFrame(200, 0);
+    bytes.consume(800, 0);
     assertThat(bytes.whenAllowed(0)).isZero();
-    bytes.take(200, 0);
+    bytes.consume(200, 0);
     assertThat(bytes.whenAllowed(0)).isEqualTo(2_000);
   }
 }

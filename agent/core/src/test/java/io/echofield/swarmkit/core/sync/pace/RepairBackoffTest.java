@@ -67,7 +67,7 @@ class RepairBackoffTest {
   })
   @Shows("X-14")
   void aGroupIsRoundedUpToAPowerOfTen(int heard, int group) {
-    assertThat(RepairBackoff.group(heard)).isEqualTo(group);
+    assertThat(RepairBackoff.roundGroupSize(heard)).isEqualTo(group);
   }
 
   @ParameterizedTest(name = "{0} ms among {1}")

@@ -39,7 +39,7 @@ class TrickleTest {
   void aDigestThatEnoughOthersSentIsDropped(int k, int heard, boolean said) {
     Trickle trickle = new Trickle(new SplittableRandom(1), SHORTEST, DOUBLINGS, k, 0);
     for (int i = 0; i < heard; i++) {
-      trickle.consistent();
+      trickle.onConsistent();
     }
     assertThat(trickle.fire(trickle.dueMono())).isEqualTo(said);
     assertThat(trickle.fire(SHORTEST)).isFalse();
@@ -51,8 +51,8 @@ class TrickleTest {
     Trickle trickle = new Trickle(new SplittableRandom(1), SHORTEST, DOUBLINGS, 1, 0);
     long now = quiet(trickle, 5 * LONGEST);
     assertThat(trickle.intervalMillis()).isEqualTo(LONGEST);
-    trickle.consistent();
-    trickle.inconsistent(now);
+    trickle.onConsistent();
+    trickle.onInconsistent(now);
     assertThat(trickle.intervalMillis()).isEqualTo(SHORTEST);
     assertThat(trickle.dueMono()).isBetween(now + SHORTEST / 2, now + SHORTEST - 1);
     assertThat(trickle.fire(trickle.dueMono())).as("what was heard before is forgotten").isTrue();
@@ -62,9 +62,9 @@ class TrickleTest {
   void aDifferenceInTheShortestIntervalChangesNothing() {
     Trickle trickle = new Trickle(new SplittableRandom(1), SHORTEST, DOUBLINGS, 1, 0);
     long due = trickle.dueMono();
-    trickle.consistent();
+    trickle.onConsistent();
     for (long now = 0; now < SHORTEST / 2; now += 100) {
-      trickle.inconsistent(now);
+      trickle.onInconsistent(now);
     }
     assertThat(trickle.dueMono()).isEqualTo(due);
     assertThat(trickle.fire(due)).isFalse();
@@ -95,7 +95,7 @@ class TrickleTest {
       for (Trickle one : swarm) {
         if (now >= one.dueMono() && one.fire(now)) {
           said++;
-          swarm.forEach(Trickle::consistent);
+          swarm.forEach(Trickle::onConsistent);
         }
       }
     }

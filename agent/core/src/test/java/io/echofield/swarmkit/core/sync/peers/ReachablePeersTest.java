@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.core.sync.peers.ReachablePeers.Meeting;
+import io.echofield.swarmkit.core.sync.peers.ReachablePeers.SenderStatus;
 import io.echofield.swarmkit.testing.Shows;
 import org.junit.jupiter.api.Test;
 
@@ -18,17 +18,17 @@ class ReachablePeersTest {
   @Test
   @Shows("X-28")
   void aMemberIsNewAtFirstAndAfterALongSilence() {
-    assertThat(reached(1, 0)).isEqualTo(Meeting.NEW);
-    assertThat(reached(1, AGE_MILLIS)).isEqualTo(Meeting.KNOWN);
-    assertThat(reached(1, 2 * AGE_MILLIS + 1)).isEqualTo(Meeting.NEW);
+    assertThat(reached(1, 0)).isEqualTo(SenderStatus.NEW);
+    assertThat(reached(1, AGE_MILLIS)).isEqualTo(SenderStatus.KNOWN);
+    assertThat(reached(1, 2 * AGE_MILLIS + 1)).isEqualTo(SenderStatus.NEW);
   }
 
   @Test
   void aGreaterSessionIsARestartAndASmallerOneIsIgnored() {
     reached(5, 0);
-    assertThat(reached(6, 1)).isEqualTo(Meeting.RESTARTED);
-    assertThat(reached(5, 2)).isEqualTo(Meeting.KNOWN);
-    assertThat(reached(6, 3)).isEqualTo(Meeting.KNOWN);
+    assertThat(reached(6, 1)).isEqualTo(SenderStatus.RESTARTED);
+    assertThat(reached(5, 2)).isEqualTo(SenderStatus.KNOWN);
+    assertThat(reached(6, 3)).isEqualTo(SenderStatus.KNOWN);
   }
 
   @Test
@@ -38,7 +38,7 @@ class ReachablePeersTest {
     for (int i = 0; i < 9; i++) {
       Message.Stamp stamp = new Message.Stamp(1, i);
       assertThat(peers.isNewRequest(PEER, stamp)).isTrue();
-      peers.asked(PEER, stamp);
+      peers.recordRequest(PEER, stamp);
       assertThat(peers.isNewRequest(PEER, stamp)).isFalse();
     }
     assertThat(peers.isNewRequest(PEER, new Message.Stamp(1, 0))).isTrue();
@@ -48,24 +48,24 @@ class ReachablePeersTest {
   @Test
   @Shows("F-8")
   void aBeaconIsNewOnceAndNotAfterANewerOne() {
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(1, 1))).isFalse();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(1, 1))).isFalse();
     reached(1, 0);
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(1, 2))).isTrue();
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(1, 2))).isFalse();
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(1, 1))).isFalse();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(1, 2))).isTrue();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(1, 2))).isFalse();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(1, 1))).isFalse();
     reached(2, 1);
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(2, 1))).isTrue();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(2, 1))).isTrue();
   }
 
   @Test
   @Shows("X-28")
   void aMemberInAnEarlierSessionIsNewAfterAWhile() {
     reached(15, 0);
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(15, 900))).isTrue();
-    assertThat(reached(11, AGE_MILLIS)).isEqualTo(Meeting.KNOWN);
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(11, 1))).isFalse();
-    assertThat(reached(11, AGE_MILLIS + 1)).isEqualTo(Meeting.NEW);
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(11, 2))).isTrue();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(15, 900))).isTrue();
+    assertThat(reached(11, AGE_MILLIS)).isEqualTo(SenderStatus.KNOWN);
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(11, 1))).isFalse();
+    assertThat(reached(11, AGE_MILLIS + 1)).isEqualTo(SenderStatus.NEW);
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(11, 2))).isTrue();
   }
 
   @Test
@@ -73,23 +73,23 @@ class ReachablePeersTest {
   void messagesOfAnEarlierSessionAreNotNewAfterALaterOne() {
     reached(15, 0);
     reached(16, 1);
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(15, 900))).isFalse();
-    assertThat(peers.newestBeacon(PEER, new Message.Stamp(16, 1))).isTrue();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(15, 900))).isFalse();
+    assertThat(peers.acceptBeacon(PEER, new Message.Stamp(16, 1))).isTrue();
   }
 
   @Test
   @Shows("X-28")
   void aSilentMemberNoLongerCounts() {
     reached(1, 0);
-    peers.forget(AGE_MILLIS, AGE_MILLIS);
+    peers.evictSilent(AGE_MILLIS, AGE_MILLIS);
     assertThat(peers.count()).isOne();
-    peers.forget(AGE_MILLIS, 2 * AGE_MILLIS - 1);
+    peers.evictSilent(AGE_MILLIS, 2 * AGE_MILLIS - 1);
     assertThat(peers.count()).as("looked for once in a minute").isOne();
-    peers.forget(AGE_MILLIS, 2 * AGE_MILLIS);
+    peers.evictSilent(AGE_MILLIS, 2 * AGE_MILLIS);
     assertThat(peers.count()).isZero();
   }
 
-  private Meeting reached(long session, long nowMono) {
-    return peers.reached(PEER, session, AGE_MILLIS, nowMono);
+  private SenderStatus reached(long session, long nowMono) {
+    return peers.markReachable(PEER, session, AGE_MILLIS, nowMono);
   }
 }

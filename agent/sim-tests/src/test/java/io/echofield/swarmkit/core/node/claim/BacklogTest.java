@@ -61,7 +61,7 @@ class BacklogTest {
   }
 
   private void awaitHeldTasks(VirtualNode node, WaitCode why) {
-    assertThat(swarm.runUntil(() -> !node.core().waiting(why).isEmpty(), 10 * MINUTE))
+    assertThat(swarm.runUntil(() -> !node.core().tasksWaitingFor(why).isEmpty(), 10 * MINUTE))
         .as("creations arrive before their ends")
         .isNotNegative();
   }
@@ -81,7 +81,7 @@ class BacklogTest {
   }
 
   private Optional<Reason.Code> reason(VirtualNode node, TaskId task) {
-    return node.core().waitingFor(task.key()).map(Reason::code);
+    return node.core().waitReason(task.key()).map(Reason::code);
   }
 
   @ParameterizedTest(name = "metered: {0}")
@@ -127,9 +127,9 @@ class BacklogTest {
     TaskId targeted = late.add(late, "noop").orElseThrow();
     swarm.run(1_000);
     assertThat(late.executed)
-        .extracting(Job.RunRemedy::task)
+        .extracting(Job.RunAction::task)
         .containsExactlyInAnyOrder(any, targeted);
-    assertThat(late.core().waiting(WaitCode.WAIT_CATCH_UP)).isNotEmpty();
+    assertThat(late.core().tasksWaitingFor(WaitCode.WAIT_CATCH_UP)).isNotEmpty();
     awaitDone(late);
     assertThat(runs(swarm, any)).isEqualTo(1);
   }
@@ -151,7 +151,7 @@ class BacklogTest {
     VirtualNode returning = returnsWithAnOpenTask();
     TaskId own = addAny(returning, "noop");
     swarm.run(GIVE_UP_MILLIS - 1_000);
-    assertThat(returning.executed).extracting(Job.RunRemedy::task).containsExactly(own);
+    assertThat(returning.executed).extracting(Job.RunAction::task).containsExactly(own);
     swarm.run(5_000);
     assertThat(runs(returning, tasks.get(0))).isEqualTo(1);
   }
@@ -214,7 +214,8 @@ class BacklogTest {
 
   private void carry(VirtualNode to, List<Entry> entries, List<Message.Heads> heads) {
     to.command(
-        new Command.TakeCarried(Optional.empty(), base.author(), "", 0, entries, List.of(), heads));
+        new Command.ImportBundle(
+            Optional.empty(), base.author(), "", 0, entries, List.of(), heads));
   }
 
   private static List<Entry> entriesOf(VirtualNode node) {

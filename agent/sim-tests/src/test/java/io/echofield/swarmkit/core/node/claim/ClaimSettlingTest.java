@@ -162,7 +162,7 @@ class ClaimSettlingTest {
     frozen.suspend();
     TaskId first = addAny(creator, "noop");
     swarm.run(5_000);
-    assertThat(creator.core().waitingFor(first.key()).orElseThrow().text("peer"))
+    assertThat(creator.core().waitReason(first.key()).orElseThrow().text("peer"))
         .isEqualTo(creator.core().nameOf(frozen.author()));
     assertThat(5_000 + swarm.runUntil(() -> runs(creator, first) > 0, 10 * MINUTE))
         .isBetween(NodeSettings.LEASE_MILLIS, NodeSettings.LEASE_MILLIS + 1_000);

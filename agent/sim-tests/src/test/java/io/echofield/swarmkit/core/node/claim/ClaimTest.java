@@ -119,7 +119,7 @@ class ClaimTest {
     assertThat(runs(both, task)).isEqualTo(1);
     assertThat(runs(swarm, task)).isEqualTo(1);
     assertThat(view(plain, nobodys).status()).isEqualTo(TaskStatus.OPEN);
-    assertThat(both.core().waitingFor(nobodys.key()))
+    assertThat(both.core().waitReason(nobodys.key()))
         .contains(WaitCode.WAIT_LABEL.reason().with("label", "site=south"));
   }
 
@@ -141,7 +141,7 @@ class ClaimTest {
     TaskId task = addAny(swarm.node(0), "unknown");
     swarm.run(MINUTE);
     assertThat(view(swarm.node(1), task).status()).isEqualTo(TaskStatus.OPEN);
-    assertThat(swarm.node(1).core().waitingFor(task.key()))
+    assertThat(swarm.node(1).core().waitReason(task.key()))
         .contains(WaitCode.WAIT_REFUSED.reason().with("text", "unsupported"));
   }
 
@@ -173,7 +173,7 @@ class ClaimTest {
     TaskView view = view(swarm.node(1), task);
     assertThat(runs(swarm, task)).isEqualTo(3);
     assertThat(view.status()).isEqualTo(TaskStatus.FAILED);
-    assertThat(view.settled()).isTrue();
+    assertThat(view.isSettled()).isTrue();
     assertThat(view.doubleRun()).as("each knew that the last one had failed").isFalse();
   }
 
@@ -258,7 +258,7 @@ class ClaimTest {
       swarm.run(1);
     }
     swarm.run(MINUTE);
-    assertThat(node.executed.stream().map(Job.RunRemedy::task).toList())
+    assertThat(node.executed.stream().map(Job.RunAction::task).toList())
         .containsExactly(
             blocks, added.get(1), added.get(3), added.get(2), added.get(0), added.get(4));
   }
@@ -276,7 +276,7 @@ class ClaimTest {
     TaskId any = accepted(swarm.node(0), after(first, Optional.empty()));
     swarm.run(10_000);
     assertThat(runs(swarm, bound) + runs(swarm, any)).isZero();
-    assertThat(swarm.node(2).core().waitingFor(bound.key()))
+    assertThat(swarm.node(2).core().waitReason(bound.key()))
         .contains(
             WaitCode.WAIT_EARLIER
                 .reason()
@@ -306,7 +306,7 @@ class ClaimTest {
     TaskId first = node.add(node, "broken").orElseThrow();
     TaskId second = accepted(node, after(first, Optional.of(node.author())));
     swarm.run(MINUTE);
-    assertThat(node.core().waitingFor(second.key()).orElseThrow().text("status"))
+    assertThat(node.core().waitReason(second.key()).orElseThrow().text("status"))
         .isEqualTo("failed");
     accepted(node, new Command.RetryTask(first.key()));
     swarm.run(MINUTE);
@@ -350,7 +350,7 @@ class ClaimTest {
     swarm.run(5_000);
     assertThat(runs(swarm, task)).isEqualTo(2);
     assertThat(view(creator, task).term()).isEqualTo(2);
-    assertThat(view(creator, task).settled()).isTrue();
+    assertThat(view(creator, task).isSettled()).isTrue();
   }
 
   @Test

@@ -66,7 +66,7 @@ class ClaimTurnsTest {
     }
 
     @Override
-    public void started(VirtualNode node, Job.RunRemedy job) {
+    public void started(VirtualNode node, Job.RunAction job) {
       started.add(swarm.nowMillis());
     }
 
@@ -136,7 +136,7 @@ class ClaimTurnsTest {
         heard.add(ToyKeys.of("peer-" + peer).author());
         hears(node, "peer-" + peer, node.wallMillis(), true, i + 1);
       }
-      swarm.run(Candidates.FRESH_MILLIS);
+      swarm.run(Candidates.CACHE_MILLIS);
       steps.written.clear();
       long begin = swarm.nowMillis();
       TaskId task = addAny(node, "noop");
@@ -161,7 +161,7 @@ class ClaimTurnsTest {
     hears(node, "young", oldest, true, 1);
     hears(node, "old", oldest - 1, true, 1);
     hears(node, "live", oldest - 1, false, 1);
-    assertThat(node.core().board().present(node.wallMillis()))
+    assertThat(node.core().board().presentPeers(node.wallMillis()))
         .containsExactlyInAnyOrder(ToyKeys.of("young").author(), ToyKeys.of("live").author());
   }
 

@@ -109,7 +109,7 @@ class LeaseTest {
     assertThat(runs(swarm, task)).isEqualTo(1 + ClaimPlanner.TAKEOVERS_MAX);
     VirtualNode left =
         swarm.nodes().stream().filter(VirtualNode::running).findFirst().orElseThrow();
-    assertThat(left.core().waitingFor(task.key()))
+    assertThat(left.core().waitReason(task.key()))
         .contains(WaitCode.WAIT_TAKEOVERS_USED.reason().with("attempts", 3));
   }
 
@@ -118,11 +118,11 @@ class LeaseTest {
   void aClaimSettlesFromTheTimeASlowDiskFinishedWritingIt() {
     LeaseTable leases = new LeaseTable(MINUTE);
     TaskKey task = TaskKey.of(1);
-    leases.claimed(task, 0, 1, false, false, new Now(0, 0));
-    leases.sent(new Now(800, 800));
-    leases.sent(new Now(900, 900));
-    assertThat(leases.held(task).orElseThrow().claimedMono()).isEqualTo(800);
-    assertThat(leases.held(task).orElseThrow().renewed().monoMillis()).isZero();
+    leases.addClaim(task, 0, 1, false, false, new Now(0, 0));
+    leases.markSent(new Now(800, 800));
+    leases.markSent(new Now(900, 900));
+    assertThat(leases.claimOf(task).orElseThrow().claimedMono()).isEqualTo(800);
+    assertThat(leases.claimOf(task).orElseThrow().renewedAt().monoMillis()).isZero();
   }
 
   @Test
@@ -137,7 +137,7 @@ class LeaseTest {
     holder.crash();
     swarm.run(30 * MINUTE);
     assertThat(runs(swarm, task)).isEqualTo(1);
-    assertThat(others(holder).get(0).core().waitingFor(task.key()))
+    assertThat(others(holder).get(0).core().waitReason(task.key()))
         .contains(WaitCode.WAIT_EXCLUSIVE.reason());
   }
 
@@ -293,7 +293,7 @@ class LeaseTest {
             1,
             0,
             false,
-            List.of(new Message.Beacon.Lease(LeaseTable.number(task.key()), (int) term)),
+            List.of(new Message.Beacon.Lease(LeaseTable.toLong(task.key()), (int) term)),
             Optional.empty(),
             sender.id().text(),
             Bytes.EMPTY,
@@ -321,7 +321,7 @@ class LeaseTest {
     assertThat(runs(near, task)).isEqualTo(1);
     far.restart();
     near.crash();
-    swarm.run(LeaseTable.FAR_LEASES * NodeSettings.LEASE_MILLIS - MINUTE);
+    swarm.run(LeaseTable.RELAYED_LEASE_PERIODS * NodeSettings.LEASE_MILLIS - MINUTE);
     assertThat(runs(far, task)).isZero();
     swarm.run(2 * MINUTE);
     assertThat(runs(far, task)).isEqualTo(1);
@@ -347,8 +347,8 @@ class LeaseTest {
     SyncSettings sync = new SyncSettings(15_000, 60_000, false, false);
     assertThatThrownBy(() -> settings(sync, 59_999)).hasMessageContaining("1 min or more");
     assertThat(settings(sync, 60_000).leaseMillis()).isEqualTo(60_000);
-    assertThat(NodeSettings.usualLeaseMillis(10_000)).isEqualTo(60_000);
-    assertThat(NodeSettings.usualLeaseMillis(30_000)).isEqualTo(120_000);
+    assertThat(NodeSettings.defaultLeaseMillis(10_000)).isEqualTo(60_000);
+    assertThat(NodeSettings.defaultLeaseMillis(30_000)).isEqualTo(120_000);
   }
 
   private static NodeSettings settings(SyncSettings sync, long leaseMillis) {
@@ -363,14 +363,14 @@ class LeaseTest {
         new TreeMap<>(),
         leaseMillis,
         "",
-        HealingSettings.USUAL,
+        HealingSettings.DEFAULT,
         Optional.empty());
   }
 
   @Test
   void aTaskKeyIsEncodedAsANumber() {
     TaskKey key = new TaskKey(Bytes.ofHex("80000000000000ff"));
-    assertThat(LeaseTable.number(key)).isEqualTo(0x80000000000000ffL);
-    assertThat(TaskKey.of(LeaseTable.number(key))).isEqualTo(key);
+    assertThat(LeaseTable.toLong(key)).isEqualTo(0x80000000000000ffL);
+    assertThat(TaskKey.of(LeaseTable.toLong(key))).isEqualTo(key);
   }
 }

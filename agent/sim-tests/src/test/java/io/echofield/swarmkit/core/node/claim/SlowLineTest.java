@@ -53,8 +53,8 @@ class SlowLineTest {
     long before = line.carriedBytes();
     for (int minute = 0; minute < 30; minute++) {
       swarm.run(MINUTE);
-      assertThat(base.core().board().present(base.wallMillis())).contains(van.author());
-      assertThat(van.core().board().present(van.wallMillis())).hasSize(9);
+      assertThat(base.core().board().presentPeers(base.wallMillis())).contains(van.author());
+      assertThat(van.core().board().presentPeers(van.wallMillis())).hasSize(9);
     }
     assertThat(line.carriedBytes() - before).isLessThan(30 * BYTES_A_MINUTE / 20);
   }
@@ -99,7 +99,7 @@ class SlowLineTest {
     gateway.heal(broker);
     for (int minute = 1; minute <= 70; minute++) {
       swarm.run(MINUTE);
-      assertThat(base.core().board().present(base.wallMillis()))
+      assertThat(base.core().board().presentPeers(base.wallMillis()))
           .as("minute %d", minute)
           .contains(pump.author());
     }
@@ -107,7 +107,7 @@ class SlowLineTest {
     swarm.run(1_000);
     pump.crash();
     swarm.run(2 * MINUTE);
-    assertThat(base.core().board().present(base.wallMillis())).doesNotContain(pump.author());
+    assertThat(base.core().board().presentPeers(base.wallMillis())).doesNotContain(pump.author());
   }
 
   @Test

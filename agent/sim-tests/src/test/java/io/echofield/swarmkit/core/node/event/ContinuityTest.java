@@ -167,7 +167,7 @@ class ContinuityTest {
     settle(swarm);
     assertThat(kind(node)).contains(Kind.RESTORED);
     assertThat(ownLog(node)).isNotEqualTo(former);
-    assertThat(swarm.node(2).core().ledger().log(former).forked()).isTrue();
+    assertThat(swarm.node(2).core().ledger().log(former).isForked()).isTrue();
     everywhereDone(swarm, lost, fresh);
     assertThat(startOf(swarm.node(2), ownLog(node)).cause()).isEqualTo(Body.EpochStart.Cause.SEEN);
   }
@@ -187,7 +187,7 @@ class ContinuityTest {
     assertThat(kind(node)).contains(Kind.LOST_PARTS);
     assertThat(node.core().session()).isGreaterThan(record.session());
     assertThat(startOf(node, ownLog(node)).earlier())
-        .contains(new Body.EpochStart.Earlier(former.epoch(), record.ownSeq()));
+        .contains(new Body.EpochStart.EarlierEpoch(former.epoch(), record.ownSeq()));
     TaskId fresh = node.add(swarm.node(1), "noop").orElseThrow();
     settle(swarm);
     noForks(swarm);
@@ -208,7 +208,7 @@ class ContinuityTest {
     node.start();
     assertThat(kind(node)).contains(Kind.LOST_PARTS);
     assertThat(startOf(node, ownLog(node)).earlier())
-        .extracting(Body.EpochStart.Earlier::epoch)
+        .extracting(Body.EpochStart.EarlierEpoch::epoch)
         .containsExactly(former.epoch());
     settle(swarm);
     noForks(swarm);
@@ -250,7 +250,7 @@ class ContinuityTest {
       node.move(place);
       node.start();
       swarm.run(5_000);
-      assertThat(seen(swarm, node).hasLeft()).isFalse();
+      assertThat(seen(swarm, node).isShutDown()).isFalse();
       assertThat(seen(swarm, node).session()).isEqualTo(node.core().session());
     }
   }
@@ -289,9 +289,10 @@ class ContinuityTest {
     node.start();
     node.restart();
     long since = shown(node).orElseThrow().sinceWallMillis();
-    assertThat(node.core().continuity(since + ContinuityMonitor.NOTICE_MILLIS - 1).shown())
+    assertThat(node.core().continuity(since + ContinuityMonitor.NOTICE_MILLIS - 1).currentBreak())
         .isPresent();
-    assertThat(node.core().continuity(since + ContinuityMonitor.NOTICE_MILLIS).shown()).isEmpty();
+    assertThat(node.core().continuity(since + ContinuityMonitor.NOTICE_MILLIS).currentBreak())
+        .isEmpty();
   }
 
   /** A copy starts elsewhere while the original runs; its place may show that it is a copy. */
@@ -328,7 +329,8 @@ class ContinuityTest {
               .allSatisfy(task -> assertThat(status(node, task)).contains(DONE));
         }
       }
-      assertThat(swarm.node(1).core().ledger().log(former).forked()).isEqualTo(place == Place.SAME);
+      assertThat(swarm.node(1).core().ledger().log(former).isForked())
+          .isEqualTo(place == Place.SAME);
       assertThat(epochs(original, original)).isLessThanOrEqualTo(3);
     }
   }
@@ -355,7 +357,7 @@ class ContinuityTest {
     assertThat(kind(original)).contains(Kind.ELSEWHERE);
     assertThat(kind(copy)).contains(Kind.ELSEWHERE);
     assertThat(epochs(swarm.node(1), original)).isEqualTo(epochs);
-    long leaps = 2 * Sessions.LEAPS_MAX * (hours * HOUR / Sessions.LEAP_PAUSE_MILLIS + 1);
+    long leaps = 2 * Sessions.BUMPS_MAX * (hours * HOUR / Sessions.BUMP_WINDOW_MILLIS + 1);
     assertThat(Math.max(original.core().session(), copy.core().session()) - session)
         .isLessThanOrEqualTo(leaps);
     assertThat(swarm.converged()).isTrue();
@@ -373,7 +375,7 @@ class ContinuityTest {
     copy.goodbye();
     swarm.run(1_000);
     copy.crash();
-    swarm.run(IncarnationDetector.QUIET_MILLIS + MINUTE);
+    swarm.run(IncarnationDetector.DUPLICATE_TIMEOUT_MILLIS + MINUTE);
     assertThat(kind(original)).contains(Kind.COPIED);
     long session = original.core().session();
     assertThat(swarm.node(1).core().board().peer(original.author()).orElseThrow().session())
@@ -454,7 +456,7 @@ class ContinuityTest {
     TaskId fresh = swarm.node(1).add(node, "noop").orElseThrow();
     settle(swarm);
 
-    assertThat(node.executed).extracting(Job.RunRemedy::task).containsExactly(fresh);
+    assertThat(node.executed).extracting(Job.RunAction::task).containsExactly(fresh);
   }
 
   @Test
@@ -467,7 +469,7 @@ class ContinuityTest {
     node.start();
     TaskId own = node.add(node, "noop").orElseThrow();
     swarm.run(1_000);
-    assertThat(node.executed).extracting(Job.RunRemedy::task).containsExactly(own);
+    assertThat(node.executed).extracting(Job.RunAction::task).containsExactly(own);
     swarm.run(5 * MINUTE);
     assertThat(node.executed).hasSize(2);
 
@@ -532,7 +534,7 @@ class ContinuityTest {
 
   private static void noForks(VirtualSwarm swarm) {
     for (VirtualNode node : swarm.nodes()) {
-      assertThat(node.core().ledger().logs().values()).noneMatch(LogState::forked);
+      assertThat(node.core().ledger().logs().values()).noneMatch(LogState::isForked);
     }
   }
 
@@ -563,7 +565,7 @@ class ContinuityTest {
   }
 
   private static Optional<ContinuityBreak> shown(VirtualNode node) {
-    return node.core().continuity(node.wallMillis()).shown();
+    return node.core().continuity(node.wallMillis()).currentBreak();
   }
 
   private static Optional<Kind> kind(VirtualNode node) {

@@ -112,7 +112,7 @@ class ReadOnlyTest {
       swarm.run(500);
     }
     swarm.run(5 * MINUTE);
-    assertThat(full.core().deferred()).isGreaterThanOrEqualTo(20);
+    assertThat(full.core().deferredCount()).isGreaterThanOrEqualTo(20);
     assertThat(full.core().rejections().counts()).isEmpty();
     assertThat(full.core().ledger().index().taskCount()).isZero();
     LogId log = new LogId(peer.author(), (int) peer.core().epoch());
@@ -168,11 +168,11 @@ class ReadOnlyTest {
     swarm.run(5 * MINUTE);
     assertThat(full.executed).hasSize(1);
     TaskId next = full.executed.get(0).task().equals(one) ? other : one;
-    assertThat(full.core().waitingFor(next.key()))
+    assertThat(full.core().waitReason(next.key()))
         .contains(WaitCode.WAIT_READ_ONLY.reason().with("text", "no space left"));
     full.freeDisk();
     swarm.run(2 * MINUTE);
-    assertThat(full.executed).extracting(Job.RunRemedy::task).containsExactlyInAnyOrder(one, other);
+    assertThat(full.executed).extracting(Job.RunAction::task).containsExactlyInAnyOrder(one, other);
     assertThat(peer.task(one).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
     assertThat(peer.task(other).orElseThrow().status()).isEqualTo(TaskStatus.DONE);
   }
@@ -216,7 +216,7 @@ class ReadOnlyTest {
     fill();
     full.goodbye();
     swarm.run(1_000);
-    assertThat(heard().goodbye()).isTrue();
+    assertThat(heard().sentShutdownNotice()).isTrue();
   }
 
   @Test
@@ -229,7 +229,7 @@ class ReadOnlyTest {
     cell.wipe();
     full.freeDisk();
     full.restart();
-    assertThat(full.core().board().peer(peer.author()).orElseThrow().goodbye()).isTrue();
+    assertThat(full.core().board().peer(peer.author()).orElseThrow().sentShutdownNotice()).isTrue();
   }
 
   @ParameterizedTest(name = "seed {0}")

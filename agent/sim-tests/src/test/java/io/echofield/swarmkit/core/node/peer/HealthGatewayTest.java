@@ -247,7 +247,7 @@ class HealthGatewayTest {
     van.crash();
     long missedMillis =
         swarm.runUntil(
-            () -> desk.core().board().viewIfThere(van.author(), desk.wallMillis()).isEmpty(),
+            () -> desk.core().board().viewIfReachable(van.author(), desk.wallMillis()).isEmpty(),
             45 * MINUTE);
     assertThat(missedMillis).isNotNegative();
     swarm.run(MINUTE);

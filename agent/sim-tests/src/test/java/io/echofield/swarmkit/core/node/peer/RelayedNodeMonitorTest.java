@@ -250,6 +250,6 @@ class RelayedNodeMonitorTest {
   }
 
   private long heard(VirtualNode at, VirtualNode of) {
-    return at.core().board().peer(of.author()).orElseThrow().heardWallMillis();
+    return at.core().board().peer(of.author()).orElseThrow().lastSeenWallMillis();
   }
 }

@@ -155,7 +155,7 @@ class AnswerSizeTest {
 
   /** Sends forty ranges that all differ from the node's. */
   private void describeOtherwise() {
-    node.core().ledger().liveIndex().want();
+    node.core().ledger().liveIndex().request();
     node.core().ledger().liveIndex().build();
     List<Range> ranges = new ArrayList<>();
     for (Bytes bound :

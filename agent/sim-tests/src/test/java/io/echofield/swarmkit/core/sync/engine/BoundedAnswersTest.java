@@ -52,7 +52,7 @@ class BoundedAnswersTest {
     Range range = new Range(Bytes.EMPTY, new Content.Items(Collections.nCopies(4, listed)));
     Message.Ranges theirs =
         new Message.Ranges(Message.Ranges.Space.LIVE, new Message.Stamp(1, 1), 1, List.of(range));
-    RangesAnswer answer = RangesAnswer.to(LinkSessions.alone().context, theirs, own, 8);
+    RangesAnswer answer = RangesAnswer.inReplyTo(LinkSessions.alone().context, theirs, own, 8);
     Content whole = new Content.Items(List.of(LiveIndex.id(record).bytes()));
     assertThat(answer.ranges()).containsExactly(new Range(Bytes.EMPTY, whole));
   }
@@ -100,8 +100,9 @@ class BoundedAnswersTest {
     for (int i = 0; i < PendingAnswers.RANGES_MAX; i++) {
       ranges.add(new Message.Want.LogRange(LOG, 1, 100_000 + i));
     }
-    link.answers.asked(new Message.Want(new Message.Stamp(1, 1), ranges, List.of(), List.of()), 0);
-    link.answers.overheard(entries.stream().filter(e -> e.seq() % 2 == 0).toList(), 0);
+    link.answers.onRequest(
+        new Message.Want(new Message.Stamp(1, 1), ranges, List.of(), List.of()), 0);
+    link.answers.onOverheard(entries.stream().filter(e -> e.seq() % 2 == 0).toList(), 0);
     assertThat(link.answers.pending.ranges()).hasSizeLessThanOrEqualTo(PendingAnswers.RANGES_MAX);
   }
 
@@ -113,7 +114,7 @@ class BoundedAnswersTest {
     for (int i = 0; i < 8_193; i++) {
       ids.add(new EntryId(Bytes.ofHex(Texts.format("%064x", i))));
     }
-    pending.lacked(ids);
+    pending.addMissing(ids);
     assertThat(pending.items()).isEqualTo(ids.subList(0, 8_192));
   }
 
@@ -126,10 +127,10 @@ class BoundedAnswersTest {
     StoredEntry first = ledger.reader().log(LOG, 1, 1, 1).get(0);
     IdSum one = IdSum.ZERO.plus(entries.get(0).id());
     PeerHoldings holdings = new PeerHoldings();
-    holdings.show(heads(new Message.Heads.Item(LOG, 1, 1, one, 0)), ledger);
+    holdings.recordHeads(heads(new Message.Heads.Item(LOG, 1, 1, one, 0)), ledger);
     assertThat(holdings.holds(first, ledger)).isFalse();
     IdSum two = one.plus(entries.get(1).id());
-    holdings.show(heads(new Message.Heads.Item(LOG, 2, 2, two, 0)), ledger);
+    holdings.recordHeads(heads(new Message.Heads.Item(LOG, 2, 2, two, 0)), ledger);
     assertThat(holdings.holds(first, ledger)).isTrue();
   }
 
@@ -139,14 +140,14 @@ class BoundedAnswersTest {
     Entry entry = entries(1).get(0);
     link.context.ledger().merge(entry);
     PendingAnswers pending = new PendingAnswers(link.context);
-    pending.asked(pieceOf(entry.id().bytes().slice(0, 8), 40));
-    pending.asked(pieceOf(entry.id().bytes(), 80));
+    pending.addRequest(pieceOf(entry.id().bytes().slice(0, 8), 40));
+    pending.addRequest(pieceOf(entry.id().bytes(), 80));
     assertThat(pending.items()).containsExactly(entry.id());
     assertThat(pending.take(entry.id())).isEqualTo(40);
-    pending.lacked(List.of(entry.id()));
-    pending.asked(pieceOf(entry.id().bytes().slice(0, 8), 40));
-    assertThat(pending.firstRest()).isEmpty();
-    assertThat(pending.sent(List.of(entry))).isTrue();
+    pending.addMissing(List.of(entry.id()));
+    pending.addRequest(pieceOf(entry.id().bytes().slice(0, 8), 40));
+    assertThat(pending.firstPartial()).isEmpty();
+    assertThat(pending.removeSent(List.of(entry))).isTrue();
     assertThat(pending.isEmpty()).isTrue();
   }
 
@@ -159,7 +160,8 @@ class BoundedAnswersTest {
   void headsOfUnknownLogsAreNotKept() {
     LinkSession link = LinkSessions.alone();
     PeerHoldings holdings = new PeerHoldings();
-    holdings.show(heads(new Message.Heads.Item(LOG, 1, 1, IdSum.ZERO, 0)), link.context.ledger());
+    holdings.recordHeads(
+        heads(new Message.Heads.Item(LOG, 1, 1, IdSum.ZERO, 0)), link.context.ledger());
     assertThat(holdings.size()).isZero();
   }
 

@@ -82,7 +82,7 @@ class CalmBeaconsTest {
 
   private static long present(VirtualNode node) {
     return node.core().board().views(node.wallMillis()).stream()
-        .filter(view -> view.state().isThere())
+        .filter(view -> view.state().isReachable())
         .count();
   }
 }

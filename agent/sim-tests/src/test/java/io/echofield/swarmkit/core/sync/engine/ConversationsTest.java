@@ -65,7 +65,7 @@ class ConversationsTest {
   @Test
   void entriesAreSentImmediatelyAndHeadsAreDelayed() {
     long counter = begin(MANY);
-    node.core().ledger().liveIndex().want();
+    node.core().ledger().liveIndex().request();
     node.core().ledger().liveIndex().build();
     describe(Space.LIVE, counter, EMPTY);
     assertThat(said.entries()).isNotEmpty();

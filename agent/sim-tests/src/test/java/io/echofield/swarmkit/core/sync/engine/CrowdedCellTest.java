@@ -75,7 +75,7 @@ class CrowdedCellTest {
     swarm.cell(0).deaf(slow, true);
     swarm.node(0).add(swarm.node(2), "noop");
     swarm.run(20_000);
-    slow.core().unreadFrames(unread);
+    slow.core().setUnreadFrames(unread);
     swarm.cell(0).deaf(slow, false);
     List<Long> requests = requestTimes(swarm, slow);
 

@@ -24,10 +24,10 @@ class ForkedLogsTest {
     link.context.ledger().merge(one);
     link.context.ledger().merge(other);
     ask(1, 1);
-    link.answers.overheard(List.of(one), 0);
-    assertThat(link.answers.busy()).as("the other one is still owed").isTrue();
-    link.answers.overheard(List.of(other), 0);
-    assertThat(link.answers.busy()).isFalse();
+    link.answers.onOverheard(List.of(one), 0);
+    assertThat(link.answers.isBusy()).as("the other one is still owed").isTrue();
+    link.answers.onOverheard(List.of(other), 0);
+    assertThat(link.answers.isBusy()).isFalse();
   }
 
   @Test
@@ -35,8 +35,8 @@ class ForkedLogsTest {
     link.context.ledger().merge(cancel(1, "one"));
     link.context.ledger().merge(cancel(2, "two"));
     ask(1, 2);
-    link.answers.overheard(List.of(cancel(1, "one"), cancel(2, "two")), 0);
-    assertThat(link.answers.busy()).isFalse();
+    link.answers.onOverheard(List.of(cancel(1, "one"), cancel(2, "two")), 0);
+    assertThat(link.answers.isBusy()).isFalse();
   }
 
   @Test
@@ -48,21 +48,21 @@ class ForkedLogsTest {
     reached(new Message.Heads.Item(LOG, made, made, IdSum.ZERO, 0));
     reached(new Message.Heads.Item(LOG, 2, 3, IdSum.ZERO, 2));
     for (int i = 0; i < 5; i++) {
-      link.wants.ask(i * 60_000L);
+      link.wants.buildRequest(i * 60_000L);
     }
-    WantContent asked = link.wants.ask(600_000);
+    WantContent asked = link.wants.buildRequest(600_000);
     assertThat(asked.ranges()).contains(new Message.Want.LogRange(LOG, 1, 2));
     assertThat(asked.signatures()).containsExactly(LOG);
   }
 
   private void reached(Message.Heads.Item item) {
-    link.wants.heard(item, true, 0);
+    link.wants.onPeerHead(item, true, 0);
   }
 
   private void ask(long from, long to) {
     List<Message.Want.LogRange> ranges = List.of(new Message.Want.LogRange(LOG, from, to));
     Message.Stamp stamp = new Message.Stamp(1, 1);
-    link.answers.asked(new Message.Want(stamp, ranges, List.of(), List.of()), 0);
+    link.answers.onRequest(new Message.Want(stamp, ranges, List.of(), List.of()), 0);
   }
 
   private static Entry cancel(long seq, String reason) {

@@ -43,14 +43,14 @@ class LargeFramesTest {
     Stranger sender = new Stranger(node, cell, "sender");
 
     sender.brings(entries(1, 200));
-    assertThat(node.core().takesFrame()).isTrue();
+    assertThat(node.core().isProcessingFrame()).isTrue();
     assertThat(held(node)).isBetween(1L, 100L);
 
     sender.brings(entries(201, 400));
     assertThat(held(node)).isBetween(201L, 300L);
 
     swarm.run(100);
-    assertThat(node.core().takesFrame()).isFalse();
+    assertThat(node.core().isProcessingFrame()).isFalse();
     assertThat(held(node)).isEqualTo(400);
   }
 

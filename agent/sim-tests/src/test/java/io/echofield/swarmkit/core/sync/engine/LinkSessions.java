@@ -96,7 +96,7 @@ public final class LinkSessions {
     }
 
     @Override
-    public boolean knowsHealth() {
+    public boolean hasHealthReport() {
       return true;
     }
 
@@ -106,7 +106,7 @@ public final class LinkSessions {
     }
 
     @Override
-    public boolean isSound(Author peer) {
+    public boolean isPresumedAlive(Author peer) {
       return true;
     }
 
@@ -114,12 +114,12 @@ public final class LinkSessions {
     public void listen(LinkName link, Listening listening) {}
 
     @Override
-    public void session(long session) {
+    public void saveSession(long session) {
       throw new IllegalStateException("there is no other life");
     }
 
     @Override
-    public void cursor(LinkName link, long arrival) {
+    public void saveCursor(LinkName link, long arrival) {
       throw new IllegalStateException("nobody shows anything");
     }
   }

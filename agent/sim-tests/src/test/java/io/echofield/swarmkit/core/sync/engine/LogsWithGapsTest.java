@@ -46,7 +46,7 @@ class LogsWithGapsTest {
     }
     int asked = 0;
     while (link.wants.dueMono() < MessageSender.NEVER && asked < 1_000) {
-      link.wants.ask(link.wants.dueMono());
+      link.wants.buildRequest(link.wants.dueMono());
       asked++;
     }
     assertThat(asked).as("three rounds without an answer and what was begun").isLessThan(4 * 20);
@@ -65,14 +65,14 @@ class LogsWithGapsTest {
   private long shown(LogId log, int more) {
     long count = link.context.ledger().log(log).count() + more;
     long newest = link.context.ledger().log(log).maxSeq() + more;
-    link.wants.heard(new Message.Heads.Item(log, newest, count, IdSum.ZERO, 0), true, 0);
+    link.wants.onPeerHead(new Message.Heads.Item(log, newest, count, IdSum.ZERO, 0), true, 0);
     return newest;
   }
 
   private List<Message.Want.LogRange> ask(int requests) {
     List<Message.Want.LogRange> asked = new ArrayList<>();
     for (int i = 0; i < requests; i++) {
-      asked.addAll(link.wants.ask(link.wants.dueMono()).ranges());
+      asked.addAll(link.wants.buildRequest(link.wants.dueMono()).ranges());
     }
     return asked;
   }

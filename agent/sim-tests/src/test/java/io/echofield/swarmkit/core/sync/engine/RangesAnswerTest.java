@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RangesAnswerTest {
   private static final Bytes ALL = Bytes.EMPTY;
   private static final long SALT = 5;
-  private static final int LEAF = RangesAnswer.LEAF;
+  private static final int LEAF = RangesAnswer.LEAF_RECORDS_MAX;
   private static final int LAN = RangesAnswer.LAN_FANOUT;
   private static final int RADIO = RangesAnswer.RADIO_FANOUT;
 
@@ -74,7 +74,7 @@ class RangesAnswerTest {
         .containsExactly(new Range(ALL, new Content.Items(ids(own, 8))));
     RangesAnswer heads = opening(Space.HEADS, tree(Space.HEADS, LEAF), LAN);
     assertThat(heads.ranges()).isEmpty();
-    assertThat(heads.reports()).containsExactly(new RangesAnswer.Span(ALL, ALL));
+    assertThat(heads.spansToReport()).containsExactly(new RangesAnswer.Span(ALL, ALL));
     assertThat(opening(Space.LIVE, tree(Space.LIVE, 0), LAN).ranges())
         .containsExactly(new Range(ALL, new Content.Empty()));
   }
@@ -125,7 +125,7 @@ class RangesAnswerTest {
     RangesAnswer heads =
         answer(Space.HEADS, tree(Space.HEADS, LEAF), new Content.Fingerprint(1), LAN);
     assertThat(heads.ranges()).isEmpty();
-    assertThat(heads.reports()).containsExactly(new RangesAnswer.Span(ALL, ALL));
+    assertThat(heads.spansToReport()).containsExactly(new RangesAnswer.Span(ALL, ALL));
   }
 
   @ParameterizedTest
@@ -143,9 +143,11 @@ class RangesAnswerTest {
     Bytes unknown = Bytes.ofHex("ffffffffffffffff");
     Content listed = new Content.Items(List.of(ids(own, 8).get(1), unknown));
     RangesAnswer answer = answer(Space.LIVE, own, listed, LAN);
-    assertThat(answer.wants()).containsExactly(unknown);
+    assertThat(answer.missingIds()).containsExactly(unknown);
     List<Bytes> whole = ids(own, EntryId.BYTES);
-    assertThat(answer.pushes()).extracting(EntryId::bytes).containsOnly(whole.get(0), whole.get(2));
+    assertThat(answer.entriesToPush())
+        .extracting(EntryId::bytes)
+        .containsOnly(whole.get(0), whole.get(2));
     assertThat(answer.ranges()).isEmpty();
   }
 
@@ -154,14 +156,14 @@ class RangesAnswerTest {
   void forASupersededListedEntryTheLiveOnesAreSent() {
     List<Entry> claims = Claims.twoByOne();
     claims.forEach(context.ledger()::merge);
-    context.ledger().liveIndex().want();
+    context.ledger().liveIndex().request();
     context.ledger().liveIndex().build();
     FingerprintTree own = context.ledger().liveIndex().tree();
     assertThat(own.count()).isOne();
     Content listed = new Content.Items(List.of(claims.get(0).id().prefix()));
     RangesAnswer answer = answer(Space.LIVE, own, listed, LAN);
-    assertThat(answer.pushes()).containsExactly(claims.get(1).id());
-    assertThat(answer.wants()).isEmpty();
+    assertThat(answer.entriesToPush()).containsExactly(claims.get(1).id());
+    assertThat(answer.missingIds()).isEmpty();
   }
 
   @Test
@@ -169,19 +171,19 @@ class RangesAnswerTest {
   void allOfARangeIsSentIfThePeerHoldsNothingThere() {
     FingerprintTree own = tree(Space.LIVE, 20);
     RangesAnswer live = answer(Space.LIVE, own, new Content.Empty(), LAN);
-    assertThat(live.pushes())
+    assertThat(live.entriesToPush())
         .extracting(EntryId::bytes)
         .containsExactlyInAnyOrderElementsOf(ids(own, EntryId.BYTES));
     RangesAnswer heads = answer(Space.HEADS, tree(Space.HEADS, 20), new Content.Empty(), LAN);
-    assertThat(heads.pushes()).isEmpty();
-    assertThat(heads.reports()).containsExactly(new RangesAnswer.Span(ALL, ALL));
+    assertThat(heads.entriesToPush()).isEmpty();
+    assertThat(heads.spansToReport()).containsExactly(new RangesAnswer.Span(ALL, ALL));
   }
 
   private static void assertSilent(RangesAnswer answer) {
     assertThat(answer.ranges()).isEmpty();
-    assertThat(answer.wants()).isEmpty();
-    assertThat(answer.pushes()).isEmpty();
-    assertThat(answer.reports()).isEmpty();
+    assertThat(answer.missingIds()).isEmpty();
+    assertThat(answer.entriesToPush()).isEmpty();
+    assertThat(answer.spansToReport()).isEmpty();
   }
 
   /** Returns a tree of so many records, in the order of their numbers. */
@@ -233,6 +235,6 @@ class RangesAnswerTest {
 
   private RangesAnswer answer(Space space, FingerprintTree own, List<Range> theirs, int fanout) {
     Message.Ranges described = new Message.Ranges(space, new Message.Stamp(1, 9), SALT, theirs);
-    return RangesAnswer.to(context, described, own, fanout);
+    return RangesAnswer.inReplyTo(context, described, own, fanout);
   }
 }

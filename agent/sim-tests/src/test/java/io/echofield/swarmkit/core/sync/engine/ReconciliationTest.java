@@ -138,7 +138,7 @@ class ReconciliationTest {
     setBackBehind(swarm, whole, lacking, 8, 3, seed);
     assertThat(sameLive(whole, lacking)).isFalse();
     assertThat(swarm.runUntil(swarm::converged, 240 * MINUTE)).isNotNegative();
-    assertThat(swarm.nodes()).noneMatch(node -> node.core().ledger().liveIndex().wanted());
+    assertThat(swarm.nodes()).noneMatch(node -> node.core().ledger().liveIndex().isRequested());
   }
 
   @Test

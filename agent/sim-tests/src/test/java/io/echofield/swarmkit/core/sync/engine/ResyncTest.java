@@ -73,8 +73,8 @@ class ResyncTest {
 
   private static boolean marked(long owed) {
     LinkSession link = LinkSessions.owing(owed);
-    link.outbox.perform(link.outbox.dueMono());
-    return link.outbox.resync();
+    link.outbox.sendDue(link.outbox.dueMono());
+    return link.outbox.needsResync();
   }
 
   private long held() {

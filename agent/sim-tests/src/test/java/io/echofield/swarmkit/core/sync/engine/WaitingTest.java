@@ -76,7 +76,7 @@ class WaitingTest {
   private void reached(LinkLimits limits, int members) {
     link = LinkSessions.alone(limits);
     for (int i = 0; i < members; i++) {
-      link.peers.reached(ToyKeys.of("member " + i).author(), 1, link.silenceMillisMax(), 0);
+      link.peers.markReachable(ToyKeys.of("member " + i).author(), 1, link.silenceMillisMax(), 0);
     }
   }
 

@@ -37,7 +37,7 @@ class WantPlanTest {
     Set<LogId> asked = new HashSet<>();
     long now = 100;
     for (int request = 0; request < 11; request++) {
-      WantContent want = plan.ask(now);
+      WantContent want = plan.buildRequest(now);
       assertThat(want.ranges()).hasSizeLessThanOrEqualTo(WantContent.RANGES_MAX);
       want.ranges().forEach(range -> asked.add(range.log()));
       now = plan.dueMono();
@@ -47,7 +47,7 @@ class WantPlanTest {
         .as("pauses do not grow before all had a turn")
         .isLessThanOrEqualTo(100 + 11 * 4_000);
     for (int request = 0; request < 33; request++) {
-      plan.ask(now);
+      plan.buildRequest(now);
       now = plan.dueMono();
     }
     assertThat(plan.dueMono()).as("nobody answered any of it").isEqualTo(MessageSender.NEVER);
@@ -63,7 +63,7 @@ class WantPlanTest {
     for (int request = 0;
         request < 2 * WantedLogs.TARGETS_MAX / WantContent.RANGES_MAX;
         request++) {
-      plan.ask(plan.dueMono()).ranges().forEach(range -> asked.add(range.log()));
+      plan.buildRequest(plan.dueMono()).ranges().forEach(range -> asked.add(range.log()));
     }
     assertThat(asked).hasSize(WantedLogs.TARGETS_MAX);
   }
@@ -74,7 +74,7 @@ class WantPlanTest {
     reached(1);
     int requests = 0;
     while (plan.dueMono() < MessageSender.NEVER && requests < 100) {
-      plan.ask(plan.dueMono());
+      plan.buildRequest(plan.dueMono());
       requests++;
     }
     assertThat(requests).isBetween(3, 10);
@@ -87,21 +87,25 @@ class WantPlanTest {
   void unansweredIdsLeaveRoomForLogsAndAreDropped() {
     for (int ids = 1; ids <= 40; ids++) {
       LinkSession radio = LinkSessions.alone(LinkLimits.radio(200, 60));
-      radio.wants.lists(ids(ids), 0);
-      radio.wants.heard(item(1), true, 0);
-      WantContent first = radio.wants.ask(radio.wants.dueMono());
+      radio.wants.addMissingIds(ids(ids), 0);
+      radio.wants.onPeerHead(item(1), true, 0);
+      WantContent first = radio.wants.buildRequest(radio.wants.dueMono());
       assertThat(first.ranges()).as("with %d ids", ids).isNotEmpty();
       Set<Bytes> asked = new HashSet<>();
       first.items().forEach(item -> asked.add(item.id()));
       while (radio.wants.dueMono() < MessageSender.NEVER) {
-        radio.wants.ask(radio.wants.dueMono()).items().forEach(item -> asked.add(item.id()));
+        radio
+            .wants
+            .buildRequest(radio.wants.dueMono())
+            .items()
+            .forEach(item -> asked.add(item.id()));
       }
       assertThat(asked).as("all of %d had a turn", ids).hasSize(ids);
     }
-    plan.lists(ids(5), 0);
+    plan.addMissingIds(ids(5), 0);
     int requests = 0;
     while (plan.dueMono() < MessageSender.NEVER) {
-      plan.ask(plan.dueMono());
+      plan.buildRequest(plan.dueMono());
       requests++;
     }
     assertThat(requests).isLessThanOrEqualTo(WantedIds.REQUESTS_MAX + 1);
@@ -114,9 +118,9 @@ class WantPlanTest {
     List<Entry> others = List.of(Cancels.at(Cancels.log(7), 1, "another"));
     long before = 0;
     for (int request = 0; request < 3; request++) {
-      plan.ask(plan.dueMono());
+      plan.buildRequest(plan.dueMono());
       long due = plan.dueMono();
-      plan.progress(others, due - 1);
+      plan.onEntries(others, due - 1);
       assertThat(plan.dueMono()).as("neither sooner nor later").isEqualTo(due);
       assertThat(due - before).as("pauses grow").isGreaterThan(before);
       before = due;
@@ -128,11 +132,11 @@ class WantPlanTest {
   void aRequestHasAtMostAThousandIdsAndRangesBesideThem() {
     List<Bytes> many =
         IntStream.range(0, 1_200).mapToObj(i -> Bytes.ofHex(Texts.format("%016x", i))).toList();
-    plan.lists(many, 0);
+    plan.addMissingIds(many, 0);
     for (int i = 0; i < WantContent.RANGES_MAX + 1; i++) {
       reached(i);
     }
-    WantContent asked = plan.ask(plan.dueMono());
+    WantContent asked = plan.buildRequest(plan.dueMono());
     assertThat(asked.items()).hasSize(1_000);
     assertThat(asked.ranges()).hasSize(32);
   }
@@ -142,9 +146,9 @@ class WantPlanTest {
   void aSignatureIsRequestedWithAtMostAThousandEntries() {
     LogId near = item(1).log();
     LogId far = item(2).log();
-    plan.heard(new Message.Heads.Item(near, 1_024, 1_024, IdSum.ZERO, 1_024), true, 0);
-    plan.heard(new Message.Heads.Item(far, 1_025, 1_025, IdSum.ZERO, 1_025), true, 0);
-    WantContent asked = plan.ask(plan.dueMono());
+    plan.onPeerHead(new Message.Heads.Item(near, 1_024, 1_024, IdSum.ZERO, 1_024), true, 0);
+    plan.onPeerHead(new Message.Heads.Item(far, 1_025, 1_025, IdSum.ZERO, 1_025), true, 0);
+    WantContent asked = plan.buildRequest(plan.dueMono());
     assertThat(asked.ranges()).hasSize(2);
     assertThat(asked.signatures()).containsExactly(near);
   }
@@ -156,7 +160,7 @@ class WantPlanTest {
     List<Long> pauses = new ArrayList<>();
     long now = plan.dueMono();
     for (int request = 0; request < 7; request++) {
-      plan.ask(now);
+      plan.buildRequest(now);
       if (plan.dueMono() == MessageSender.NEVER) {
         reached(1);
       }
@@ -170,20 +174,20 @@ class WantPlanTest {
   @Shows("X-24")
   void theRestOfAFullAnswerIsRequestedImmediatelyAndElseAfterAPause() {
     LogId log = Cancels.log(7);
-    plan.heard(new Message.Heads.Item(log, 2_000, 2_000, IdSum.ZERO, 0), true, 0);
+    plan.onPeerHead(new Message.Heads.Item(log, 2_000, 2_000, IdSum.ZERO, 0), true, 0);
     long now = plan.dueMono();
-    plan.ask(now);
+    plan.buildRequest(now);
     List<Entry> frame =
         LongStream.rangeClosed(1, 100)
             .mapToObj(seq -> Cancels.at(log, seq, "x".repeat(250)))
             .toList();
-    plan.progress(frame, now);
+    plan.onEntries(frame, now);
     assertThat(plan.dueMono()).isEqualTo(now + 300);
     now += 200;
-    plan.progress(frame, now);
+    plan.onEntries(frame, now);
     assertThat(plan.dueMono()).as("frames come slowly").isEqualTo(now + 4 * 200);
     for (int i = 0; i < 6; i++) {
-      plan.progress(frame, now);
+      plan.onEntries(frame, now);
     }
     assertThat(plan.dueMono()).as("256 KiB came").isBetween(now, now + 50);
   }
@@ -192,10 +196,10 @@ class WantPlanTest {
   @Shows("X-37")
   void byRadioThePauseBeginsWithFourTimesTheLongestWait() {
     LinkSession radio = LinkSessions.alone(LinkLimits.radio(200, 60));
-    radio.wants.heard(item(1), true, 0);
+    radio.wants.onPeerHead(item(1), true, 0);
     long now = radio.wants.dueMono();
     for (long pause : new long[] {40_000, 80_000}) {
-      radio.wants.ask(now);
+      radio.wants.buildRequest(now);
       assertThat(radio.wants.dueMono() - now).isEqualTo(pause);
       now = radio.wants.dueMono();
     }
@@ -215,9 +219,9 @@ class WantPlanTest {
     WantPlan wants = hearing(heard).wants;
     List<Long> waits = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
-      wants.heard(item(i), true, 0);
+      wants.onPeerHead(item(i), true, 0);
       waits.add(wants.dueMono());
-      wants.ask(wants.dueMono());
+      wants.buildRequest(wants.dueMono());
     }
     return waits;
   }
@@ -225,7 +229,7 @@ class WantPlanTest {
   private static LinkSession hearing(int members) {
     LinkSession link = LinkSessions.alone();
     for (int i = 0; i < members; i++) {
-      link.peers.reached(ToyKeys.of("member " + i).author(), 1, 60_000, 0);
+      link.peers.markReachable(ToyKeys.of("member " + i).author(), 1, 60_000, 0);
     }
     return link;
   }
@@ -238,11 +242,11 @@ class WantPlanTest {
     soon.put(LinkSessions.alone(LinkLimits.radio(200, 60)), 10_000L);
     soon.forEach(
         (link, millis) -> {
-          link.wants.heard(item(1), true, 0);
+          link.wants.onPeerHead(item(1), true, 0);
           while (link.wants.dueMono() < MessageSender.NEVER) {
-            link.wants.ask(link.wants.dueMono());
+            link.wants.buildRequest(link.wants.dueMono());
           }
-          link.wants.hurry(1_000_000);
+          link.wants.retrySoon(1_000_000);
           assertThat(link.wants.dueMono()).isEqualTo(1_000_000 + millis);
         });
   }
@@ -251,18 +255,18 @@ class WantPlanTest {
   @Shows("X-35")
   void inALargeGroupARequestWaitsOnceForTheAnswerToAnEqualOne() {
     LinkSession link = hearing(LinkSession.SMALL_GROUP + 1);
-    link.wants.heard(item(1), true, 0);
+    link.wants.onPeerHead(item(1), true, 0);
     long due = link.wants.dueMono();
-    link.wants.overheard(want(2), 0);
+    link.wants.onOverheard(want(2), 0);
     assertThat(link.wants.dueMono()).as("another log").isEqualTo(due);
-    link.wants.overheard(want(1), 0);
+    link.wants.onOverheard(want(1), 0);
     assertThat(link.wants.dueMono()).isEqualTo(2 * 750);
-    link.wants.overheard(want(1), 100);
+    link.wants.onOverheard(want(1), 100);
     assertThat(link.wants.dueMono()).as("once").isEqualTo(2 * 750);
     LinkSession few = hearing(LinkSession.SMALL_GROUP);
-    few.wants.heard(item(1), true, 0);
+    few.wants.onPeerHead(item(1), true, 0);
     due = few.wants.dueMono();
-    few.wants.overheard(want(1), 0);
+    few.wants.onOverheard(want(1), 0);
     assertThat(few.wants.dueMono()).isEqualTo(due);
   }
 
@@ -278,7 +282,7 @@ class WantPlanTest {
   }
 
   private void reached(int number) {
-    plan.heard(item(number), true, 0);
+    plan.onPeerHead(item(number), true, 0);
   }
 
   private static Message.Heads.Item item(int number) {

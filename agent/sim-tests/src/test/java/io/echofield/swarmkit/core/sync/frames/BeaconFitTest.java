@@ -45,7 +45,7 @@ class BeaconFitTest {
             "1.0",
             List.of(),
             Optional.of(profile),
-            Message.Beacon.Manner.NONE);
+            Message.Beacon.LinkUsage.NONE);
     int whole = codec.encode(beacon, Optional.empty()).size();
     assertThat(BeaconFit.fit(beacon, false, codec, whole)).isEqualTo(beacon);
     Message.Beacon fitting = BeaconFit.fit(beacon, false, codec, whole - 1);

@@ -54,17 +54,17 @@ class FragmentsTest {
       Entry entry = entry(i, 300 + random.nextInt(200));
       wholes.add(entry.canonical());
       // From two senders with different frames; some pieces twice.
-      pieces.addAll(Fragments.cut(entry, 0, codec, 60 + random.nextInt(140)));
-      List<Message.Frag> other = Fragments.cut(entry, random.nextInt(100), codec, FRAME_BYTES);
+      pieces.addAll(Fragments.split(entry, 0, codec, 60 + random.nextInt(140)));
+      List<Message.Frag> other = Fragments.split(entry, random.nextInt(100), codec, FRAME_BYTES);
       pieces.addAll(other.subList(0, random.nextInt(other.size())));
     }
     Collections.shuffle(pieces, random);
     List<Bytes> made = new ArrayList<>();
     for (Message.Frag piece : pieces) {
-      fragments.take(piece, 0).ifPresent(made::add);
+      fragments.add(piece, 0).ifPresent(made::add);
     }
     assertThat(made).containsAll(wholes);
-    assertThat(fragments.refused()).isZero();
+    assertThat(fragments.refusedCount()).isZero();
   }
 
   @ParameterizedTest(name = "frames of {0} bytes")
@@ -72,7 +72,7 @@ class FragmentsTest {
   void everyFragmentFitsItsFrameAndTheyJoin(int frameBytes) {
     Entry entry = entry(1, 500);
     Bytes joined = Bytes.EMPTY;
-    for (Message.Frag piece : Fragments.cut(entry, 0, codec, frameBytes)) {
+    for (Message.Frag piece : Fragments.split(entry, 0, codec, frameBytes)) {
       assertThat(codec.encode(piece, Optional.empty()).size()).isLessThanOrEqualTo(frameBytes);
       assertThat(piece.id()).isEqualTo(entry.id().prefix());
       assertThat(piece.total()).isEqualTo(entry.canonical().size());
@@ -87,18 +87,18 @@ class FragmentsTest {
   void onlyTheRestIsSplit() {
     Entry entry = entry(1, 500);
     int total = entry.canonical().size();
-    List<Message.Frag> rest = Fragments.cut(entry, total - 5, codec, FRAME_BYTES);
+    List<Message.Frag> rest = Fragments.split(entry, total - 5, codec, FRAME_BYTES);
     assertThat(rest)
         .containsExactly(
             new Message.Frag(
                 entry.id().prefix(), total, total - 5, entry.canonical().slice(total - 5, total)));
-    assertThat(Fragments.cut(entry, total, codec, FRAME_BYTES)).isEmpty();
+    assertThat(Fragments.split(entry, total, codec, FRAME_BYTES)).isEmpty();
   }
 
   @Test
   void aFrameTooSmallForAFragmentIsTheCallersFault() {
     int none = codec.fragOverheadBytes();
-    assertThatThrownBy(() -> Fragments.cut(entry(1, 10), 0, codec, none))
+    assertThatThrownBy(() -> Fragments.split(entry(1, 10), 0, codec, none))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(none + " bytes");
   }
@@ -108,7 +108,7 @@ class FragmentsTest {
   void aContradictingFragmentIsRefusedAndChangesNothing() {
     take(piece(1, 10, 0, "00010203"));
     assertThat(take(piece(1, 10, 2, "ff030405"))).isEmpty();
-    assertThat(fragments.refused()).isEqualTo(1);
+    assertThat(fragments.refusedCount()).isEqualTo(1);
     assertThat(take(piece(1, 10, 2, "020304050607"))).isEmpty();
     assertThat(take(piece(1, 10, 8, "0809"))).contains(Bytes.ofHex("00010203040506070809"));
     assertThat(fragments.size()).isZero();
@@ -120,7 +120,7 @@ class FragmentsTest {
     assertThat(take(piece(1, 3, 0, "ffff"))).isEmpty();
     assertThat(take(piece(1, 3, 2, "ff"))).contains(Bytes.ofHex("ffffff"));
     assertThat(take(piece(1, 4, 2, "0203"))).contains(Bytes.ofHex("00010203"));
-    assertThat(fragments.refused()).isZero();
+    assertThat(fragments.refusedCount()).isZero();
   }
 
   @Test
@@ -139,15 +139,17 @@ class FragmentsTest {
   @Test
   @Shows("X-38")
   void theFirstMissingByteIsRequestedAfterAPause() {
-    fragments.take(piece(1, 9, 0, "0001"), 0);
-    fragments.take(piece(1, 9, 4, "04"), 100);
-    fragments.take(piece(2, 9, 4, "04"), 500);
+    fragments.add(piece(1, 9, 0, "0001"), 0);
+    fragments.add(piece(1, 9, 4, "04"), 100);
+    fragments.add(piece(2, 9, 4, "04"), 500);
     assertThat(fragments.dueMono()).isEqualTo(100 + WAIT);
-    assertThat(fragments.missing(Fragments.PARTIALS_MAX, 99 + WAIT)).isEmpty();
-    assertThat(fragments.missing(Fragments.PARTIALS_MAX, 100 + WAIT))
+    assertThat(fragments.pollDueRequests(Fragments.PARTIALS_MAX, 99 + WAIT)).isEmpty();
+    assertThat(fragments.pollDueRequests(Fragments.PARTIALS_MAX, 100 + WAIT))
         .containsExactly(new Message.Want.Item(id(1), 2));
-    assertThat(fragments.missing(Fragments.PARTIALS_MAX, 100 + WAIT)).as("asked already").isEmpty();
-    assertThat(fragments.missing(Fragments.PARTIALS_MAX, 500 + WAIT))
+    assertThat(fragments.pollDueRequests(Fragments.PARTIALS_MAX, 100 + WAIT))
+        .as("asked already")
+        .isEmpty();
+    assertThat(fragments.pollDueRequests(Fragments.PARTIALS_MAX, 500 + WAIT))
         .containsExactly(new Message.Want.Item(id(2), 0));
     assertThat(fragments.dueMono()).isEqualTo(100 + 2 * WAIT);
   }
@@ -162,7 +164,7 @@ class FragmentsTest {
 
   private static long wait(LinkLimits limits) {
     LinkSession link = LinkSessions.alone(limits);
-    link.fragments.take(piece(1, 10, 0, "0001"), 0);
+    link.fragments.add(piece(1, 10, 0, "0001"), 0);
     return link.wants.dueMono();
   }
 
@@ -173,9 +175,9 @@ class FragmentsTest {
     long now = 0;
     for (int i = 0; i < Fragments.REQUESTS_MAX; i++) {
       now = fragments.dueMono();
-      assertThat(fragments.missing(Fragments.PARTIALS_MAX, now)).hasSize(1);
+      assertThat(fragments.pollDueRequests(Fragments.PARTIALS_MAX, now)).hasSize(1);
     }
-    assertThat(fragments.missing(Fragments.PARTIALS_MAX, now + WAIT)).isEmpty();
+    assertThat(fragments.pollDueRequests(Fragments.PARTIALS_MAX, now + WAIT)).isEmpty();
     assertThat(fragments.size()).isZero();
     assertThat(fragments.dueMono()).isEqualTo(Long.MAX_VALUE);
   }
@@ -183,14 +185,14 @@ class FragmentsTest {
   @Test
   void anEntryThatArrivedOtherwiseIsForgotten() {
     Entry entry = entry(1, 500);
-    take(Fragments.cut(entry, 0, codec, FRAME_BYTES).get(0));
+    take(Fragments.split(entry, 0, codec, FRAME_BYTES).get(0));
     take(piece(7, 9, 0, "00"));
     fragments.forget(entry.id());
     assertThat(fragments.size()).isEqualTo(1);
   }
 
   private Optional<Bytes> take(Message.Frag piece) {
-    return fragments.take(piece, 0);
+    return fragments.add(piece, 0);
   }
 
   private static Message.Frag piece(int id, int total, int offset, String hex) {

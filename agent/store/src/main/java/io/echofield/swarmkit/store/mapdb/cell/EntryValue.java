@@ -32,7 +32,7 @@ public final class EntryValue {
     byte[] value = new byte[CANONICAL_AT + canonical.size()];
     CellKeys.putNumber(value, ARRIVAL_AT, stored.arrival());
     ByteBuffer.wrap(value).putShort(LENGTH_AT, (short) canonical.size());
-    value[PROVEN_AT] = (byte) (stored.proven() ? 1 : 0);
+    value[PROVEN_AT] = (byte) (stored.signatureValid() ? 1 : 0);
     canonical.copyTo(value, CANONICAL_AT);
     ByteBuffer.wrap(value).putInt(0, Crc.of(value, ARRIVAL_AT, value.length));
     return value;

@@ -26,7 +26,7 @@ public final class FormatFile {
 
   /**
    * The format version from which the roster may have no live list; see {@link
-   * RosterEntries#LISTED_MAX}.
+   * RosterEntries#LIVE_LIST_MAX}.
    */
   static final int LONG_ROSTER = 3;
 

@@ -96,10 +96,11 @@ public final class LostParts {
       if (held == null) {
         write(new Write.Log(LogState.empty(log.log())));
       } else if (proof.isPresent() && held.held().prefix() >= proof.get().seq()) {
-        counted.put(log.log(), held.proven(proof.get()));
+        counted.put(log.log(), held.withProof(proof.get()));
       }
       if (held != null && log.signature().isPresent()) {
-        counted.computeIfPresent(log.log(), (id, state) -> state.signed(log.signature().get()));
+        counted.computeIfPresent(
+            log.log(), (id, state) -> state.withSignature(log.signature().get()));
       }
     }
     for (LogState log : counted.values()) {

@@ -138,7 +138,8 @@ public final class Salvage {
     long arrival = tables.lastArrival();
     for (StoredEntry entry : fresh.values()) {
       arrival++;
-      appends.add(new Write.Append(new StoredEntry(entry.entry(), arrival, entry.proven())));
+      appends.add(
+          new Write.Append(new StoredEntry(entry.entry(), arrival, entry.signatureValid())));
       stored++;
     }
     for (List<Write> batch : Lists.partition(appends, BATCH_ENTRIES)) {

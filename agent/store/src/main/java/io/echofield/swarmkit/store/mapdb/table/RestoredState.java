@@ -30,7 +30,7 @@ public final class RestoredState implements Write.Visitor<Boolean> {
   private final List<Peer> peers = new ArrayList<>();
   private final Map<Write.Counter.Name, Long> counters = new EnumMap<>(Write.Counter.Name.class);
   private LiveDigest live = LiveDigest.EMPTY;
-  private HealingState healing = HealingState.NOTHING;
+  private HealingState healing = HealingState.EMPTY;
 
   private StoredFloor floor = StoredFloor.NONE;
 

@@ -46,7 +46,7 @@ final class LiveCheck {
               long count = 0;
               IdSum sum = IdSum.ZERO;
               RosterEntries roster = RosterEntries.of(tables::history);
-              if (!roster.isListed() && tables.live(TaskKey.ROSTER).length == 0) {
+              if (!roster.hasLiveList() && tables.live(TaskKey.ROSTER).length == 0) {
                 tasks++;
                 count = roster.digest().count();
                 sum = roster.digest().sum();

@@ -74,7 +74,7 @@ final class LogsCheck {
     Bytes chain = mark.chain();
     long chainSeq = mark.seq();
     Optional<HeadSig> proof = state.proof();
-    boolean chained = !state.forked();
+    boolean chained = !state.isForked();
     long next = 1;
     List<StoredEntry> page = page(state.log(), next);
     while (!page.isEmpty()) {
@@ -104,7 +104,7 @@ final class LogsCheck {
               "its state counts %d entries up to %d, but there are %d up to %d",
               state.count(), state.maxSeq(), counted.count(), counted.maxSeq()));
     }
-    long prefix = counted.held().runAfter(mark.seq(), counted.maxSeq());
+    long prefix = counted.held().contiguousEndAfter(mark.seq(), counted.maxSeq());
     if (proof.isPresent() && proof.get().seq() > prefix) {
       faults.add(
           "log " + name(state.log()),

@@ -47,7 +47,7 @@ final class LongRosterTest {
 
   @Test
   void theFormatIsRaisedOnlyWhenTheListEndsAndAVersionReadsNoEarlierEntries() throws Exception {
-    int listedVersions = RosterEntries.LISTED_MAX / MEMBERS;
+    int listedVersions = RosterEntries.LIVE_LIST_MAX / MEMBERS;
     LiveDigest digest;
     try (MapDbStore store = store()) {
       Ledger ledger = ledger(store, swarm.roster(self));
@@ -57,7 +57,7 @@ final class LongRosterTest {
       }
       assertThat(store.reader().live(TaskKey.ROSTER))
           .as("what earlier releases read")
-          .hasSize(RosterEntries.LISTED_MAX);
+          .hasSize(RosterEntries.LIVE_LIST_MAX);
       assertThat(folder.resolve("format")).hasContent(FormatFile.text(FormatFile.FIRST));
       assertThat(check().faults()).isEmpty();
 
@@ -67,7 +67,7 @@ final class LongRosterTest {
       assertThat(reads).isZero();
       digest = ledger.live();
     }
-    assertThat(digest.count()).isEqualTo(RosterEntries.LISTED_MAX + MEMBERS);
+    assertThat(digest.count()).isEqualTo(RosterEntries.LIVE_LIST_MAX + MEMBERS);
     assertThat(check().faults()).isEmpty();
     try (StoreView view = StoreView.open(folder, swarm.codec(), Progress.NONE)) {
       assertThat(settled(view))
@@ -77,7 +77,7 @@ final class LongRosterTest {
       RosterState roster = swarm.roster(self);
       Ledger ledger = ledger(store, roster);
       assertThat(roster.version()).isEqualTo(listedVersions + 1);
-      assertThat(roster.items()).isEqualTo(digest.count());
+      assertThat(roster.itemCount()).isEqualTo(digest.count());
       assertThat(roster.read(ledger.reader(), 2, MEMBERS + 1))
           .hasSize(2 * MEMBERS)
           .extracting(entry -> ((Body.RosterItem) entry.body()).version())
@@ -108,7 +108,8 @@ final class LongRosterTest {
       Body.RosterItem.Item key =
           new Body.RosterItem.WrappedKey(
               version, ToyKeys.of("member " + i).author(), Bytes.copyOf(new byte[80]));
-      Ledger.Merged merged = ledger.merge(swarm.rosterItem(version, MEMBERS, key)).orElseThrow();
+      Ledger.MergeResult merged =
+          ledger.merge(swarm.rosterItem(version, MEMBERS, key)).orElseThrow();
       writes.add(new Write.Append(merged.stored()));
       last =
           List.of(
@@ -117,7 +118,7 @@ final class LongRosterTest {
     writes.addAll(last);
     writes.add(new Write.Digest(ledger.live()));
     store.commit(writes);
-    ledger.settled();
+    ledger.onCommitted();
   }
 
   private MapDbStore store() {

@@ -42,6 +42,6 @@ final class RemovalPrompt {
   private static boolean isReachablePeer(MemberRow member) {
     return !member.self()
         && Stream.of(PeerState.values())
-            .anyMatch(state -> state.isThere() && state.word().equals(member.state()));
+            .anyMatch(state -> state.isReachable() && state.word().equals(member.state()));
   }
 }

@@ -97,7 +97,7 @@ public final class RunCommand extends AddingCommand {
           "for example: echofield " + EXAMPLE);
     }
     checkMachines(EXAMPLE);
-    if (expires == null && WallTime.isPossible(System.currentTimeMillis())) {
+    if (expires == null && WallTime.isPlausible(System.currentTimeMillis())) {
       expires = DEFAULT_EXPIRY;
     }
     Map<String, String> parameters = new TreeMap<>(Map.of(RemoteCommands.COMMAND, commandLine()));

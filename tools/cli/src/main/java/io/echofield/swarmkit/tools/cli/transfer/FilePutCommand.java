@@ -369,7 +369,7 @@ public final class FilePutCommand extends Subcommand {
     Row ack =
         new Row()
             .with("node", node)
-            .with("about", Acknowledgement.task(new TaskId(Bytes.ofHex(task)).key()))
+            .with("about", Acknowledgement.taskSubject(new TaskId(Bytes.ofHex(task)).key()))
             .with("until", Documents.time(until))
             .with("reason", "shown by file put --wait");
     ApiAnswer unused = agent.call("ack", ack); // Ignore errors: at worst an alert is sent.

@@ -27,7 +27,7 @@ final class SourceTable {
             source.node() + "/" + source.source(),
             source.waitingFiles().map(String::valueOf).orElse("-"),
             source.waitingBytes().filter(bytes -> bytes > 0).map(Texts::size).orElse("-"),
-            source.oldestAgeS().map(seconds -> Spans.about(1_000 * seconds)).orElse("-"),
+            source.oldestAgeS().map(seconds -> Spans.approximate(1_000 * seconds)).orElse("-"),
             source.lastArrival().map(time -> ago(time, now)).orElse("-"),
             source.text()
                 + source.asOf().map(time -> " (as of " + ago(time, now) + ")").orElse(""));
@@ -44,7 +44,8 @@ final class SourceTable {
   }
 
   private static String ago(String time, Instant now) {
-    return Spans.about(1_000 * Math.max(1, Duration.between(Instant.parse(time), now).toSeconds()))
+    return Spans.approximate(
+            1_000 * Math.max(1, Duration.between(Instant.parse(time), now).toSeconds()))
         + " ago";
   }
 }

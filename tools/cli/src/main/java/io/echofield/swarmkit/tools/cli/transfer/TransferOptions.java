@@ -48,7 +48,7 @@ public final class TransferOptions {
   public Row taskArguments(TransferKind kind, String targets, Map<String, String> parameters) {
     boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
     Optional<Duration> expiry = Optional.ofNullable(expires);
-    if (expiry.isEmpty() && isFile && WallTime.isPossible(System.currentTimeMillis())) {
+    if (expiry.isEmpty() && isFile && WallTime.isPlausible(System.currentTimeMillis())) {
       expiry = Optional.of(DEFAULT_FILE_EXPIRY);
     }
     return new Row()

@@ -98,7 +98,7 @@ public final class CommandLineRun {
    */
   private static void warnOfOddCharacter(Terminal terminal, String[] arguments) {
     for (int i = 0; i < arguments.length; i++) {
-      Optional<String> odd = PastedText.oddCharacter(arguments[i]);
+      Optional<String> odd = PastedText.describeTypographic(arguments[i]);
       if (odd.isPresent()) {
         terminal.err().println("hint: argument " + (i + 1) + " contains " + odd.get());
         terminal.err().println("hint: if you pasted the command, type that part again");

@@ -39,7 +39,7 @@ final class Radio {
   private final VirtualNode node;
 
   private final Deque<Packet> queue = new ArrayDeque<>();
-  private final Set<Long> seen = BoundedMap.recent(SEEN_MAX);
+  private final Set<Long> seen = BoundedMap.recentSet(SEEN_MAX);
   private final BusyTime sent = new BusyTime(HOUR_MILLIS);
   private boolean waiting;
 

@@ -32,7 +32,7 @@ final class BoundRunsOnce extends Checker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunRemedy job) {
+  public void started(VirtualNode node, Job.RunAction job) {
     int incarnation = incarnations.getOrDefault(node.number(), 0);
     if (!runs.add(new Run(node.number(), incarnation, job.task(), job.gen(), job.term()))) {
       violated(node, "ran term " + job.term() + " of task " + job.task() + " a second time");
@@ -41,7 +41,7 @@ final class BoundRunsOnce extends Checker {
     }
   }
 
-  private static boolean durable(VirtualNode node, Job.RunRemedy job) {
+  private static boolean durable(VirtualNode node, Job.RunAction job) {
     return node.store().reader().history(job.task().key(), 0, Integer.MAX_VALUE).stream()
         .anyMatch(
             stored ->

@@ -150,7 +150,7 @@ final class ClocksDecideNothing extends Checker {
             entry.canonical(),
             entry.signed()),
         stored.arrival(),
-        stored.proven());
+        stored.signatureValid());
   }
 
   /** Returns everything in a task state that must not depend on time stamps. */
@@ -163,7 +163,7 @@ final class ClocksDecideNothing extends Checker {
         view.attempts(),
         view.starters(),
         view.approved(),
-        view.counts(),
+        view.accepted(),
         view.specEntry());
   }
 }

@@ -24,7 +24,7 @@ final class ForeignNeverCounts extends Checker {
   public void committed(VirtualNode node, Event event, Outcome outcome) {
     for (Write write : outcome.writes()) {
       if (write instanceof Write.Append append) {
-        taken(node, append.stored().entry(), append.stored().proven());
+        taken(node, append.stored().entry(), append.stored().signatureValid());
       }
     }
   }
@@ -40,7 +40,7 @@ final class ForeignNeverCounts extends Checker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunRemedy job) {
+  public void started(VirtualNode node, Job.RunAction job) {
     boolean foreign =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream()
             .anyMatch(stored -> foreign(stored.entry().canonical()));

@@ -49,7 +49,7 @@ final class GroundTruth implements Trust {
   }
 
   @Override
-  public boolean counts(Entry entry) {
+  public boolean isAccepted(Entry entry) {
     if (!isRemoved(entry.author())) {
       return member(entry.author()).isPresent();
     }
@@ -58,7 +58,7 @@ final class GroundTruth implements Trust {
             .anyMatch(head -> head.epoch() == entry.log().epoch() && entry.seq() <= head.seq());
     // Which branch of a fork the removal names is left to the node, and to RevokedLogs' own tests.
     boolean forked = node.store().reader().log(entry.log(), entry.seq(), entry.seq(), 2).size() > 1;
-    return before && (!forked || node.core().ledger().counts(entry));
+    return before && (!forked || node.core().ledger().isAccepted(entry));
   }
 
   /**
@@ -66,12 +66,12 @@ final class GroundTruth implements Trust {
    * none.
    */
   @Override
-  public boolean operator(Author author) {
+  public boolean isOperator(Author author) {
     return !simulation.swarm().isOpen() && simulation.swarm().node(0).author().equals(author);
   }
 
   @Override
-  public boolean proven(StoredEntry stored) {
+  public boolean hasValidSignature(StoredEntry stored) {
     Entry entry = stored.entry();
     Optional<Bytes> key = member(entry.author()).map(Signer::publicKey);
     return entry.signed()

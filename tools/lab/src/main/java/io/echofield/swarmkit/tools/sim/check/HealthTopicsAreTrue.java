@@ -201,7 +201,7 @@ final class HealthTopicsAreTrue extends Checker {
         .view(peer.author(), node.wallMillis())
         .filter(view -> view.report().isPresent())
         .map(PeerView::state)
-        .map(state -> state.isThere() ? state.word() : OFFLINE)
+        .map(state -> state.isReachable() ? state.word() : OFFLINE)
         .orElse("");
   }
 }

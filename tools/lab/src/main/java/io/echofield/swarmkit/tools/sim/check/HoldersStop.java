@@ -29,7 +29,7 @@ final class HoldersStop extends Checker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunRemedy job) {
+  public void started(VirtualNode node, Job.RunAction job) {
     List<StoredEntry> known = node.store().reader().history(job.task().key(), 0, Integer.MAX_VALUE);
     Optional<TaskView> view =
         new TaskFold(simulation().swarm().parts().hash())
@@ -48,7 +48,7 @@ final class HoldersStop extends Checker {
   }
 
   /** Whether this node holds the task in the term that the job names. */
-  private static boolean runs(VirtualNode node, Job.RunRemedy job, TaskView task) {
+  private static boolean runs(VirtualNode node, Job.RunAction job, TaskView task) {
     return task.id().equals(job.task())
         && task.status() == TaskStatus.RUNNING
         && task.gen() == job.gen()
@@ -56,11 +56,11 @@ final class HoldersStop extends Checker {
         && task.holder().filter(node.author()::equals).isPresent();
   }
 
-  private static String job(Job.RunRemedy job) {
+  private static String job(Job.RunAction job) {
     return "term " + job.term() + " of task " + job.task();
   }
 
-  private void compare(VirtualNode node, Job.RunRemedy job, Entry held) {
+  private void compare(VirtualNode node, Job.RunAction job, Entry held) {
     boolean member = node.core().ledger().mayWrite(held.author());
     if (!(held.body() instanceof Body.Life life)
         || life.gen() != job.gen()

@@ -55,7 +55,7 @@ final class StepsNeverLower extends Checker {
     } else if (entry.body() instanceof Body.Edit edit) {
       for (StoredEntry stored : held) {
         if (stored.entry().body() instanceof Body.Edit seen
-            && stored.proven()
+            && stored.signatureValid()
             && mayEdit(node, stored.entry().author(), view)
             && seen.spec().version() >= edit.spec().version()) {
           violated(node, "edited version " + edit.spec().version() + " over a newer one");
@@ -67,7 +67,7 @@ final class StepsNeverLower extends Checker {
   /** Whether this author may change the task. */
   private boolean mayEdit(VirtualNode node, Author author, Optional<TaskView> view) {
     return view.filter(task -> task.create().author().equals(author)).isPresent()
-        || new GroundTruth(simulation(), node).operator(author);
+        || new GroundTruth(simulation(), node).isOperator(author);
   }
 
   /** Whether this is a valid next step from the task's state; a refusal is one. */
@@ -92,7 +92,7 @@ final class StepsNeverLower extends Checker {
             .anyMatch(
                 entry ->
                     entry.body() instanceof Body.Life begun
-                        && begun.phase().started()
+                        && begun.phase().isStarted()
                         && begun.gen() == life.gen()
                         && begun.term() == life.term());
   }

@@ -22,15 +22,15 @@ final class UnprovenNeverActs extends Checker {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunRemedy job) {
+  public void started(VirtualNode node, Job.RunAction job) {
     GroundTruth truth = new GroundTruth(simulation(), node);
     Optional<StoredEntry> create =
         node.store().reader().byPrefix(job.task().bytes(), 1).stream().findFirst();
     boolean sound =
         create
             .filter(stored -> stored.entry().body() instanceof Body.Create)
-            .filter(stored -> truth.counts(stored.entry()))
-            .filter(truth::proven)
+            .filter(stored -> truth.isAccepted(stored.entry()))
+            .filter(truth::hasValidSignature)
             .isPresent();
     if (!sound) {
       violated(node, "carries out task " + job.task() + ", which no member signed");

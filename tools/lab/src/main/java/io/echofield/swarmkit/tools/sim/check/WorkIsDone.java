@@ -74,7 +74,7 @@ final class WorkIsDone extends Checker {
    * task, cannot start it and releases it, and the next one makes two attempts.
    */
   private long patienceMillis() {
-    long lease = NodeSettings.usualLeaseMillis(simulation().swarm().settings().beaconMillis());
+    long lease = NodeSettings.defaultLeaseMillis(simulation().swarm().settings().beaconMillis());
     return FAR_LEASES * lease + lease / 8 + lease / 4 + 3 * SLOTS_MAX * SLOT_MILLIS;
   }
 
@@ -91,8 +91,8 @@ final class WorkIsDone extends Checker {
 
   /** Whether a node must act on the task. */
   private boolean isWork(TaskView task) {
-    return !task.settled()
-        && task.counts()
+    return !task.isSettled()
+        && task.accepted()
         && !task.collision()
         && (canRun(task) || lostItsNode(task));
   }

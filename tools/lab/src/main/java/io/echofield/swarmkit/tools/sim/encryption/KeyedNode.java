@@ -123,7 +123,7 @@ public final class KeyedNode implements RosterPort {
   MemberPoll poll() {
     boolean indexed = false;
     while (!indexed) {
-      indexed = node.core().ledger().index().recentNext();
+      indexed = node.core().ledger().index().advanceRecent();
     }
     return EncryptionPoll.of(node.core());
   }

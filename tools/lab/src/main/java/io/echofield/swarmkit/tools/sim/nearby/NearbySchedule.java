@@ -204,7 +204,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     reported(station)
         .ifPresent(
             view -> {
-              long heard = view.peer().orElseThrow().heardWallMillis();
+              long heard = view.peer().orElseThrow().lastSeenWallMillis();
               expect(
                   heard >= leftWallMillis - VISIT_MILLIS && heard <= leftWallMillis + 2_000,
                   "the age of the carried health is wrong");

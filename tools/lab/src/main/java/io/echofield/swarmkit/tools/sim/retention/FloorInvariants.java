@@ -89,7 +89,7 @@ final class FloorInvariants implements SwarmWatcher {
     if (event instanceof Event.CommandReceived given
         && given.command() instanceof Command.AddFloor) {
       ArrivingFloors own = node.core().ledger().floors();
-      own.newestHead().ifPresent(head -> floors.put(head, own.sum()));
+      own.newestHead().ifPresent(head -> floors.put(head, own.combinedFloor()));
     }
   }
 
@@ -101,7 +101,7 @@ final class FloorInvariants implements SwarmWatcher {
     }
     if (entry.log().equals(new LogId(node.author(), (int) node.core().epoch()))
         && entry.key().isPresent()
-        && !FloorNotes.isOne(entry)) {
+        && !FloorNotes.isFloorNote(entry)) {
       acknowledged.add(entry);
     }
   }
@@ -124,7 +124,7 @@ final class FloorInvariants implements SwarmWatcher {
   }
 
   @Override
-  public void started(VirtualNode node, Job.RunRemedy job) {
+  public void started(VirtualNode node, Job.RunAction job) {
     TaskKey key = job.task().key();
     Entry create = creates.get(key);
     Ledger ledger = node.core().ledger();
@@ -132,7 +132,8 @@ final class FloorInvariants implements SwarmWatcher {
         !released.contains(node)
             && !createdSinceStart.get(node).contains(key)
             && floors.entrySet().stream()
-                .filter(floor -> floor.getValue().number() >= ledger.floors().sum().number())
+                .filter(
+                    floor -> floor.getValue().number() >= ledger.floors().combinedFloor().number())
                 .filter(floor -> ledger.reader().contains(floor.getKey().id()))
                 .anyMatch(floor -> floor.getValue().forgets(create));
     if (ledger.floor().forgets(create) || named) {

@@ -192,7 +192,7 @@ public final class RetentionSchedule implements Tamper {
 
   private void answer() {
     for (VirtualNode node : running()) {
-      if (!invariants.released.contains(node) && node.core().ledger().index().listNext()) {
+      if (!invariants.released.contains(node) && node.core().ledger().index().advanceAll()) {
         KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
       }
     }
@@ -286,7 +286,7 @@ public final class RetentionSchedule implements Tamper {
     van.start();
     List<Entry> head = base.core().ledger().floors().newestHead().stream().toList();
     van.importEntries(head);
-    Floor named = base.core().ledger().floors().sum();
+    Floor named = base.core().ledger().floors().combinedFloor();
     van.importEntries(drive.stream().filter(named::forgets).toList());
     TaskId own = van.add(van, "noop").orElseThrow();
     swarm.run(SECOND);
@@ -361,7 +361,7 @@ public final class RetentionSchedule implements Tamper {
     van.start();
     work(2);
     TaskId task = swarm.node(0).add(van, "noop").orElseThrow();
-    if (swarm.runUntil(() -> van.task(task).filter(TaskView::settled).isPresent(), 5 * MINUTE)
+    if (swarm.runUntil(() -> van.task(task).filter(TaskView::isSettled).isPresent(), 5 * MINUTE)
         < 0) {
       invariants.violated("a new task does not reach %s, which has an earlier release", van);
     }
@@ -399,7 +399,7 @@ public final class RetentionSchedule implements Tamper {
       swarm.run(10 * SECOND);
       if (swarm.converged()
           && swarm.nodes().stream()
-              .noneMatch(node -> node.core().isForgetting() || node.core().busy())) {
+              .noneMatch(node -> node.core().isPruning() || node.core().hasActiveWork())) {
         return true;
       } else if (swarm.nowMillis() > end) {
         invariants.violated("the ledgers stay different: %s", differences());

@@ -176,7 +176,7 @@ final class Machine {
     Files.move(image, disk());
     // The same record with the new inodes, or the node would take the kill for a restore.
     ContinuityFile continuity = ContinuityFile.of(data().resolve("continuity"), id, true);
-    continuity.keep(continuity.look().kept().orElseThrow());
+    continuity.keep(continuity.look().savedRecord().orElseThrow());
   }
 
   private Path freeze(Path image) {

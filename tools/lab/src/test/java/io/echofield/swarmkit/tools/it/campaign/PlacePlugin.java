@@ -52,7 +52,7 @@ public final class PlacePlugin implements SwarmPlugin {
 
     @Override
     public RemediationHandler handler(
-        Action action, Job.RunRemedy job, RemediationHandler handler) {
+        Action action, Job.RunAction job, RemediationHandler handler) {
       if (!SharedScript.is(action)) {
         return handler;
       }

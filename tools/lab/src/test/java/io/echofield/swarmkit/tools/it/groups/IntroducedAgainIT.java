@@ -34,6 +34,6 @@ class IntroducedAgainIT {
 
   private static IntSupplier introduceAndCount(NodeDriver driver) {
     driver.introduceAgain();
-    return driver.query(node -> node.board().present(node.now().wallMillis()).size())::join;
+    return driver.query(node -> node.board().presentPeers(node.now().wallMillis()).size())::join;
   }
 }

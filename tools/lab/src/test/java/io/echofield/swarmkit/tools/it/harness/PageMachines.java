@@ -136,6 +136,6 @@ public final class PageMachines {
         machine.version(),
         List.of(),
         Optional.of(new NodeProfile(new TreeMap<>(machine.labels()), "auto", "", List.of(), false)),
-        Message.Beacon.Manner.NONE);
+        Message.Beacon.LinkUsage.NONE);
   }
 }

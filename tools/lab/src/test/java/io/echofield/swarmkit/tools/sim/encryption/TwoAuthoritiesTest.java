@@ -110,8 +110,8 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
 
     for (VirtualNode member : members()) {
       Ledger ledger = member.core().ledger();
-      assertThat(ledger.operator(base.author())).as("its shared settings apply").isTrue();
-      assertThat(ofBase).allMatch(id -> member.task(id).filter(TaskView::counts).isPresent());
+      assertThat(ledger.isOperator(base.author())).as("its shared settings apply").isTrue();
+      assertThat(ofBase).allMatch(id -> member.task(id).filter(TaskView::accepted).isPresent());
     }
   }
 
@@ -169,7 +169,9 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
     int choice = random.nextInt(4);
     if (choice < 2 && !any.equals(second) && isMember(authority, any)) {
       change(
-          authority, RosterChange.remove(RemovalCut.now(authority.core().ledger(), any.author())));
+          authority,
+          RosterChange.remove(
+              RemovalCut.atCurrentEntries(authority.core().ledger(), any.author())));
     } else if (choice == 2) {
       change(authority, RosterChange.rotate());
     } else {
@@ -188,7 +190,8 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
       base.loseRecord();
       base.start();
     }
-    change(second, RosterChange.remove(RemovalCut.open(second.core().ledger(), base.author())));
+    change(
+        second, RosterChange.remove(RemovalCut.openEnded(second.core().ledger(), base.author())));
     base.crash();
   }
 
@@ -242,8 +245,8 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
     List<String> faults = new ArrayList<>();
     RosterState roster = second.core().roster();
     Bytes key = keyed.get(second).keys().currentSwarmKey();
-    if (!roster.keyHolders(second.core().ledger().reader()).exact()
-        || !RemovalCut.missing(second.core().ledger(), roster).isEmpty()) {
+    if (!roster.keyHolders(second.core().ledger().reader()).consistent()
+        || !RemovalCut.forUnlistedLogs(second.core().ledger(), roster).isEmpty()) {
       faults.add("a change is due");
     }
     for (VirtualNode node : swarm.nodes()) {
