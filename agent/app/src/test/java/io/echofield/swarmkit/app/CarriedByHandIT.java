@@ -180,8 +180,8 @@ class CarriedByHandIT {
         new BundleImporter(agent.api(), Optional.empty(), (doing, done, all) -> {});
     long entries = 0;
     for (String name : names(stick)) {
-      BundleImporter.Checked checked = taker.check(stick.resolve(name), false);
-      assertThat(checked.fault()).isEmpty();
+      BundleImporter.CheckedFile checked = taker.check(stick.resolve(name), false);
+      assertThat(checked.error()).isEmpty();
       entries += checked.head().manifest().entries();
     }
     return entries;
@@ -217,10 +217,10 @@ class CarriedByHandIT {
       BundleImporter taker =
           new BundleImporter(van.api(), Optional.empty(), (doing, done, all) -> {});
       assertThat(refusal(taker, file, false)).contains("which is not a member");
-      BundleImporter.Taken taken = taker.take(taker.check(file, true));
-      assertThat(taken.checked().maker()).isEqualTo("van-3");
-      assertThat(taken.fresh()).isPositive();
-      assertThat(taker.take(taker.check(file, true)).fresh()).isZero();
+      BundleImporter.ImportResult taken = taker.take(taker.check(file, true));
+      assertThat(taken.checked().authorName()).isEqualTo("van-3");
+      assertThat(taken.newEntries()).isPositive();
+      assertThat(taker.take(taker.check(file, true)).newEntries()).isZero();
 
       ok(base, "swarm.remove", Map.of("node", "van-3"));
       BundleImporter atBase =
@@ -237,7 +237,7 @@ class CarriedByHandIT {
   private static String refusal(BundleImporter taker, Path file, boolean mayTake)
       throws IOException {
     try {
-      BundleImporter.Checked unused = taker.check(file, mayTake);
+      BundleImporter.CheckedFile unused = taker.check(file, mayTake);
       throw new AssertionError("taken: " + unused);
     } catch (CallRefusal e) {
       assertThat(e.exit()).isEqualTo(Exit.DENIED);
@@ -246,7 +246,7 @@ class CarriedByHandIT {
   }
 
   private static void export(Agent agent, Path file) throws AgentException {
-    BundleFiles.Written written =
+    BundleFiles.WriteResult written =
         LedgerMaintenance.of(agent.configured().dataDir(), "swarm", "test")
             .copies((doing, done, all) -> {})
             .export(file, false, BundleFiles.FAT_BYTES_MAX, Optional.empty());

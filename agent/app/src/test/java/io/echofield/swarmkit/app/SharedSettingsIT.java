@@ -230,7 +230,7 @@ class SharedSettingsIT {
       deadly = share(stopped, says("deadly")).text("id");
     }
     // As two processes leave it that were killed during the trial.
-    Path file = SharedFile.in(own.dataDir());
+    Path file = SharedFile.pathIn(own.dataDir());
     Files.writeString(
         file, Files.readString(file).replace("\"tries\":{}", "\"tries\":{\"" + deadly + "\":2}"));
     Agent again = start("base", "");
@@ -252,7 +252,7 @@ class SharedSettingsIT {
     makeSwarm(List.of("base"));
     Settings own = start("base", ACTS).configured();
     agents.remove("base").close();
-    Path file = SharedFile.in(own.dataDir());
+    Path file = SharedFile.pathIn(own.dataDir());
     Path atDeath = folder.resolve("at-death.json");
     // The check keeps the file as a process leaves it that dies while the check runs.
     String deadly = "health: {checks: {plugin: {deadly: /bin/cp -n " + file + " " + atDeath + "}}}";

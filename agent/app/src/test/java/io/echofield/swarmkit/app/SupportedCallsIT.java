@@ -346,7 +346,7 @@ class SupportedCallsIT {
         ok(node, "config.shared", Map.of()).rows("settings"),
         ok(node, "sync.inboxes", Map.of()).rows("links"),
         ok(node, "page.link", Map.of()).text("link"),
-        new Pauses(data).ofNode());
+        new Pauses(data).nodePause());
   }
 
   @Test

@@ -249,7 +249,7 @@ class TimeAwayIT {
     for (Bytes frame : wire(from).frames(message, key(to), 0, 49_152)) {
       to.node()
           .component(HistoryExchange.class)
-          .coming(
+          .onFrame(
               from.node().driver().links().get(0).name(),
               new Incoming(Channel.DELTA, Optional.empty(), false, frame));
     }

@@ -109,7 +109,7 @@ class WrittenFilesTest {
   @EnumSource
   void aPauseByHandHasItsEnd(Editor editor) throws IOException {
     editor.save(folder.resolve("STOP"), "until 2999-12-24T18:00Z\nreason new pump\n");
-    assertThat(new Pauses(folder).ofNode())
+    assertThat(new Pauses(folder).nodePause())
         .contains(new Pause(Optional.of(Instant.parse("2999-12-24T18:00:00Z")), "new pump"));
   }
 

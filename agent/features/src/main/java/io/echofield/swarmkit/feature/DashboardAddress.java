@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 public final class DashboardAddress {
   /** The dashboard's URL without a trailing slash; empty if it is not set. */
   public static final Setting<String> SETTING =
-      Setting.string("http.url", "", DashboardAddress::read);
+      Setting.string("http.url", "", DashboardAddress::parse);
 
   /** Matches a URL without user, query or key, because alerts send it to third-party servers. */
-  private static final Pattern FORM =
+  private static final Pattern URL_PATTERN =
       Pattern.compile(
           "https?://([A-Za-z0-9.-]{1,120}|\\[[0-9A-Fa-f:]{2,45}])(:[0-9]{1,5})?(/[\\w.~/-]{0,80})?");
 
   private DashboardAddress() {}
 
-  private static Decoded<String> read(String text) {
-    return text.isEmpty() || FORM.matcher(text).matches()
+  private static Decoded<String> parse(String text) {
+    return text.isEmpty() || URL_PATTERN.matcher(text).matches()
         ? new Decoded.Accepted<>(text.replaceFirst("/+$", ""))
         : ValueReader.refused(
             "the dashboard's address, without a key", "write one like https://base.example:8443");

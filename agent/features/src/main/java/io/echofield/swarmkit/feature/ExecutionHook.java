@@ -36,14 +36,14 @@ public interface ExecutionHook {
    * Returns why an order, or a task for an unknown action, must wait for a shared script; empty if
    * it need not. Called only on a node that accepts such scripts. Call on the driver thread.
    */
-  default Optional<String> scriptAwaited(TaskView task, Optional<Action> order) {
+  default Optional<String> scriptWaitReason(TaskView task, Optional<Action> order) {
     return Optional.empty();
   }
 
   /**
    * Returns why a command cannot start with its input; empty if it can. Call on the driver thread.
    */
-  default Optional<ExecutionGate.Verdict> inputMissing(TaskView command) {
+  default Optional<ExecutionGate.Verdict> checkInput(TaskView command) {
     return Optional.empty();
   }
 
@@ -53,7 +53,7 @@ public interface ExecutionHook {
   }
 
   /** Returns why no action may start now; empty if they may. Call on the driver thread. */
-  default Optional<String> pause() {
+  default Optional<String> pauseReason() {
     return Optional.empty();
   }
 }

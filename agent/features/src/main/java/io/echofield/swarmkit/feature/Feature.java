@@ -40,7 +40,7 @@ public interface Feature extends AutoCloseable {
    * Returns the fields that this feature adds to a core API response, such as {@link NodeStatus}. A
    * feature does not see the fields of other features, and no two may add the same field.
    */
-  default Optional<Record> addition(Record answer) {
+  default Optional<Record> extraFields(Record answer) {
     return Optional.empty();
   }
 

@@ -77,5 +77,5 @@ public interface FeatureContext {
    *
    * @param pause the delay from the end of one run to the start of the next
    */
-  void every(String name, Duration firstDelay, Duration pause, Work work);
+  void schedulePeriodic(String name, Duration firstDelay, Duration pause, Work work);
 }

@@ -66,7 +66,7 @@ public final class FeatureSet {
    *
    * @throws IllegalStateException unless exactly one does, so that their order never decides
    */
-  public <T> T only(Class<T> type) {
+  public <T> T getOnly(Class<T> type) {
     List<T> found = features.stream().filter(type::isInstance).map(type::cast).toList();
     if (found.size() != 1) {
       throw new IllegalStateException(found.size() + " features implement " + type.getSimpleName());
@@ -75,13 +75,13 @@ public final class FeatureSet {
   }
 
   /**
-   * Returns the fields that all features add to a response; see {@link Feature#addition}. Throws
+   * Returns the fields that all features add to a response; see {@link Feature#extraFields}. Throws
    * {@link IllegalStateException} if two add the same field.
    */
-  public Row additions(Record answer) {
+  public Row extraFields(Record answer) {
     Row all = new Row();
     for (Feature feature : features) {
-      Row fields = feature.addition(answer).map(JsonRecords::write).orElseGet(Row::new);
+      Row fields = feature.extraFields(answer).map(JsonRecords::write).orElseGet(Row::new);
       if (!Collections.disjoint(all.keySet(), fields.keySet())) {
         throw new IllegalStateException("two features add one of " + fields.keySet());
       }
@@ -103,19 +103,19 @@ public final class FeatureSet {
 
   /** Stops all features in reverse order. */
   public void stop() {
-    end(Feature::stop);
+    forEachInReverse(Feature::stop);
   }
 
   /** Closes all features in reverse order. */
   public void close() {
-    end(Feature::close);
+    forEachInReverse(Feature::close);
   }
 
   /**
    * Applies a shutdown step to all features in reverse order. Failures are only logged, so that the
    * node still sends its shutdown notice and closes its store.
    */
-  private void end(Consumer<Feature> step) {
+  private void forEachInReverse(Consumer<Feature> step) {
     for (int i = features.size() - 1; i >= 0; i--) {
       try {
         step.accept(features.get(i));

@@ -22,7 +22,7 @@ public final class Hops {
    *
    * @param direct returns the hop to a member on one of this node's links
    */
-  public static Optional<Hop> first(
+  public static Optional<Hop> firstHop(
       Author target, SwarmNode node, Function<Author, Optional<Hop>> direct) {
     Optional<Author> next = Optional.of(target);
     for (int i = 0; i <= HistoryWire.HOPS_MAX && next.isPresent(); i++) {

@@ -80,7 +80,7 @@ public record Manifest(long size, Bytes hashes) {
   }
 
   /** Whether a file has the piece that begins at this offset. */
-  public boolean isIn(FileChannel file, long offset) throws IOException {
+  public boolean hasValidPiece(FileChannel file, long offset) throws IOException {
     long end = pieceEnd(offset);
     if (file.size() < end) {
       return false;
@@ -94,39 +94,39 @@ public record Manifest(long size, Bytes hashes) {
 
   /** Hashes a file as it is streamed. */
   public static final class Builder {
-    private final Manifest shape;
-    private final MessageDigest piece = SwarmHash.sha256();
+    private final Manifest layout;
+    private final MessageDigest pieceDigest = SwarmHash.sha256();
     private final ByteArrayOutputStream hashes = new ByteArrayOutputStream();
     private long offset;
 
     public Builder(long size) {
-      this.shape = new Manifest(size, Bytes.EMPTY);
+      this.layout = new Manifest(size, Bytes.EMPTY);
     }
 
     public long offset() {
       return offset;
     }
 
-    public long missing() {
-      return shape.size - offset;
+    public long remaining() {
+      return layout.size - offset;
     }
 
-    /** Adds the next bytes, at most {@link #missing}. */
+    /** Adds the next bytes, at most {@link #remaining}. */
     public void add(Bytes bytes) {
       for (int at = 0; at < bytes.size(); ) {
-        long end = shape.pieceEnd(offset);
+        long end = layout.pieceEnd(offset);
         int length = (int) Math.min(bytes.size() - at, end - offset);
-        bytes.slice(at, at + length).into(piece);
+        bytes.slice(at, at + length).into(pieceDigest);
         at += length;
         offset += length;
         if (offset == end) {
-          hashes.writeBytes(piece.digest());
+          hashes.writeBytes(pieceDigest.digest());
         }
       }
     }
 
     public Manifest build() {
-      return new Manifest(shape.size, Bytes.copyOf(hashes.toByteArray()));
+      return new Manifest(layout.size, Bytes.copyOf(hashes.toByteArray()));
     }
   }
 }

@@ -15,14 +15,14 @@ import org.slf4j.LoggerFactory;
 /** Runs a task on request after a delay. Its thread exits when no run is scheduled. Thread-safe. */
 public final class OnDemandTimer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OnDemandTimer.class);
-  private static final long FAILED_MILLIS = 10_000;
+  private static final long RETRY_DELAY_MILLIS = 10_000;
 
   private final String name;
   private final FeatureContext.Work work;
-  private final ScheduledThreadPoolExecutor thread;
+  private final ScheduledThreadPoolExecutor executor;
 
   // Guarded by this.
-  private Optional<ScheduledFuture<?>> next = Optional.empty();
+  private Optional<ScheduledFuture<?>> nextRun = Optional.empty();
 
   // Confined to the timer thread.
   private String lastFailure = "";
@@ -34,19 +34,19 @@ public final class OnDemandTimer implements AutoCloseable {
   public OnDemandTimer(String name, FeatureContext.Work work) {
     this.name = name;
     this.work = work;
-    this.thread =
+    this.executor =
         new ScheduledThreadPoolExecutor(
             1, Daemons.named(name), new ThreadPoolExecutor.DiscardPolicy());
-    thread.setKeepAliveTime(FAILED_MILLIS, TimeUnit.MILLISECONDS);
-    thread.allowCoreThreadTimeOut(true);
-    thread.setRemoveOnCancelPolicy(true);
+    executor.setKeepAliveTime(RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+    executor.allowCoreThreadTimeOut(true);
+    executor.setRemoveOnCancelPolicy(true);
   }
 
   /** Schedules a run after the given delay, unless an earlier one is scheduled. Never blocks. */
-  public synchronized void plan(long millis) {
-    if (next.filter(run -> run.getDelay(TimeUnit.MILLISECONDS) <= millis).isEmpty()) {
-      next.ifPresent(run -> run.cancel(false));
-      next = Optional.of(thread.schedule(this::run, millis, TimeUnit.MILLISECONDS));
+  public synchronized void schedule(long millis) {
+    if (nextRun.filter(run -> run.getDelay(TimeUnit.MILLISECONDS) <= millis).isEmpty()) {
+      nextRun.ifPresent(run -> run.cancel(false));
+      nextRun = Optional.of(executor.schedule(this::run, millis, TimeUnit.MILLISECONDS));
     }
   }
 
@@ -55,11 +55,11 @@ public final class OnDemandTimer implements AutoCloseable {
    * condition holds.
    */
   public AfterCommitHook onEntries(long millis, BooleanSupplier condition) {
-    AtomicLong noticed = new AtomicLong(-1);
+    AtomicLong lastArrivals = new AtomicLong(-1);
     return (driver, node, now) -> {
       long arrivals = node.ledger().arrivals();
-      if (noticed.getAndSet(arrivals) != arrivals && condition.getAsBoolean()) {
-        plan(millis);
+      if (lastArrivals.getAndSet(arrivals) != arrivals && condition.getAsBoolean()) {
+        schedule(millis);
       }
       return Long.MAX_VALUE;
     };
@@ -67,23 +67,23 @@ public final class OnDemandTimer implements AutoCloseable {
 
   private void run() {
     synchronized (this) {
-      next = Optional.empty();
+      nextRun = Optional.empty();
     }
     try {
       work.run();
       lastFailure = "";
     } catch (Exception e) {
-      if (!thread.isShutdown() && !e.toString().equals(lastFailure)) {
+      if (!executor.isShutdown() && !e.toString().equals(lastFailure)) {
         LOG.warn("timer={} state=failed reason=\"{}\"", name, e.toString());
       }
       lastFailure = e.toString();
-      plan(FAILED_MILLIS);
+      schedule(RETRY_DELAY_MILLIS);
     }
   }
 
   /** Interrupts work in progress, and does not wait for it. */
   @Override
   public void close() {
-    thread.shutdownNow();
+    executor.shutdownNow();
   }
 }

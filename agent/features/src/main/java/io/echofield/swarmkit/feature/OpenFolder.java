@@ -58,14 +58,14 @@ public final class OpenFolder implements Closeable {
     throw new IOException("this system cannot open folders safely");
   }
 
-  /** Opens a subfolder. If {@code creates} is set, a missing one is created. */
-  public OpenFolder below(String name, boolean creates) throws IOException {
-    if (creates && attributes(name).isEmpty()) {
+  /** Opens a subfolder. If {@code create} is set, a missing one is created. */
+  public OpenFolder openSubfolder(String name, boolean create) throws IOException {
+    if (create && attributes(name).isEmpty()) {
       AtomicFile.createFolders(path.resolve(name));
     }
-    PosixFileAttributes found = attributes(name).orElseThrow(() -> missing(name));
+    PosixFileAttributes found = attributes(name).orElseThrow(() -> notFound(name));
     if (!found.isDirectory()) {
-      String advice = creates && found.isRegularFile() ? "; to replace it, use --as NAME" : "";
+      String advice = create && found.isRegularFile() ? "; to replace it, use --as NAME" : "";
       throw new IOException(path.resolve(name) + " is a link or no folder" + advice);
     }
     return new OpenFolder(
@@ -110,7 +110,7 @@ public final class OpenFolder implements Closeable {
 
   public FileChannel read(String name) throws IOException {
     if (attributes(name).isEmpty()) {
-      throw missing(name);
+      throw notFound(name);
     }
     return open(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS), Set.of());
   }
@@ -120,7 +120,8 @@ public final class OpenFolder implements Closeable {
     return write(name, FileModes.permissions(0600));
   }
 
-  public FileChannel write(String name, Set<PosixFilePermission> ofNew) throws IOException {
+  public FileChannel write(String name, Set<PosixFilePermission> initialPermissions)
+      throws IOException {
     return open(
         name,
         Set.of(
@@ -128,20 +129,22 @@ public final class OpenFolder implements Closeable {
             StandardOpenOption.READ,
             StandardOpenOption.WRITE,
             LinkOption.NOFOLLOW_LINKS),
-        ofNew);
+        initialPermissions);
   }
 
-  private FileChannel open(String name, Set<OpenOption> options, Set<PosixFilePermission> ofNew)
+  private FileChannel open(
+      String name, Set<OpenOption> options, Set<PosixFilePermission> initialPermissions)
       throws IOException {
     // Opening a pipe would block for ever.
     if (attributes(name).filter(found -> !found.isRegularFile()).isPresent()) {
       throw new IOException(path.resolve(name) + " is a link or no ordinary file");
     }
     return (FileChannel)
-        stream.newByteChannel(Path.of(name), options, PosixFilePermissions.asFileAttribute(ofNew));
+        stream.newByteChannel(
+            Path.of(name), options, PosixFilePermissions.asFileAttribute(initialPermissions));
   }
 
-  private IOException missing(String name) {
+  private IOException notFound(String name) {
     return new IOException(path.resolve(name) + " does not exist");
   }
 
@@ -168,7 +171,7 @@ public final class OpenFolder implements Closeable {
   }
 
   /** Throws if writing the {@code missing} bytes of a file would use the disk's reserve. */
-  public static void requireRoom(Path folder, long size, long missing) throws IOException {
+  public static void requireSpace(Path folder, long size, long missing) throws IOException {
     long free = folder.toFile().getUsableSpace();
 
     long reserve =

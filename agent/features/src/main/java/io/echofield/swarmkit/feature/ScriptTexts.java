@@ -16,5 +16,5 @@ public interface ScriptTexts {
    * shared with that machine, and has several texts if the choice depends on labels that this node
    * does not know.
    */
-  Map<Author, Set<String>> of(ActionName script, List<Author> machines);
+  Map<Author, Set<String>> textsByMachine(ActionName script, List<Author> machines);
 }

@@ -10,24 +10,24 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link FeatureContext#every}. Thread-safe. */
+/** Implements {@link FeatureContext#schedulePeriodic}. Thread-safe. */
 public final class Timers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
 
   /** One executor per timer, so that a timer blocked on a slow disk does not delay the others. */
-  private final List<ScheduledExecutorService> threads = new ArrayList<>();
+  private final List<ScheduledExecutorService> executors = new ArrayList<>();
 
   private boolean closed;
 
   /** Starts a timer, unless this is closed. */
-  public synchronized void every(
+  public synchronized void schedulePeriodic(
       String name, Duration firstDelay, Duration pause, FeatureContext.Work work) {
     if (!closed) {
       ScheduledExecutorService thread = Daemons.timer(name);
-      threads.add(thread);
+      executors.add(thread);
       Future<?> unused =
           thread.scheduleWithFixedDelay(
-              new Repeated(name, work),
+              new PeriodicTask(name, work),
               firstDelay.toMillis(),
               pause.toMillis(),
               TimeUnit.MILLISECONDS);
@@ -38,7 +38,7 @@ public final class Timers implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    threads.forEach(ScheduledExecutorService::shutdownNow);
+    executors.forEach(ScheduledExecutorService::shutdownNow);
   }
 
   private synchronized boolean isClosed() {
@@ -49,12 +49,12 @@ public final class Timers implements AutoCloseable {
    * Runs a periodic task and logs its exceptions, which would otherwise make the executor silently
    * cancel all further runs.
    */
-  private final class Repeated implements Runnable {
+  private final class PeriodicTask implements Runnable {
     private final String name;
     private final FeatureContext.Work work;
     private String lastFailure = "";
 
-    Repeated(String name, FeatureContext.Work work) {
+    PeriodicTask(String name, FeatureContext.Work work) {
       this.name = name;
       this.work = work;
     }

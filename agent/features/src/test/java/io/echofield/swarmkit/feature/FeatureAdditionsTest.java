@@ -22,7 +22,7 @@ class FeatureAdditionsTest {
 
   private record Adder(Record fields, String command) implements Feature {
     @Override
-    public Optional<Record> addition(Record answer) {
+    public Optional<Record> extraFields(Record answer) {
       return Optional.of(fields);
     }
 
@@ -36,7 +36,8 @@ class FeatureAdditionsTest {
   void eitherOrderGivesTheSameFieldsAndSuggestions() {
     for (List<Feature> order : List.of(List.of(SPOOL, MAIL), List.of(MAIL, SPOOL))) {
       FeatureSet features = new FeatureSet(order);
-      assertThat(features.additions(ANSWER)).isEqualTo(Map.of("spool_files", 3L, "has_mail", true));
+      assertThat(features.extraFields(ANSWER))
+          .isEqualTo(Map.of("spool_files", 3L, "has_mail", true));
       assertThat(features.suggestions().map(Suggestion::type))
           .containsExactly("echofield mail", "echofield spool");
     }
@@ -46,7 +47,7 @@ class FeatureAdditionsTest {
   void twoFeaturesCannotAddTheSameField() {
     FeatureSet features = new FeatureSet(List.of(SPOOL, new Adder(new Spool(4), "")));
     assertThatIllegalStateException()
-        .isThrownBy(() -> features.additions(ANSWER))
+        .isThrownBy(() -> features.extraFields(ANSWER))
         .withMessageContaining("spool_files");
   }
 }

@@ -55,8 +55,9 @@ class FeatureSetTest {
     Feature one = feature("a", "a.show");
     FeatureSet both = new FeatureSet(List.of(one, feature("b", "b.show")));
 
-    assertThat(new FeatureSet(List.of(one)).only(Feature.class)).isSameAs(one);
-    assertThatThrownBy(() -> both.only(Feature.class)).hasMessage("2 features implement Feature");
+    assertThat(new FeatureSet(List.of(one)).getOnly(Feature.class)).isSameAs(one);
+    assertThatThrownBy(() -> both.getOnly(Feature.class))
+        .hasMessage("2 features implement Feature");
   }
 
   @Test

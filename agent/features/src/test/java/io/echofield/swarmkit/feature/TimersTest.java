@@ -14,7 +14,7 @@ class TimersTest {
   void workThatThrowsRunsAgain() {
     AtomicInteger runs = new AtomicInteger();
     try (Timers timers = new Timers()) {
-      timers.every(
+      timers.schedulePeriodic(
           "failing",
           Duration.ZERO,
           SOON,
@@ -35,7 +35,7 @@ class TimersTest {
     AtomicInteger hanging = new AtomicInteger();
     AtomicInteger runs = new AtomicInteger();
     try (Timers timers = new Timers()) {
-      timers.every(
+      timers.schedulePeriodic(
           "hanging",
           Duration.ZERO,
           SOON,
@@ -48,7 +48,7 @@ class TimersTest {
             }
           });
       Waits.await().until(() -> hanging.get() == 1);
-      timers.every("quick", Duration.ZERO, SOON, runs::incrementAndGet);
+      timers.schedulePeriodic("quick", Duration.ZERO, SOON, runs::incrementAndGet);
 
       Waits.await().until(() -> runs.get() >= 3);
     }

@@ -25,7 +25,7 @@ final class AnswerAdditions {
   /** Adds fields to a document that was generated from the record {@code core}. */
   static void add(NodeHost agent, AgentNode node, Record core, Row document) {
     agentFields(node, core).ifPresent(document::with);
-    document.putAll(node.features().additions(core));
+    document.putAll(node.features().extraFields(core));
     Optional<Commands> suggested = commands(core, " -n " + agent.name());
     if (suggested.isPresent() && agent.isOneOfSeveral()) {
       document.with(suggested.get());

@@ -65,10 +65,10 @@ public final class KeptOutput {
     String machine =
         report.map(file -> appendToReport(file, service.isEmpty() ? "" : own)).orElse("");
     if (!own.isEmpty() || !machine.isEmpty()) {
-      outputs.keep(
+      outputs.writeQuietly(
           job.term() == Job.RunAction.NO_TASK_TERM
-              ? TaskOutputs.ofSchedule(job.action())
-              : TaskOutputs.ofAttempt(job.task(), job.gen(), job.term()),
+              ? TaskOutputs.scheduleName(job.action())
+              : TaskOutputs.attemptName(job.task(), job.gen(), job.term()),
           service.isEmpty()
               ? new TaskOutputs.Output(machine + own)
               : new TaskOutputs.Output(machine, service, own));

@@ -107,14 +107,14 @@ public final class LedgerCopies {
    * @param arrivals the arrival numbers of the entries to export; empty for all
    * @throws AgentException if a file cannot be written, or the ledger is damaged
    */
-  public BundleFiles.Written export(
+  public BundleFiles.WriteResult export(
       Path file, boolean overwrite, long volumeBytesMax, Optional<SeqRanges> arrivals)
       throws AgentException {
     checkTarget(file, overwrite);
     return files.read(progress, view -> Optional.of(export(view, file, volumeBytesMax, arrivals)));
   }
 
-  private BundleFiles.Written export(
+  private BundleFiles.WriteResult export(
       StoreView view, Path file, long volumeBytesMax, Optional<SeqRanges> wanted)
       throws AgentException {
     requireIntact(view);
@@ -132,7 +132,7 @@ public final class LedgerCopies {
           }
 
           @Override
-          public List<StoredEntry> after(long arrival) {
+          public List<StoredEntry> entriesAfter(long arrival) {
             return view.reader().arrivals(arrival, PAGE_ENTRIES);
           }
         };
@@ -148,10 +148,10 @@ public final class LedgerCopies {
             name,
             StoredKeys.of(identity, view)::forExport);
     try {
-      BundleFiles.Written written =
+      BundleFiles.WriteResult written =
           new BundleFiles(author, source, volumeBytesMax, progress)
               .write(arrivals, number -> BundleFiles.volume(file, number));
-      BundleFiles.removeFurther(file, written.files().size());
+      BundleFiles.removeExtraVolumes(file, written.files().size());
       return written;
     } catch (UncheckedIOException e) {
       throw readError(e);

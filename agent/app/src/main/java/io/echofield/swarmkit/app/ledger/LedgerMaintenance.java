@@ -88,7 +88,7 @@ public final class LedgerMaintenance {
   /** Verifies the archive of forgotten tasks, if there is one, and returns the errors found. */
   public List<String> verifyArchive(Progress progress) {
     return new ArchiveFolder(folder.getParent(), identity.swarm().swarmId(), identity.signer())
-        .faults(progress);
+        .verify(progress);
   }
 
   /** Returns a writer for snapshots and exports of the ledger. */

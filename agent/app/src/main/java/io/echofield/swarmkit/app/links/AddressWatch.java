@@ -49,7 +49,7 @@ public final class AddressWatch implements Feature {
 
   @Override
   public void start() {
-    node.every(
+    node.schedulePeriodic(
         "addresses",
         Duration.ZERO,
         CHECK_INTERVAL,
@@ -93,7 +93,7 @@ public final class AddressWatch implements Feature {
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
+  public Optional<Record> extraFields(Record answer) {
     List<String> current = answer instanceof LinkList ? addresses.get() : List.of();
     try {
       return current.isEmpty()

@@ -119,10 +119,10 @@ public final class SharedLinksFeature implements Feature {
     links.updateLinks(
         urls, currentList.filter(list -> list.value().replace()).isPresent() ? listed : List.of());
     if (!settings.links().isEmpty() && links.suspendUnneeded(ownPins())) {
-      timer.plan(SUSPEND_CHECK_MILLIS);
+      timer.schedule(SUSPEND_CHECK_MILLIS);
     }
     if (!urls.isEmpty()) {
-      timer.plan(POLL_MILLIS);
+      timer.schedule(POLL_MILLIS);
     }
   }
 

@@ -268,7 +268,7 @@ public final class NearbyFeature implements Feature {
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
+  public Optional<Record> extraFields(Record answer) {
     if (!(answer instanceof LinkList)) {
       return Optional.empty();
     }

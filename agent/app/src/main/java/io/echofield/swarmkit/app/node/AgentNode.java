@@ -168,7 +168,7 @@ public final class AgentNode implements AutoCloseable {
     SharingSetting sharing = settings.remediation().sharing();
     boolean acceptsScripts = sharing.scripts() && !sharing.keeps("remediation");
     return (acceptsScripts || !target.equals(node.self()))
-        && ArrivingScripts.include(node, target, script);
+        && ArrivingScripts.isArriving(node, target, script);
   }
 
   private NodeComposition compose(Optional<BrokerFactory> brokers, Module featureModule) {
@@ -282,7 +282,7 @@ public final class AgentNode implements AutoCloseable {
     }
   }
 
-  /** Applies shared settings; see {@link NodeConfiguration#use}. Not thread-safe. */
+  /** Applies shared settings; see {@link NodeConfiguration#apply}. Not thread-safe. */
   boolean applySharedSettings(List<SharedText> texts) {
     Settings next = SharedLayers.apply(settings.own(), texts);
     boolean applied = next.equals(settings) || reloader.orElseThrow().reload(next);

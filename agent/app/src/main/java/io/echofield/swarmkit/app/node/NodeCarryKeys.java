@@ -23,12 +23,12 @@ final class NodeCarryKeys implements CarryKeys {
   }
 
   @Override
-  public Optional<BundleKey> forWriting() {
-    return encrypts() ? Optional.of(BundleKey.of(chain().newest())) : Optional.empty();
+  public Optional<BundleKey> currentKey() {
+    return isEncryptionEnabled() ? Optional.of(BundleKey.of(chain().newest())) : Optional.empty();
   }
 
   @Override
-  public boolean encrypts() {
+  public boolean isEncryptionEnabled() {
     return node.identity().keys().get().encrypted();
   }
 
@@ -38,7 +38,7 @@ final class NodeCarryKeys implements CarryKeys {
   }
 
   @Override
-  public void encryptedRead() {
+  public void onEncryptedFileRead() {
     node.identity().keys().enableEncryption();
   }
 

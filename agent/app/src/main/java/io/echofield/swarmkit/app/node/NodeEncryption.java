@@ -29,7 +29,7 @@ final class NodeEncryption implements EncryptionSwitch {
   }
 
   @Override
-  public boolean isHere() {
+  public boolean hasAuthorityKey() {
     try {
       return node.authority().hasKey() && !node.authority().wasRemoved();
     } catch (KeyException e) {
@@ -55,7 +55,7 @@ final class NodeEncryption implements EncryptionSwitch {
   }
 
   @Override
-  public List<String> documents(LinkName name) {
+  public List<String> plaintextDocuments(LinkName name) {
     Settings settings = node.settings();
     Optional<LinkSetting> link =
         settings.links().stream().filter(one -> one.name().equals(name)).findFirst();

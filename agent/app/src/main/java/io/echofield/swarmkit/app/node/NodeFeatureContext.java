@@ -110,9 +110,9 @@ final class NodeFeatureContext implements FeatureContext {
   }
 
   @Override
-  public void every(String name, Duration firstDelay, Duration pause, Work work) {
+  public void schedulePeriodic(String name, Duration firstDelay, Duration pause, Work work) {
     if (node.isLive()) {
-      timers.every(name, firstDelay, pause, work);
+      timers.schedulePeriodic(name, firstDelay, pause, work);
     }
   }
 }

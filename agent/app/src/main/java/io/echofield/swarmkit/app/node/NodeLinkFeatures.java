@@ -52,7 +52,7 @@ final class NodeLinkFeatures implements LinkFeatures {
   public Feature unusedBrokers() {
     return new Feature() {
       @Override
-      public Optional<Record> addition(Record answer) {
+      public Optional<Record> extraFields(Record answer) {
         return answer instanceof LinkList
             ? node.nearbyBrokers().map(NearbyBrokers::fields)
             : Optional.empty();

@@ -21,22 +21,22 @@ final class NodeTaskSources implements TaskSources {
 
   @Override
   public TaskArchive archive() {
-    return node.features().only(TaskArchive.class);
+    return node.features().getOnly(TaskArchive.class);
   }
 
   @Override
   public TaskGroups groups() {
-    return node.features().only(TaskGroups.class);
+    return node.features().getOnly(TaskGroups.class);
   }
 
   @Override
   public TransferProgress transfers() {
-    return node.features().only(TransferProgress.class);
+    return node.features().getOnly(TransferProgress.class);
   }
 
   @Override
   public OrderCommands commands() {
-    return node.features().only(OrderCommands.class);
+    return node.features().getOnly(OrderCommands.class);
   }
 
   @Override

@@ -182,7 +182,7 @@ final class RemedyModule extends AbstractModule {
     return new SafetyGate.InputSource() {
       @Override
       public Optional<ExecutionGate.Verdict> missing(TaskView command) {
-        return hooks.stream().flatMap(hook -> hook.inputMissing(command).stream()).findFirst();
+        return hooks.stream().flatMap(hook -> hook.checkInput(command).stream()).findFirst();
       }
 
       @Override
@@ -195,7 +195,7 @@ final class RemedyModule extends AbstractModule {
   private Optional<String> scriptAwaited(
       TaskView task, Optional<Action> order, Set<ExecutionHook> hooks) {
     return settings.remediation().sharing().scripts()
-        ? hooks.stream().flatMap(hook -> hook.scriptAwaited(task, order).stream()).findFirst()
+        ? hooks.stream().flatMap(hook -> hook.scriptWaitReason(task, order).stream()).findFirst()
         : Optional.empty();
   }
 
@@ -304,7 +304,8 @@ final class RemedyModule extends AbstractModule {
   }
 
   private SafetyGate.Situation situation(Set<ExecutionHook> hooks) {
-    Optional<String> paused = hooks.stream().flatMap(hook -> hook.pause().stream()).findFirst();
+    Optional<String> paused =
+        hooks.stream().flatMap(hook -> hook.pauseReason().stream()).findFirst();
 
     return new SafetyGate.Situation(
         settings.remediation().mode(),

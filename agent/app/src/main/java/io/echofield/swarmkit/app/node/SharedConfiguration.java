@@ -39,7 +39,7 @@ final class SharedConfiguration implements NodeConfiguration {
   }
 
   @Override
-  public Checked check(
+  public CheckResult check(
       String file, SharedContent content, Predicate<String> elsewhere, boolean allowsSecrets) {
     Faults faults = new Faults();
     List<Action> known =
@@ -48,7 +48,7 @@ final class SharedConfiguration implements NodeConfiguration {
             .toList();
     SharedReader.Result read =
         SharedReader.check(file, content, known, elsewhere, allowsSecrets, faults);
-    return new Checked(
+    return new CheckResult(
         faults.inOrder().stream().map(ConfigDocument::of).toList(),
         read.checks().size(),
         read.rules().size(),
@@ -71,24 +71,25 @@ final class SharedConfiguration implements NodeConfiguration {
   }
 
   @Override
-  public List<String> lacking(String yaml) {
+  public List<String> unsupportedFeatures(String yaml) {
     return NewerKeys.unsupportedRemarks(yaml);
   }
 
   @Override
-  public Map<String, Object> fileFault(String file, String message) {
+  public Map<String, Object> fileError(String file, String message) {
     return ConfigDocument.of(new Fault(Origin.file(file), message));
   }
 
   @Override
-  public Checked count(String yaml) {
+  public CheckResult count(String yaml) {
     SharedReader.Result read =
         SharedReader.read("", yaml, List.of(), ActionName::isLegal, new Faults());
-    return new Checked(List.of(), read.checks().size(), read.rules().size(), read.scheduleCount());
+    return new CheckResult(
+        List.of(), read.checks().size(), read.rules().size(), read.scheduleCount());
   }
 
   @Override
-  public Optional<String> fault(SharedText text) {
+  public Optional<String> firstError(SharedText text) {
     return SharedLayers.fault(text);
   }
 
@@ -111,11 +112,11 @@ final class SharedConfiguration implements NodeConfiguration {
   }
 
   @Override
-  public boolean use(List<SharedText> texts) throws Unusable {
+  public boolean apply(List<SharedText> texts) throws UnusableSettingsException {
     try {
       return node.applySharedSettings(texts);
     } catch (RuntimeException e) {
-      throw new Unusable(Plugins.reason(e), e);
+      throw new UnusableSettingsException(Plugins.reason(e), e);
     }
   }
 }

@@ -144,7 +144,7 @@ public final class RootResults {
   /** Returns the whole output of a script, or the report before a restart, if root has one. */
   public Optional<String> output(Job.RunAction job) {
     UpgradeGuard guard = new UpgradeGuard(root);
-    return guard.has(Attempt.of(job).text())
+    return guard.ownsJob(Attempt.of(job).text())
         ? guard.output()
         : readText(job.lane(), Attempt.of(job).text());
   }
@@ -257,11 +257,11 @@ public final class RootResults {
     String attempt = Attempt.of(job).text();
     try {
       String text = ofProcess.await();
-      if (!guard.has(attempt)) {
+      if (!guard.ownsJob(attempt)) {
         return text;
       }
     } catch (RemedyException e) {
-      if (!guard.has(attempt)) {
+      if (!guard.ownsJob(attempt)) {
         throw e;
       }
     }

@@ -37,9 +37,9 @@ final class AlertCalls {
   /** Handles {@code notices.list}. */
   Map<String, Object> list(Arguments arguments) {
     List<Map<String, Object>> rows = dispatcher.rows();
-    rows.forEach(row -> advise(row, "notices.to"));
+    rows.forEach(row -> addAdvice(row, "notices.to"));
     Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::row);
-    alive.ifPresent(row -> advise(row, "notices.alive"));
+    alive.ifPresent(row -> addAdvice(row, "notices.alive"));
     Senders senders =
         node.api().overview(false).map(Overview::senders).orElse(new Senders(List.of(), List.of()));
     return Documents.of("notices.list")
@@ -47,15 +47,15 @@ final class AlertCalls {
         .with("running", node.isLive())
         .with("destinations", rows)
         .with("alive", alive)
-        .with("waiting", AlertReport.waiting(rows))
+        .with("waiting", AlertReport.longestQueue(rows))
         .with(senders)
         .withNonEmpty("command", node.isLive() ? "" : "echofield agent run")
         .with("silent_after_s", node.setting(AlertsModule.SILENT_AFTER) / 1_000);
   }
 
-  private static void advise(Map<String, Object> row, String setting) {
+  private static void addAdvice(Map<String, Object> row, String setting) {
     if (row.containsKey("fault")) {
-      row.put("next", AlertReport.next(row, setting));
+      row.put("next", AlertReport.advice(row, setting));
     }
   }
 
@@ -68,7 +68,7 @@ final class AlertCalls {
     if (!node.isLive()) {
       throw new CallRefusal(
           Exit.UNAVAILABLE, name + " is not running", "start it: echofield agent run");
-    } else if (!dispatcher.hasReceivers() && heartbeat.get().isEmpty()) {
+    } else if (!dispatcher.hasDestinations() && heartbeat.get().isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED, name + " sends no notices", "to set them up, see: echofield notices");
     }
@@ -96,7 +96,7 @@ final class AlertCalls {
             AlertReport.text(rows, senders),
             Documents.unlessEmpty(nobody ? "echofield notices" : ""),
             rows.stream().map(row -> row.get("to").toString()).toList(),
-            AlertReport.waiting(rows));
+            AlertReport.longestQueue(rows));
     return new AlertFields(Optional.of(notices), Optional.empty());
   }
 }

@@ -45,7 +45,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AlertDispatcher.class);
 
   /** Queueing delay after which an alert's text includes its creation time. */
-  private static final Duration SOON = Duration.ofMinutes(2);
+  private static final Duration LATE_THRESHOLD = Duration.ofMinutes(2);
 
   /** Maximum time that an action waits for delivery. The delivery continues after the timeout. */
   private static final long ACTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
@@ -60,38 +60,41 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
 
   // Set at construction.
   private final AlertSenders senders;
-  private final List<Destination> everybody;
+  private final List<Destination> defaultDestinations;
 
   /** The incidents that no destination has accepted yet. */
-  private final PendingIncidentsFile unreported;
+  private final PendingIncidentsFile pendingIncidents;
 
   private final InstantSource clock;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
   private final ExecutorService threads;
   private final AlertTimes times = new AlertTimes();
 
   // guarded by this object's monitor, which is never held during a call
-  private final Map<Route, DestinationWorker> outlets = new LinkedHashMap<>();
+  private final Map<Route, DestinationWorker> workerByRoute = new LinkedHashMap<>();
   private final AlertQueue queue;
-  private final Set<Route> busy = new HashSet<>();
+  private final Set<Route> busyRoutes = new HashSet<>();
 
   /** Messages that may have arrived. They are resent unchanged, so that services recognise them. */
-  private final Map<Route, Message> unanswered = new HashMap<>();
+  private final Map<Route, Message> unconfirmedByRoute = new HashMap<>();
 
-  private volatile Predicate<String> isOver = action -> false;
-  private volatile int ruleAlerts;
+  private volatile Predicate<String> isResolved = action -> false;
+  private volatile int pendingRuleAlerts;
 
   /**
    * Creates a dispatcher.
    *
-   * @param everybody the default destinations
+   * @param defaultDestinations the default destinations
    * @param folder the directory that stores the queued alerts
    */
   public AlertDispatcher(
-      AlertSenders senders, List<Destination> everybody, Path folder, InstantSource clock) {
+      AlertSenders senders,
+      List<Destination> defaultDestinations,
+      Path folder,
+      InstantSource clock) {
     this(
         senders,
-        everybody,
+        defaultDestinations,
         folder,
         clock,
         System::nanoTime,
@@ -100,15 +103,15 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
 
   AlertDispatcher(
       AlertSenders senders,
-      List<Destination> everybody,
+      List<Destination> defaultDestinations,
       Path folder,
       InstantSource clock,
-      LongSupplier nanos,
+      LongSupplier nanoClock,
       ExecutorService threads) {
-    this.nanos = nanos;
+    this.nanoClock = nanoClock;
     this.senders = senders;
-    this.everybody = List.copyOf(everybody);
-    this.unreported = new PendingIncidentsFile(folder);
+    this.defaultDestinations = List.copyOf(defaultDestinations);
+    this.pendingIncidents = new PendingIncidentsFile(folder);
     this.clock = clock;
     this.threads = threads;
     this.queue =
@@ -116,25 +119,26 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
             new JsonListFile(folder.resolve("waiting.json")),
             // Drop alerts for a default destination that has been removed; the other destinations
             // got them.
-            letter -> !letter.action().isEmpty() || everybody.contains(letter.to()));
+            queued -> !queued.action().isEmpty() || defaultDestinations.contains(queued.to()));
   }
 
   /** Whether there is a default destination. */
-  public boolean hasReceivers() {
-    return !everybody.isEmpty();
+  public boolean hasDestinations() {
+    return !defaultDestinations.isEmpty();
   }
 
   private synchronized DestinationWorker worker(Route route) {
-    return outlets.computeIfAbsent(route, each -> new DestinationWorker(sender(each), nanos));
+    return workerByRoute.computeIfAbsent(
+        route, each -> new DestinationWorker(sender(each), nanoClock));
   }
 
   private AlertSender sender(Route route) {
     AlertSender sender = senders.to(route.to());
-    return route.receiver().isEmpty() ? sender : sender.only(route.receiver());
+    return route.recipient().isEmpty() ? sender : sender.only(route.recipient());
   }
 
-  private List<DestinationWorker> everywhere() {
-    return everybody.stream().map(Route::of).map(this::worker).toList();
+  private List<DestinationWorker> defaultWorkers() {
+    return defaultDestinations.stream().map(Route::of).map(this::worker).toList();
   }
 
   /**
@@ -143,8 +147,9 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
    *
    * @return whether any destination accepted it, which may take minutes; if not, it is not queued
    */
-  public Future<Boolean> tell(Alert alert) {
-    return offer(everybody.stream().map(to -> new QueuedAlert(to, alert, "")).toList(), false)
+  public Future<Boolean> sendToDefaults(Alert alert) {
+    return offer(
+            defaultDestinations.stream().map(to -> new QueuedAlert(to, alert, "")).toList(), false)
         .accepted;
   }
 
@@ -155,15 +160,17 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     worker.endBackoff();
     Offer offer = offer(List.of(new QueuedAlert(to, alert, action)), true);
     Optional<Boolean> accepted =
-        result(offer.accepted, Math.min(deadlineNanos - System.nanoTime(), ACTION_NANOS_MAX));
+        await(offer.accepted, Math.min(deadlineNanos - System.nanoTime(), ACTION_NANOS_MAX));
     if (accepted.isEmpty()) {
       return Optional.of(worker.name() + " has not answered yet");
     } else if (accepted.get()) {
       return Optional.empty();
     }
     String why =
-        worker.fault().orElse("more than " + DestinationWorker.HOUR_MAX + " notices in an hour");
-    if (worker.refuses()) {
+        worker
+            .lastError()
+            .orElse("more than " + DestinationWorker.MESSAGES_PER_HOUR_MAX + " notices in an hour");
+    if (worker.hasPermanentError()) {
       synchronized (this) {
         queue.withdraw(offer);
       }
@@ -172,17 +179,17 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     return Optional.of(why);
   }
 
-  private Offer offer(List<QueuedAlert> letters, boolean kept) {
+  private Offer offer(List<QueuedAlert> copies, boolean persistent) {
     Offer offer;
     synchronized (this) {
-      offer = queue.add(letters, kept);
+      offer = queue.add(copies, persistent);
     }
     dispatch();
     return offer;
   }
 
   /** Waits for the future and returns its result; empty on timeout or interrupt. */
-  static <T> Optional<T> result(Future<T> future, long waitNanos) {
+  static <T> Optional<T> await(Future<T> future, long waitNanos) {
     try {
       return Optional.of(future.get(waitNanos, TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {
@@ -198,11 +205,11 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   /**
    * Starts sending queued alerts that can be sent now.
    *
-   * @param isOver whether the problem for which a rule's action wrote an alert is resolved; called
-   *     on any thread
+   * @param isResolved whether the problem for which a rule's action wrote an alert is resolved;
+   *     called on any thread
    */
-  public void deliver(Predicate<String> isOver) {
-    this.isOver = isOver;
+  public void deliver(Predicate<String> isResolved) {
+    this.isResolved = isResolved;
     dispatch();
   }
 
@@ -212,23 +219,24 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     synchronized (this) {
       for (Route route : queue.routes()) {
         DestinationWorker worker = worker(route);
-        for (AlertClass quota : AlertClass.values()) {
-          boolean due = !queue.of(route, quota).isEmpty() && worker.isReady(quota);
-          if (due && !threads.isShutdown() && busy.add(route)) {
-            calls.put(route, next(route, quota, worker));
+        for (AlertClass alertClass : AlertClass.values()) {
+          boolean due =
+              !queue.entriesFor(route, alertClass).isEmpty() && worker.isReady(alertClass);
+          if (due && !threads.isShutdown() && busyRoutes.add(route)) {
+            calls.put(route, nextEntries(route, alertClass, worker));
           }
         }
       }
-      queue.giveUp(busy);
+      queue.failIdleOffers(busyRoutes);
     }
     calls.forEach((route, entries) -> start(() -> call(route, entries)));
   }
 
-  private List<Entry> next(Route route, AlertClass quota, DestinationWorker worker) {
-    Message again = unanswered.get(route);
-    return again != null && queue.of(route, quota).containsAll(again.entries())
-        ? again.entries()
-        : queue.next(route, quota, worker.refuses(), clock.instant());
+  private List<Entry> nextEntries(Route route, AlertClass alertClass, DestinationWorker worker) {
+    Message previous = unconfirmedByRoute.get(route);
+    return previous != null && queue.entriesFor(route, alertClass).containsAll(previous.entries())
+        ? previous.entries()
+        : queue.next(route, alertClass, worker.hasPermanentError(), clock.instant());
   }
 
   private void start(Runnable work) {
@@ -244,7 +252,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
       send(route, message(route, entries));
     } finally {
       synchronized (this) {
-        busy.remove(route);
+        busyRoutes.remove(route);
       }
     }
     dispatch();
@@ -258,71 +266,74 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     } catch (DeliveryException e) {
       LOG.info("notice=waits to=\"{}\" reason=\"{}\"", worker.name(), e.getMessage());
       if (!e.isPartial()) {
-        failed(route, message, e);
+        recordFailure(route, message, e);
         return;
       }
       deferred = e.deferred();
       deferred.forEach(receiver -> worker(new Route(route.to(), receiver)).defer(e.getMessage()));
     }
     synchronized (this) {
-      unanswered.remove(route, message);
-      queue.delivered(message.entries(), message.alert(), deferred);
+      unconfirmedByRoute.remove(route, message);
+      queue.markDelivered(message.entries(), message.alert(), deferred);
     }
   }
 
-  private synchronized void failed(Route route, Message message, DeliveryException e) {
+  private synchronized void recordFailure(Route route, Message message, DeliveryException e) {
     if (e.outcome() == DeliveryException.Outcome.UNKNOWN) {
-      unanswered.put(route, message);
+      unconfirmedByRoute.put(route, message);
     } else if (e.isLasting()) {
-      unanswered.remove(route);
+      unconfirmedByRoute.remove(route);
     }
   }
 
   private Message message(Route route, List<Entry> entries) {
     synchronized (this) {
-      Message again = unanswered.get(route);
-      if (again != null && again.entries().equals(entries)) {
-        return again;
+      Message previous = unconfirmedByRoute.get(route);
+      if (previous != null && previous.entries().equals(entries)) {
+        return previous;
       }
     }
     Instant now = clock.instant();
     Entry first = entries.get(0);
     if (entries.size() > 1) {
-      List<Alert> all = entries.stream().map(each -> each.letter.alert()).toList();
+      List<Alert> all = entries.stream().map(each -> each.queued.alert()).toList();
       return new Message(entries, times.summary(all, now));
     }
-    return new Message(entries, first.isFresh() ? first.letter.alert() : late(first.letter, now));
+    return new Message(
+        entries, first.isFirstAttempt() ? first.queued.alert() : markIfLate(first.queued, now));
   }
 
-  private Alert late(QueuedAlert letter, Instant now) {
-    Alert alert = letter.alert();
-    boolean over = !letter.action().isEmpty() && isOver.test(letter.action());
-    return alert.time().isAfter(now.minus(SOON)) && !over ? alert : times.late(alert, over, now);
+  private Alert markIfLate(QueuedAlert queued, Instant now) {
+    Alert alert = queued.alert();
+    boolean over = !queued.action().isEmpty() && isResolved.test(queued.action());
+    return alert.time().isAfter(now.minus(LATE_THRESHOLD)) && !over
+        ? alert
+        : times.markLate(alert, over, now);
   }
 
   /** Starts probing whether the default destinations are reachable. */
-  public void look() {
-    everywhere().stream()
-        .filter(DestinationWorker::isDue)
-        .forEach(worker -> start(() -> worker.look(DestinationWorker.deadline())));
+  public void startProbes() {
+    defaultWorkers().stream()
+        .filter(DestinationWorker::isProbeDue)
+        .forEach(worker -> start(() -> worker.probe(DestinationWorker.deadline())));
   }
 
   /**
    * Returns the time since which a default destination has been reachable; empty if none is known
    * to be.
    */
-  public OptionalLong openSinceNanos() {
-    return everywhere().stream()
-        .map(DestinationWorker::openNanos)
+  public OptionalLong reachableSinceNanos() {
+    return defaultWorkers().stream()
+        .map(DestinationWorker::reachableSinceNanos)
         .filter(OptionalLong::isPresent)
         .mapToLong(OptionalLong::getAsLong)
         .min();
   }
 
   /** Probes whether a default destination would probably accept an alert now. May take a minute. */
-  boolean isHeard() {
-    for (DestinationWorker worker : everywhere()) {
-      worker.look(DestinationWorker.deadline());
+  boolean probeDestinations() {
+    for (DestinationWorker worker : defaultWorkers()) {
+      worker.probe(DestinationWorker.deadline());
       if (worker.isWorking()) {
         return true;
       }
@@ -331,13 +342,13 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   }
 
   /** Sets how many rule alerts are pending in the ledger, for {@link #rows}. */
-  void rulesWait(int alerts) {
-    ruleAlerts = alerts;
+  void setPendingRuleAlerts(int alerts) {
+    pendingRuleAlerts = alerts;
   }
 
   /** Whether alerts about incidents may be sent now, as far as is known. */
   public boolean isReady() {
-    return everywhere().stream().anyMatch(DestinationWorker::isReady);
+    return defaultWorkers().stream().anyMatch(DestinationWorker::isReady);
   }
 
   /**
@@ -347,10 +358,12 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
    */
   public List<Map<String, Object>> test(Alert alert) {
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(TEST_MINUTES_MAX);
-    List<DestinationWorker> all = everywhere();
+    List<DestinationWorker> all = defaultWorkers();
     List<CompletableFuture<Map<String, Object>>> answers =
         all.stream()
-            .map(worker -> CompletableFuture.supplyAsync(() -> tested(worker, alert), threads))
+            .map(
+                worker ->
+                    CompletableFuture.supplyAsync(() -> testDestination(worker, alert), threads))
             .toList();
     List<Map<String, Object>> rows = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
@@ -358,18 +371,18 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
       String slow =
           name + " has not answered within " + TEST_MINUTES_MAX + " min; the test may still arrive";
       rows.add(
-          result(answers.get(i), end - System.nanoTime())
-              .orElse(AlertReport.tested(name, false, slow)));
+          await(answers.get(i), end - System.nanoTime())
+              .orElse(AlertReport.testRow(name, false, slow)));
     }
     return rows;
   }
 
-  private static Map<String, Object> tested(DestinationWorker worker, Alert alert) {
+  private static Map<String, Object> testDestination(DestinationWorker worker, Alert alert) {
     try {
-      return AlertReport.tested(
+      return AlertReport.testRow(
           worker.name(), true, worker.send(alert, DestinationWorker.deadline()));
     } catch (DeliveryException e) {
-      return AlertReport.tested(worker.name(), false, e.getMessage());
+      return AlertReport.testRow(worker.name(), false, e.getMessage());
     }
   }
 
@@ -380,8 +393,9 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
    * destination.
    */
   public List<Map<String, Object>> rows() {
-    long incidents = everybody.isEmpty() ? 0 : unreported.unsent() + ruleAlerts;
-    return everybody.stream().map(to -> row(to, incidents)).toList();
+    long incidents =
+        defaultDestinations.isEmpty() ? 0 : pendingIncidents.unsentCount() + pendingRuleAlerts;
+    return defaultDestinations.stream().map(to -> row(to, incidents)).toList();
   }
 
   private Map<String, Object> row(Destination to, long incidents) {
@@ -390,22 +404,22 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     long waiting = 0;
     synchronized (this) {
       for (Route route : queue.routes()) {
-        if (route.to().equals(to) && !route.receiver().isEmpty()) {
+        if (route.to().equals(to) && !route.recipient().isEmpty()) {
           parts.add(worker(route));
-          waiting = Math.max(waiting, queue.waiting(route));
+          waiting = Math.max(waiting, queue.queuedCount(route));
         }
       }
-      waiting += queue.waiting(Route.of(to));
+      waiting += queue.queuedCount(Route.of(to));
     }
-    Optional<String> refused = all.fault().isEmpty() ? all.refusedReceiver() : Optional.empty();
+    Optional<String> refused = all.lastError().isEmpty() ? all.refusedReceiver() : Optional.empty();
     DestinationWorker worst =
-        parts.stream().filter(each -> each.fault().isPresent()).findFirst().orElse(all);
+        parts.stream().filter(each -> each.lastError().isPresent()).findFirst().orElse(all);
     return new Row()
         .with("to", all.name())
         .with("waiting", waiting + incidents)
-        .with("fault", refused.or(worst::fault))
-        .with("refuses", refused.isPresent() || worst.refuses())
-        .with("needs_you", refused.isPresent() || worst.needsSomebody());
+        .with("fault", refused.or(worst::lastError))
+        .with("refuses", refused.isPresent() || worst.hasPermanentError())
+        .with("needs_you", refused.isPresent() || worst.needsAttention());
   }
 
   /** Gives calls in flight a moment to end, and aborts the others. */

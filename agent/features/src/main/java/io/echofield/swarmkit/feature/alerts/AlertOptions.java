@@ -10,19 +10,19 @@ import java.util.function.BooleanSupplier;
 /**
  * The configuration and services that alerts need, besides the settings of {@link AlertsModule}.
  *
- * @param to {@code notices.to}
- * @param alive {@code notices.alive}
- * @param comesAndGoes whether this machine may be away without notice
+ * @param destinations {@code notices.to}
+ * @param heartbeatUrl {@code notices.alive}
+ * @param intermittent whether this machine may be away without notice
  * @param topics publishes on the node's brokers
- * @param waitsForBroker whether the node's own broker is starting
+ * @param brokerStarting whether the node's own broker is starting
  */
 public record AlertOptions(
-    List<Destination> to,
-    Optional<String> alive,
-    boolean comesAndGoes,
+    List<Destination> destinations,
+    Optional<String> heartbeatUrl,
+    boolean intermittent,
     Proxies proxies,
     TopicPublisher topics,
-    BooleanSupplier waitsForBroker) {
+    BooleanSupplier brokerStarting) {
   /** Leaves out the addresses, which may contain secrets. */
   @Override
   public String toString() {

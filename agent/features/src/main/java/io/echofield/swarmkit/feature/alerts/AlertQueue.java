@@ -14,15 +14,15 @@ import java.util.function.Predicate;
 /** The alerts that are not delivered yet, oldest first. Not thread-safe. */
 final class AlertQueue {
   /** Maximum number of alerts per route and alert class. Beyond it, the oldest are dropped. */
-  private static final int LETTERS_MAX = 200;
+  private static final int QUEUED_ALERTS_MAX = 200;
 
   /**
    * Maximum number of delayed alerts that are sent individually. More are combined into a summary.
    */
-  private static final int SINGLY_MAX = 5;
+  private static final int INDIVIDUAL_ALERTS_MAX = 5;
 
   /** Age after which queued alerts are combined into a summary. */
-  private static final Duration LONG = Duration.ofDays(7);
+  private static final Duration SUMMARY_AGE = Duration.ofDays(7);
 
   /** The queued copies of one alert. */
   static final class Offer {
@@ -36,25 +36,25 @@ final class AlertQueue {
      * Whether the queue stores and retries the copies. Until then, the caller is responsible for
      * retries.
      */
-    private boolean kept;
+    private boolean persistent;
 
-    private Offer(boolean kept) {
-      this.kept = kept;
+    private Offer(boolean persistent) {
+      this.persistent = persistent;
     }
   }
 
   /** An alert in the queue. Entries are compared by identity, because two alerts may be equal. */
   static final class Entry {
-    final QueuedAlert letter;
+    final QueuedAlert queued;
     private final Offer offer;
 
-    private Entry(QueuedAlert letter, Offer offer) {
-      this.letter = letter;
+    private Entry(QueuedAlert queued, Offer offer) {
+      this.queued = queued;
       this.offer = offer;
     }
 
     /** Whether the caller is still waiting for the result of the first attempt. */
-    boolean isFresh() {
+    boolean isFirstAttempt() {
       return !offer.accepted.isDone();
     }
   }
@@ -71,18 +71,18 @@ final class AlertQueue {
         .map(QueuedAlert::read)
         .flatMap(Optional::stream)
         .filter(wanted)
-        .forEach(letter -> entries.add(new Entry(letter, earlier)));
+        .forEach(queued -> entries.add(new Entry(queued, earlier)));
   }
 
   /**
    * Adds the copies of one alert.
    *
-   * @param kept whether the copies stay queued even if no destination accepts one
+   * @param persistent whether the copies stay queued even if no destination accepts one
    */
-  Offer add(List<QueuedAlert> letters, boolean kept) {
-    Offer offer = new Offer(kept);
-    letters.forEach(letter -> entries.add(new Entry(letter, offer)));
-    if (letters.isEmpty()) {
+  Offer add(List<QueuedAlert> copies, boolean persistent) {
+    Offer offer = new Offer(persistent);
+    copies.forEach(queued -> entries.add(new Entry(queued, offer)));
+    if (copies.isEmpty()) {
       offer.accepted.complete(false);
     }
     save();
@@ -96,23 +96,25 @@ final class AlertQueue {
 
   /** Returns the routes with queued notices. */
   List<Route> routes() {
-    return entries.stream().map(each -> each.letter.route()).distinct().toList();
+    return entries.stream().map(each -> each.queued.route()).distinct().toList();
   }
 
-  List<Entry> of(Route route) {
-    return entries.stream().filter(each -> each.letter.route().equals(route)).toList();
+  List<Entry> entriesFor(Route route) {
+    return entries.stream().filter(each -> each.queued.route().equals(route)).toList();
   }
 
-  List<Entry> of(Route route, AlertClass quota) {
-    return of(route).stream().filter(each -> AlertClass.of(each.letter.alert()) == quota).toList();
+  List<Entry> entriesFor(Route route, AlertClass alertClass) {
+    return entriesFor(route).stream()
+        .filter(each -> AlertClass.of(each.queued.alert()) == alertClass)
+        .toList();
   }
 
   /**
    * Returns the number of persistent alerts queued for a route. Callers count the others
    * themselves.
    */
-  long waiting(Route route) {
-    return of(route).stream().filter(each -> each.offer.kept).count();
+  long queuedCount(Route route) {
+    return entriesFor(route).stream().filter(each -> each.offer.persistent).count();
   }
 
   /**
@@ -121,16 +123,17 @@ final class AlertQueue {
    * @param refused whether the last message was refused; its text may be the reason, so a new alert
    *     goes first
    */
-  List<Entry> next(Route route, AlertClass quota, boolean refused, Instant now) {
-    List<Entry> all = of(route, quota);
-    Optional<Entry> fresh = all.stream().filter(Entry::isFresh).findFirst();
+  List<Entry> next(Route route, AlertClass alertClass, boolean refused, Instant now) {
+    List<Entry> all = entriesFor(route, alertClass);
+    Optional<Entry> fresh = all.stream().filter(Entry::isFirstAttempt).findFirst();
     if (refused && fresh.isPresent()) {
       return List.of(fresh.get());
     }
     // A new alert is not hidden in a summary, which has room for the oldest texts only.
-    List<Entry> late = all.stream().filter(each -> !each.isFresh()).toList();
-    boolean old = !late.isEmpty() && late.get(0).letter.alert().time().isBefore(now.minus(LONG));
-    return old || late.size() > SINGLY_MAX ? late : List.of(all.get(0));
+    List<Entry> late = all.stream().filter(each -> !each.isFirstAttempt()).toList();
+    boolean old =
+        !late.isEmpty() && late.get(0).queued.alert().time().isBefore(now.minus(SUMMARY_AGE));
+    return old || late.size() > INDIVIDUAL_ALERTS_MAX ? late : List.of(all.get(0));
   }
 
   /**
@@ -138,12 +141,13 @@ final class AlertQueue {
    *
    * @param deferred recipients that get the message later
    */
-  void delivered(List<Entry> sent, Alert message, List<String> deferred) {
+  void markDelivered(List<Entry> sent, Alert message, List<String> deferred) {
     entries.removeAll(sent);
     Entry last = sent.get(sent.size() - 1);
-    QueuedAlert letter = sent.size() == 1 ? last.letter : last.letter.with(message);
-    deferred.forEach(receiver -> entries.add(new Entry(letter.only(receiver), last.offer)));
-    sent.forEach(each -> each.offer.kept = true);
+    QueuedAlert queued = sent.size() == 1 ? last.queued : last.queued.withAlert(message);
+    deferred.forEach(
+        receiver -> entries.add(new Entry(queued.withRecipient(receiver), last.offer)));
+    sent.forEach(each -> each.offer.persistent = true);
     save();
     sent.forEach(each -> each.offer.accepted.complete(true));
   }
@@ -151,11 +155,12 @@ final class AlertQueue {
   /**
    * Fails each pending offer that has no copy on a busy route, that is, no delivery in progress.
    */
-  void giveUp(Set<Route> busy) {
-    for (Offer offer : entries.stream().filter(Entry::isFresh).map(each -> each.offer).toList()) {
+  void failIdleOffers(Set<Route> busy) {
+    for (Offer offer :
+        entries.stream().filter(Entry::isFirstAttempt).map(each -> each.offer).toList()) {
       if (entries.stream()
-          .noneMatch(each -> each.offer.equals(offer) && busy.contains(each.letter.route()))) {
-        entries.removeIf(each -> each.offer.equals(offer) && !offer.kept);
+          .noneMatch(each -> each.offer.equals(offer) && busy.contains(each.queued.route()))) {
+        entries.removeIf(each -> each.offer.equals(offer) && !offer.persistent);
         offer.accepted.complete(false);
       }
     }
@@ -163,15 +168,16 @@ final class AlertQueue {
 
   private void save() {
     for (Route route : routes()) {
-      for (AlertClass quota : AlertClass.values()) {
-        List<Entry> kept = of(route, quota).stream().filter(each -> each.offer.kept).toList();
-        entries.removeAll(kept.subList(0, Math.max(0, kept.size() - LETTERS_MAX)));
+      for (AlertClass alertClass : AlertClass.values()) {
+        List<Entry> kept =
+            entriesFor(route, alertClass).stream().filter(each -> each.offer.persistent).toList();
+        entries.removeAll(kept.subList(0, Math.max(0, kept.size() - QUEUED_ALERTS_MAX)));
       }
     }
     file.write(
         entries.stream()
-            .filter(each -> each.offer.kept)
-            .map(each -> each.letter.document())
+            .filter(each -> each.offer.persistent)
+            .map(each -> each.queued.toDocument())
             .toList());
   }
 }

@@ -36,7 +36,7 @@ final class AlertRecords {
                   AlertTasks.INCIDENT,
                   AlertTasks::incident,
                   facts -> facts.parameters().getOrDefault("alarm", "an alert was sent"))
-              .withRetention(AlertRecords::needed),
+              .withRetention(AlertRecords::recordsToKeep),
           type(
               AlertTasks.NOTICES,
               AlertTasks::senderDeclaration,
@@ -46,7 +46,7 @@ final class AlertRecords {
           type(
               AlertTasks.PRESENCE,
               AlertTasks::presence,
-              facts -> presence(facts) + facts.withPrefix(": ", "reason")),
+              facts -> describePresence(facts) + facts.withPrefix(": ", "reason")),
           type(
               RuleNotification.ACTION,
               RuleNotification::of,
@@ -67,7 +67,7 @@ final class AlertRecords {
    * Returns the records that retention must keep: open and recent incidents, unsent alerts, and the
    * latest announcement on each subject.
    */
-  private static Set<TaskKey> needed(NodeClient client) {
+  private static Set<TaskKey> recordsToKeep(NodeClient client) {
     // A new index reads all records, and marks those that no longer apply.
     AlertIndex index = new AlertIndex();
     client.repeatUntilDone(index::catchUp);
@@ -81,7 +81,7 @@ final class AlertRecords {
     return needed;
   }
 
-  private static String presence(RecordFacts facts) {
+  private static String describePresence(RecordFacts facts) {
     String machine = facts.getWithNames("machine", "a machine");
     String seconds = facts.get("until");
     String until =

@@ -14,7 +14,7 @@ public final class AlertReport {
    * The test command, to be run on the sending node. The dashboard and {@code status} show it as
    * the next step.
    */
-  private static final String TEST = ": echofield notices test";
+  private static final String TEST_COMMAND = ": echofield notices test";
 
   private AlertReport() {}
 
@@ -26,7 +26,7 @@ public final class AlertReport {
    */
   public static String text(List<Map<String, Object>> rows, Senders senders) {
     if (!rows.isEmpty()) {
-      long waiting = waiting(rows);
+      long waiting = longestQueue(rows);
       String verb = waiting == 1 ? " waits" : " wait";
       return "notices go to "
           + Texts.joinWithAnd(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
@@ -39,7 +39,7 @@ public final class AlertReport {
   }
 
   /** Returns the length of the longest queue of any destination. */
-  public static long waiting(List<Map<String, Object>> rows) {
+  public static long longestQueue(List<Map<String, Object>> rows) {
     return rows.stream().mapToLong(row -> (Long) row.get("waiting")).max().orElse(0);
   }
 
@@ -61,7 +61,7 @@ public final class AlertReport {
   }
 
   /** Returns the problem of the dead man's switch, if it needs attention. */
-  public static Optional<Reason> aliveProblem(Map<String, Object> row) {
+  public static Optional<Reason> heartbeatProblem(Map<String, Object> row) {
     AlertProblem code =
         row.get("refuses").equals(true) ? AlertProblem.ALIVE_REFUSED : AlertProblem.ALIVE_MISSED;
     if (!row.get("needs_you").equals(true)) {
@@ -71,17 +71,17 @@ public final class AlertReport {
   }
 
   /** Returns a row of {@code notices test}. */
-  static Map<String, Object> tested(String to, boolean accepted, String answer) {
+  static Map<String, Object> testRow(String to, boolean accepted, String answer) {
     return new Row().with("to", to).with("accepted", accepted).with("answer", answer);
   }
 
   /** Returns how to fix an error, with the command that shows whether it helped. */
-  public static String next(Map<String, Object> row, String setting) {
+  public static String advice(Map<String, Object> row, String setting) {
     return row.get("refuses").equals(true)
         ? "correct "
             + setting
             + " in the configuration, reload it (echofield agent reload), then test it"
-            + TEST
-        : "check the service and the network, then test it" + TEST;
+            + TEST_COMMAND
+        : "check the service and the network, then test it" + TEST_COMMAND;
   }
 }

@@ -41,40 +41,40 @@ import org.slf4j.LoggerFactory;
  */
 public final class AlertService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
-  private static final long LOOK_MILLIS = 5_000;
+  private static final long POLL_INTERVAL_MILLIS = 5_000;
 
   private static final long CLOSE_MILLIS_MAX = 3_000;
-  private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long POLL_AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
 
   /** Maximum wait for a delivery. A slower destination's result is collected at the next poll. */
-  private static final long TELL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+  private static final long SEND_WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   /**
    * Maximum number of alerts sent individually. More, or several of which one is over a week old,
    * are combined into a summary.
    */
-  private static final int SINGLY_MAX = 5;
+  private static final int INDIVIDUAL_ALERTS_MAX = 5;
 
-  private static final Duration LONG = Duration.ofDays(7);
+  private static final Duration SUMMARY_AGE = Duration.ofDays(7);
 
   // Set at construction.
-  private final boolean comesAndGoes;
+  private final boolean intermittent;
   private final FeatureContext context;
   private final String node;
   private final NodeDriver driver;
-  private final TimedNode timed;
+  private final TimedNode timedNode;
   private final Clocks clocks = new Clocks();
-  private final BooleanSupplier waitsForBroker;
+  private final BooleanSupplier brokerStarting;
   private final AlertDispatcher dispatcher;
   private final AlertTimes times = new AlertTimes();
   private final IncidentTexts texts = new IncidentTexts(times);
   private final PendingIncidentsFile file;
   private final AlertWatch watch;
   private final RuleAlertService rules;
-  private final ScheduledExecutorService thread = Daemons.timer("notices");
+  private final ScheduledExecutorService executor = Daemons.timer("notices");
 
   /** Time of the first delivery attempt, by alert key. */
-  private final Map<String, Instant> tried = new HashMap<>();
+  private final Map<String, Instant> firstAttemptByKey = new HashMap<>();
 
   /**
    * Finds the records that this node must still publish about itself; empty once all are written.
@@ -82,20 +82,20 @@ public final class AlertService implements AutoCloseable {
   private Optional<Declarations> declarations = Optional.of(new Declarations());
 
   /** The message in flight; no other one starts before its result is known. */
-  private Optional<Sending> sending = Optional.empty();
+  private Optional<InFlightMessage> inFlight = Optional.empty();
 
-  private volatile long workedNanos = System.nanoTime();
+  private volatile long lastPollNanos = System.nanoTime();
 
   /** A message, its alerts, and whether a destination accepted it. */
-  private record Sending(List<DueAlert> alerts, Alert outgoing, Future<Boolean> accepted) {}
+  private record InFlightMessage(List<DueAlert> alerts, Alert outgoing, Future<Boolean> accepted) {}
 
   private AlertService(FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
-    this.waitsForBroker = options.waitsForBroker();
-    this.comesAndGoes = options.comesAndGoes();
+    this.brokerStarting = options.brokerStarting();
+    this.intermittent = options.intermittent();
     this.context = context;
     this.node = context.name().text();
     this.driver = context.driver();
-    this.timed = new TimedNode(driver);
+    this.timedNode = new TimedNode(driver);
     this.dispatcher = dispatcher;
     this.file = new PendingIncidentsFile(AlertsModule.folder(context));
     this.watch = new AlertWatch(AlertsModule.incidentSettings(context), file.read());
@@ -108,64 +108,66 @@ public final class AlertService implements AutoCloseable {
     AlertService service = new AlertService(context, options, dispatcher);
     service.watch.restoreLinks(context.api().restoredLinks());
     ScheduledFuture<?> unused =
-        service.thread.scheduleWithFixedDelay(
-            service::work, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        service.executor.scheduleWithFixedDelay(
+            service::poll, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return service;
   }
 
-  private void work() {
+  private void poll() {
     try {
-      declare();
-      if (dispatcher.hasReceivers()) {
+      publishDeclarations();
+      if (dispatcher.hasDestinations()) {
         sendDue();
-        rules.work();
+        rules.poll();
       }
-      dispatcher.deliver(this::isOver);
-      workedNanos = System.nanoTime();
+      dispatcher.deliver(this::isResolved);
+      lastPollNanos = System.nanoTime();
     } catch (RuntimeException e) {
       // The store is down or the node is stopping: the next poll continues here.
       LOG.debug("notices=wait reason=\"{}\"", e.toString());
     }
   }
 
-  private void declare() {
+  private void publishDeclarations() {
     if (declarations.isPresent()) {
       List<Command> missing =
-          timed.askUntilReady(
+          timedNode.queryUntilReady(
               swarmNode ->
                   declarations
                       .get()
-                      .findMissing(swarmNode, dispatcher.hasReceivers(), comesAndGoes));
+                      .findMissing(swarmNode, dispatcher.hasDestinations(), intermittent));
       boolean done = true;
       for (Command each : missing) {
-        done &= timed.write(each);
+        done &= timedNode.write(each);
       }
       declarations = done ? Optional.empty() : declarations;
     }
   }
 
   private void sendDue() {
-    settle();
-    OptionalLong open = dispatcher.openSinceNanos();
+    collectResult();
+    OptionalLong open = dispatcher.reachableSinceNanos();
     AlertPlan plan =
-        timed.askUntilReady(
+        timedNode.queryUntilReady(
             swarmNode ->
-                watch.catchUp(swarmNode) ? Optional.of(look(swarmNode, open)) : Optional.empty());
+                watch.catchUp(swarmNode)
+                    ? Optional.of(planAlerts(swarmNode, open))
+                    : Optional.empty());
     Instant now = Instant.now();
     file.write(watch.pendingIncidents());
     for (var record : plan.records().entrySet()) {
-      if (timed.write(record.getValue())) {
+      if (timedNode.write(record.getValue())) {
         watch.markRecorded(record.getKey());
       }
     }
-    if (!plan.alerts().isEmpty() && sending.isEmpty() && dispatcher.isReady()) {
-      say(plan.alerts(), now);
+    if (!plan.alerts().isEmpty() && inFlight.isEmpty() && dispatcher.isReady()) {
+      sendAll(plan.alerts(), now);
     } else if (plan.hasWaitingAlerts()) {
-      dispatcher.look();
+      dispatcher.startProbes();
     }
   }
 
-  private AlertPlan look(SwarmNode swarmNode, OptionalLong openNanos) {
+  private AlertPlan planAlerts(SwarmNode swarmNode, OptionalLong openNanos) {
     // Read the clocks directly: the time of the node's last event advances in jumps that look like
     // stalls.
     Now now = clocks.get();
@@ -178,7 +180,7 @@ public final class AlertService implements AutoCloseable {
     return watch.poll(
         swarmNode,
         link -> isBroken(link, now.wallMillis()),
-        waitsForBroker.getAsBoolean(),
+        brokerStarting.getAsBoolean(),
         openMono,
         now);
   }
@@ -190,18 +192,19 @@ public final class AlertService implements AutoCloseable {
         .anyMatch(status -> status.isBroken(nowMillis));
   }
 
-  private void say(List<DueAlert> alerts, Instant now) {
-    tried.keySet().retainAll(alerts.stream().map(DueAlert::key).toList());
+  private void sendAll(List<DueAlert> alerts, Instant now) {
+    firstAttemptByKey.keySet().retainAll(alerts.stream().map(DueAlert::key).toList());
     boolean old =
         alerts.stream()
             .filter(each -> each.stage() == DueAlert.Stage.BEGUN)
-            .anyMatch(each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(LONG)));
-    if (alerts.size() > SINGLY_MAX || (old && alerts.size() > 1)) {
-      tell(alerts, outgoing(alerts, texts.summary(alerts, now), now));
+            .anyMatch(
+                each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(SUMMARY_AGE)));
+    if (alerts.size() > INDIVIDUAL_ALERTS_MAX || (old && alerts.size() > 1)) {
+      send(alerts, buildAlert(alerts, texts.summary(alerts, now), now));
       return;
     }
     for (DueAlert each : alerts) {
-      if (!tell(List.of(each), outgoing(List.of(each), texts.of(each, now), now))) {
+      if (!send(List.of(each), buildAlert(List.of(each), texts.format(each, now), now))) {
         return;
       }
     }
@@ -209,32 +212,33 @@ public final class AlertService implements AutoCloseable {
 
   /** Sends a message; returns whether a destination has accepted it by now. */
   @CanIgnoreReturnValue
-  private boolean tell(List<DueAlert> alerts, Alert outgoing) {
-    sending = Optional.of(new Sending(alerts, outgoing, dispatcher.tell(outgoing)));
-    return settle();
+  private boolean send(List<DueAlert> alerts, Alert outgoing) {
+    inFlight =
+        Optional.of(new InFlightMessage(alerts, outgoing, dispatcher.sendToDefaults(outgoing)));
+    return collectResult();
   }
 
   /** Records the message in flight if it was accepted; returns whether it was. */
   @CanIgnoreReturnValue
-  private boolean settle() {
-    if (sending.isEmpty()) {
+  private boolean collectResult() {
+    if (inFlight.isEmpty()) {
       return false;
     }
-    Sending message = sending.get();
-    Optional<Boolean> result = AlertDispatcher.result(message.accepted(), TELL_NANOS_MAX);
+    InFlightMessage message = inFlight.get();
+    Optional<Boolean> result = AlertDispatcher.await(message.accepted(), SEND_WAIT_NANOS_MAX);
     if (result.isEmpty()) {
       return false;
     }
-    sending = Optional.empty();
+    inFlight = Optional.empty();
     if (result.get()) {
       for (DueAlert each : message.alerts()) {
-        told(each, message.outgoing());
+        recordSent(each, message.outgoing());
       }
     }
     return result.get();
   }
 
-  private Alert outgoing(List<DueAlert> alerts, String text, Instant now) {
+  private Alert buildAlert(List<DueAlert> alerts, String text, Instant now) {
     DueAlert alert = alerts.get(0);
     List<String> machines =
         alerts.stream()
@@ -250,30 +254,30 @@ public final class AlertService implements AutoCloseable {
         cut + number,
         alert.number(),
         // Use the same time for each retry, so that services recognise duplicates.
-        tried.computeIfAbsent(alert.key(), key -> now),
+        firstAttemptByKey.computeIfAbsent(alert.key(), key -> now),
         alert.stage() == DueAlert.Stage.BEGUN,
         DashboardAddress.link(context, machines));
   }
 
-  private void told(DueAlert alert, Alert outgoing) {
+  private void recordSent(DueAlert alert, Alert outgoing) {
     LOG.warn("alarm incident={} text=\"{}\"", alert.number(), outgoing.text());
     Command record = watch.markSent(alert, outgoing.text());
     file.write(watch.pendingIncidents());
-    if (timed.write(record)) {
+    if (timedNode.write(record)) {
       watch.markRecorded(alert.key());
     }
   }
 
   /** Whether the problem for which a rule's action wrote an alert is resolved. */
-  private boolean isOver(String action) {
+  private boolean isResolved(String action) {
     try {
-      return timed.ask(swarmNode -> isOver(swarmNode, action));
+      return timedNode.query(swarmNode -> isResolved(swarmNode, action));
     } catch (RuntimeException e) {
       return false;
     }
   }
 
-  private static boolean isOver(SwarmNode node, String action) {
+  private static boolean isResolved(SwarmNode node, String action) {
     List<Episode> episodes =
         node.healer().episodes().stream()
             .filter(each -> each.rule().steps().stream().anyMatch(s -> s.text().equals(action)))
@@ -285,15 +289,15 @@ public final class AlertService implements AutoCloseable {
 
   /** Whether a poll of the swarm succeeded recently. Thread-safe. */
   public boolean isWorking() {
-    return System.nanoTime() - workedNanos < WORKING_NANOS;
+    return System.nanoTime() - lastPollNanos < POLL_AGE_NANOS_MAX;
   }
 
   private void finish() {
     try {
-      if (sending.filter(message -> message.accepted().isDone()).isPresent()) {
-        settle();
+      if (inFlight.filter(message -> message.accepted().isDone()).isPresent()) {
+        collectResult();
       }
-      rules.settle(0);
+      rules.collectResult(0);
     } catch (RuntimeException e) {
       LOG.debug("notices=not-recorded reason=\"{}\"", e.toString());
     }
@@ -305,9 +309,9 @@ public final class AlertService implements AutoCloseable {
   @Override
   public void close() {
     dispatcher.close();
-    if (!thread.isShutdown()) {
-      thread.execute(this::finish);
+    if (!executor.isShutdown()) {
+      executor.execute(this::finish);
     }
-    Daemons.end(thread, CLOSE_MILLIS_MAX);
+    Daemons.end(executor, CLOSE_MILLIS_MAX);
   }
 }

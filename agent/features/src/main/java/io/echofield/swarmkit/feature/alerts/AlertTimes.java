@@ -13,9 +13,9 @@ import java.util.Locale;
 /** Formats times for display, by this machine's clock: {@code 02:10}, {@code Mon 02:10}. */
 record AlertTimes(ZoneId zone) {
   /** Age below which a time is shown without its day. */
-  private static final Duration RECENT = Duration.ofHours(20);
+  private static final Duration TIME_ONLY_AGE = Duration.ofHours(20);
 
-  private static final DateTimeFormatter HOUR =
+  private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
 
   /** Maximum length of a summary, leaving room for the count of omitted alerts. */
@@ -25,17 +25,17 @@ record AlertTimes(ZoneId zone) {
     this(ZoneId.systemDefault());
   }
 
-  String of(Instant time, Instant now) {
-    return Duration.between(time, now).compareTo(RECENT) < 0
-        ? time.atZone(zone).format(HOUR)
+  String format(Instant time, Instant now) {
+    return Duration.between(time, now).compareTo(TIME_ONLY_AGE) < 0
+        ? time.atZone(zone).format(TIME_FORMAT)
         : ReturnTimeFormat.text(time, now, zone);
   }
 
   /** Returns a delayed alert, with the time when it was written. */
-  Alert late(Alert alert, boolean over, Instant now) {
-    String when = " (" + of(alert.time(), now) + (over ? ", over now)" : ")");
+  Alert markLate(Alert alert, boolean resolved, Instant now) {
+    String when = " (" + format(alert.time(), now) + (resolved ? ", over now)" : ")");
     String text = AlertText.fit(alert.text(), Alert.TEXT_CHARACTERS_MAX - when.length()) + when;
-    return with(alert, text, now);
+    return withText(alert, text, now);
   }
 
   /** Combines several alerts into one summary. */
@@ -44,7 +44,7 @@ record AlertTimes(ZoneId zone) {
     StringBuilder text = new StringBuilder();
     text.append(notices.size())
         .append(" messages waited since ")
-        .append(of(notices.get(0).time(), now))
+        .append(format(notices.get(0).time(), now))
         .append(": ");
     for (int i = 0; i < notices.size(); i++) {
       String part = notices.get(i).text();
@@ -55,10 +55,10 @@ record AlertTimes(ZoneId zone) {
       text.append(i == 0 ? "" : "; ")
           .append(i == 0 ? AlertText.fit(part, SUMMARY_CHARACTERS_MAX - text.length()) : part);
     }
-    return with(last, text.toString(), now);
+    return withText(last, text.toString(), now);
   }
 
-  private static Alert with(Alert alert, String text, Instant now) {
+  private static Alert withText(Alert alert, String text, Instant now) {
     return new Alert(alert.node(), text, alert.incident(), now, alert.urgent(), alert.link());
   }
 }

@@ -53,21 +53,22 @@ final class AlertsFeature implements Feature {
     List<Reason> problems = new ArrayList<>(AlertReport.problems(dispatcher.rows()));
     heartbeat
         .map(HeartbeatService::row)
-        .flatMap(AlertReport::aliveProblem)
+        .flatMap(AlertReport::heartbeatProblem)
         .ifPresent(problems::add);
     return problems;
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
+  public Optional<Record> extraFields(Record answer) {
     if (answer instanceof NodeStatus status) {
       return Optional.of(calls.destinations(status.senders()));
     } else if (answer instanceof Overview overview) {
       return Optional.of(calls.destinations(overview.senders()));
     } else if (answer instanceof LinkDetails details) {
       LinkName link = new LinkName(details.link().name());
-      long usual = node.setting(AlertsModule.SILENT_AFTER);
-      long millis = node.driver().query(core -> core.silenceTimeoutMillis(link, usual)).join();
+      long defaultMillis = node.setting(AlertsModule.SILENT_AFTER);
+      long millis =
+          node.driver().query(core -> core.silenceTimeoutMillis(link, defaultMillis)).join();
       return Optional.of(new AlertFields(Optional.empty(), Optional.of(millis / 1_000)));
     }
     return Optional.empty();

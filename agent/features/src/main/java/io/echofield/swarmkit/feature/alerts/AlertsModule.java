@@ -55,7 +55,7 @@ public final class AlertsModule extends FeatureModule {
   AlertDispatcher dispatcher(FeatureContext node, AlertOptions options) {
     return new AlertDispatcher(
         new HostSenders(options.topics(), options.proxies()),
-        options.to(),
+        options.destinations(),
         folder(node),
         InstantSource.system());
   }

@@ -30,59 +30,60 @@ final class DestinationWorker {
    * Maximum number of possibly delivered messages per {@link AlertClass} and hour. Further ones
    * wait for a summary.
    */
-  static final int HOUR_MAX = 20;
+  static final int MESSAGES_PER_HOUR_MAX = 20;
 
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
-  private static final long PAUSE_MILLIS_MIN = 5_000;
+  private static final long BACKOFF_MILLIS_MIN = 5_000;
 
   /** A reachable destination is probed again after this time. */
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private static final long PAUSE_MILLIS_MAX = 300_000;
+  private static final long BACKOFF_MILLIS_MAX = 300_000;
 
   /** Time after the end of the backoff within which a queued message is certain to be retried. */
-  private static final long TRYING_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * PAUSE_MILLIS_MAX);
+  private static final long RETRY_OVERDUE_NANOS_MAX =
+      TimeUnit.MILLISECONDS.toNanos(2 * BACKOFF_MILLIS_MAX);
 
   /** If no attempt follows the backoff within this time, probably no message is queued. */
-  private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long RETRY_GRACE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** Overall timeout of a call; each sender has shorter timeouts for its steps. */
   private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
   // Set at construction.
   private final AlertSender sender;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
 
   /** Held during a call, which may take many minutes. */
-  private final Lock calls = new ReentrantLock();
+  private final Lock sendLock = new ReentrantLock();
 
   // guarded by this object's monitor
-  private final Map<AlertClass, Deque<Long>> sent = new EnumMap<>(AlertClass.class);
-  private Optional<String> fault = Optional.empty();
-  private boolean lasting;
+  private final Map<AlertClass, Deque<Long>> sendTimesByClass = new EnumMap<>(AlertClass.class);
+  private Optional<String> lastError = Optional.empty();
+  private boolean permanentError;
 
   /** Whether the error is only that no connection was possible. */
   private boolean unreachable;
 
-  private long failingNanos;
-  private long failedNanos;
+  private long firstFailureNanos;
+  private long lastFailureNanos;
   private int failures;
-  private long againNanos;
+  private long nextAttemptNanos;
 
   /** End of the delay that the service requested. */
-  private long quietNanos;
+  private long retryAfterNanos;
 
   private boolean sending;
-  private boolean looking;
+  private boolean probing;
   private Optional<String> refusedReceiver = Optional.empty();
-  private long lookedNanos;
-  private OptionalLong openNanos = OptionalLong.empty();
+  private long lastProbeNanos;
+  private OptionalLong reachableSinceNanos = OptionalLong.empty();
 
-  DestinationWorker(AlertSender sender, LongSupplier nanos) {
+  DestinationWorker(AlertSender sender, LongSupplier nanoClock) {
     this.sender = sender;
-    this.nanos = nanos;
-    this.againNanos = nanos.getAsLong();
-    this.quietNanos = againNanos;
+    this.nanoClock = nanoClock;
+    this.nextAttemptNanos = nanoClock.getAsLong();
+    this.retryAfterNanos = nextAttemptNanos;
   }
 
   /** Returns the deadline for a call that begins now. */
@@ -95,17 +96,18 @@ final class DestinationWorker {
   }
 
   /** Returns why the last message was not accepted; empty if it was. */
-  synchronized Optional<String> fault() {
-    return fault;
+  synchronized Optional<String> lastError() {
+    return lastError;
   }
 
   /**
    * Returns whether a user has to do something: correct the address, or find out why it was
    * unreachable for an hour.
    */
-  synchronized boolean needsSomebody() {
-    long until = quietNanos - failedNanos > 0 ? quietNanos : failedNanos;
-    return refuses() || (isFailing(TRYING_NANOS) && until - failingNanos >= HOUR_NANOS);
+  synchronized boolean needsAttention() {
+    long until = retryAfterNanos - lastFailureNanos > 0 ? retryAfterNanos : lastFailureNanos;
+    return hasPermanentError()
+        || (isFailing(RETRY_OVERDUE_NANOS_MAX) && until - firstFailureNanos >= HOUR_NANOS);
   }
 
   /**
@@ -113,12 +115,13 @@ final class DestinationWorker {
    * overdue.
    */
   private synchronized boolean isFailing(long overdueNanos) {
-    return fault.isPresent() && (sending || nanos.getAsLong() - againNanos < overdueNanos);
+    return lastError.isPresent()
+        && (sending || nanoClock.getAsLong() - nextAttemptNanos < overdueNanos);
   }
 
   /** Whether a message would probably be accepted now. */
   synchronized boolean isWorking() {
-    return openNanos.isPresent() && !refuses() && !isFailing(RETRY_NANOS);
+    return reachableSinceNanos.isPresent() && !hasPermanentError() && !isFailing(RETRY_GRACE_NANOS);
   }
 
   /** Returns the reason if the last mail was accepted, but permanently refused for a recipient. */
@@ -127,23 +130,23 @@ final class DestinationWorker {
   }
 
   /** Returns whether the destination refuses messages until a user corrects something. */
-  synchronized boolean refuses() {
-    return fault.isPresent() && lasting;
+  synchronized boolean hasPermanentError() {
+    return lastError.isPresent() && permanentError;
   }
 
   /**
    * Returns the time since which the destination has been reachable; empty if it is not known to
    * be.
    */
-  synchronized OptionalLong openNanos() {
-    return openNanos;
+  synchronized OptionalLong reachableSinceNanos() {
+    return reachableSinceNanos;
   }
 
   /** Whether the backoff and the rate limit allow an attempt. */
-  synchronized boolean isReady(AlertClass quota) {
-    long now = nanos.getAsLong();
-    sent(quota).removeIf(at -> now - at >= HOUR_NANOS);
-    return now - againNanos >= 0 && sent(quota).size() < HOUR_MAX;
+  synchronized boolean isReady(AlertClass alertClass) {
+    long now = nanoClock.getAsLong();
+    sendTimes(alertClass).removeIf(at -> now - at >= HOUR_NANOS);
+    return now - nextAttemptNanos >= 0 && sendTimes(alertClass).size() < MESSAGES_PER_HOUR_MAX;
   }
 
   /** Whether the backoff and the rate limit allow an attempt to send an incident alert. */
@@ -151,24 +154,24 @@ final class DestinationWorker {
     return isReady(AlertClass.INCIDENTS);
   }
 
-  private synchronized Deque<Long> sent(AlertClass quota) {
-    return sent.computeIfAbsent(quota, each -> new ArrayDeque<>());
+  private synchronized Deque<Long> sendTimes(AlertClass alertClass) {
+    return sendTimesByClass.computeIfAbsent(alertClass, each -> new ArrayDeque<>());
   }
 
-  private synchronized void count(Alert alert) {
-    sent(AlertClass.of(alert)).addLast(nanos.getAsLong());
+  private synchronized void countSent(Alert alert) {
+    sendTimes(AlertClass.of(alert)).addLast(nanoClock.getAsLong());
   }
 
   /** Allows the next attempt now, unless the service asked for a delay. */
   synchronized void endBackoff() {
-    long now = nanos.getAsLong();
-    againNanos = quietNanos - now > 0 ? quietNanos : now;
+    long now = nanoClock.getAsLong();
+    nextAttemptNanos = retryAfterNanos - now > 0 ? retryAfterNanos : now;
   }
 
   /** Begins the backoff for a recipient that a mail server deferred on another route. */
   synchronized void defer(String reason) {
-    if (!isFailing(RETRY_NANOS)) {
-      fails(reason, false, false);
+    if (!isFailing(RETRY_GRACE_NANOS)) {
+      recordFailure(reason, false, false);
     }
   }
 
@@ -178,128 +181,134 @@ final class DestinationWorker {
    * @return the service's response
    */
   String send(Alert alert, long deadlineNanos) throws DeliveryException {
-    calls.lock();
+    sendLock.lock();
     try {
-      begin();
+      beginSend();
       return call(alert, deadlineNanos);
     } finally {
-      end();
-      calls.unlock();
+      endSend();
+      sendLock.unlock();
     }
   }
 
-  private synchronized void begin() throws DeliveryException {
-    long left = quietNanos - nanos.getAsLong();
+  private synchronized void beginSend() throws DeliveryException {
+    long left = retryAfterNanos - nanoClock.getAsLong();
     if (left > 0) {
-      throw DeliveryException.busy(fault.orElse(""), Duration.ofNanos(left));
+      throw DeliveryException.busy(lastError.orElse(""), Duration.ofNanos(left));
     }
     sending = true;
   }
 
-  private synchronized void end() {
+  private synchronized void endSend() {
     sending = false;
   }
 
   private String call(Alert alert, long deadlineNanos) throws DeliveryException {
     try {
       String answer = sender.send(alert, deadlineNanos);
-      count(alert);
-      works(Optional.empty());
+      countSent(alert);
+      recordSuccess(Optional.empty());
       return answer;
     } catch (DeliveryException e) {
       if (e.isPartial() || e.outcome() == Outcome.UNKNOWN) {
-        count(alert);
+        countSent(alert);
       }
-      ended(e);
+      handleDeliveryError(e);
       throw e;
     } catch (RuntimeException e) {
       // A bug in one sender must not block the other destinations.
       LOG.warn("notice=failed to=\"{}\"", sender.name(), e);
-      fails(sender.name() + " cannot be used: see the log", true, false);
+      recordFailure(sender.name() + " cannot be used: see the log", true, false);
       throw new DeliveryException(sender.name() + " cannot be used: see the log", true, e);
     }
   }
 
-  private synchronized void ended(DeliveryException e) {
+  private synchronized void handleDeliveryError(DeliveryException e) {
     if (e.isPartial()) {
-      works(e.outcome() == Outcome.PARTLY_REFUSED ? Optional.of(e.getMessage()) : Optional.empty());
+      recordSuccess(
+          e.outcome() == Outcome.PARTLY_REFUSED ? Optional.of(e.getMessage()) : Optional.empty());
       return;
     }
-    fails(e.getMessage(), e.isLasting(), false);
-    quietNanos = failedNanos + e.retryAfter().toNanos();
-    againNanos = quietNanos - againNanos > 0 ? quietNanos : againNanos;
+    recordFailure(e.getMessage(), e.isLasting(), false);
+    retryAfterNanos = lastFailureNanos + e.retryAfter().toNanos();
+    nextAttemptNanos = retryAfterNanos - nextAttemptNanos > 0 ? retryAfterNanos : nextAttemptNanos;
   }
 
   /** Probes whether the destination is reachable, if a probe is due. */
-  void look(long deadlineNanos) {
+  void probe(long deadlineNanos) {
     synchronized (this) {
-      if (!isDue()) {
+      if (!isProbeDue()) {
         return;
       }
-      looking = true;
+      probing = true;
     }
     try {
       if (sender.isOpen(deadlineNanos)) {
-        looksOpen();
+        onProbeSuccess();
       } else {
-        cannotBeReached();
+        onProbeFailure();
       }
     } finally {
       synchronized (this) {
-        looking = false;
+        probing = false;
       }
     }
   }
 
   /** Whether a reachability probe is due. */
-  synchronized boolean isDue() {
-    long now = nanos.getAsLong();
-    return !looking
-        && now - againNanos >= 0
-        && (openNanos.isEmpty() || now - lookedNanos >= LOOK_NANOS);
+  synchronized boolean isProbeDue() {
+    long now = nanoClock.getAsLong();
+    return !probing
+        && now - nextAttemptNanos >= 0
+        && (reachableSinceNanos.isEmpty() || now - lastProbeNanos >= PROBE_INTERVAL_NANOS);
   }
 
-  private synchronized void looksOpen() {
-    lookedNanos = nanos.getAsLong();
+  private synchronized void onProbeSuccess() {
+    lastProbeNanos = nanoClock.getAsLong();
     // Only the next message shows whether a refusal still applies.
-    fault = unreachable ? Optional.empty() : fault;
+    lastError = unreachable ? Optional.empty() : lastError;
     unreachable = false;
-    opens();
+    markReachable();
   }
 
-  private synchronized void opens() {
-    openNanos = openNanos.isEmpty() ? OptionalLong.of(nanos.getAsLong()) : openNanos;
+  private synchronized void markReachable() {
+    reachableSinceNanos =
+        reachableSinceNanos.isEmpty()
+            ? OptionalLong.of(nanoClock.getAsLong())
+            : reachableSinceNanos;
   }
 
-  private synchronized void works(Optional<String> refused) {
+  private synchronized void recordSuccess(Optional<String> refused) {
     refusedReceiver = refused;
-    fault = Optional.empty();
+    lastError = Optional.empty();
     unreachable = false;
     failures = 0;
-    againNanos = nanos.getAsLong();
-    opens();
+    nextAttemptNanos = nanoClock.getAsLong();
+    markReachable();
   }
 
-  private synchronized void cannotBeReached() {
-    if (sending || quietNanos - nanos.getAsLong() > 0) {
+  private synchronized void onProbeFailure() {
+    if (sending || retryAfterNanos - nanoClock.getAsLong() > 0) {
       // Ignore the failed probe: a delivery is a better test, and may be using the server's only
       // connection.
       return;
     }
-    boolean only = unreachable || fault.isEmpty();
-    fails(fault.orElseGet(() -> sender.name() + " cannot be reached"), refuses(), only);
+    boolean only = unreachable || lastError.isEmpty();
+    recordFailure(
+        lastError.orElseGet(() -> sender.name() + " cannot be reached"), hasPermanentError(), only);
   }
 
-  private synchronized void fails(String reason, boolean isLasting, boolean isUnreachable) {
-    long now = nanos.getAsLong();
-    failingNanos = fault.isEmpty() ? now : failingNanos;
-    failedNanos = now;
-    fault = Optional.of(reason);
-    lasting = isLasting;
+  private synchronized void recordFailure(
+      String reason, boolean isPermanent, boolean isUnreachable) {
+    long now = nanoClock.getAsLong();
+    firstFailureNanos = lastError.isEmpty() ? now : firstFailureNanos;
+    lastFailureNanos = now;
+    lastError = Optional.of(reason);
+    permanentError = isPermanent;
     unreachable = isUnreachable;
     failures++;
-    long pauseMillis = Backoff.delayMillis(failures, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
-    againNanos = now + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
-    openNanos = OptionalLong.empty();
+    long pauseMillis = Backoff.delayMillis(failures, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
+    nextAttemptNanos = now + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+    reachableSinceNanos = OptionalLong.empty();
   }
 }

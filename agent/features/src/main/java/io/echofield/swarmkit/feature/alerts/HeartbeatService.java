@@ -31,57 +31,62 @@ public final class HeartbeatService implements AutoCloseable {
   private static final Duration RETRY_MIN = Duration.ofSeconds(10);
 
   private static final Duration RETRY_MAX = Duration.ofMinutes(1);
-  private static final Duration CALL_MAX = Duration.ofMinutes(1);
-  private static final Duration FIRST = Duration.ofSeconds(5);
+  private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
 
   // Set at construction.
   private final String url;
   private final HeartbeatCall service;
-  private final BooleanSupplier works;
-  private final LongSupplier nanos;
-  private final ScheduledExecutorService thread = Daemons.timer("notices-alive");
+  private final BooleanSupplier canSendAlerts;
+  private final LongSupplier nanoClock;
+  private final ScheduledExecutorService executor = Daemons.timer("notices-alive");
 
   // guarded by this object's monitor
-  private Optional<DeliveryException> fault = Optional.empty();
-  private long failingNanos;
+  private Optional<DeliveryException> lastError = Optional.empty();
+  private long firstFailureNanos;
   private int failures;
-  private boolean heldBack;
+  private boolean suppressed;
 
-  /** Creates the service. {@code works} reports whether this node could send an alert. */
-  HeartbeatService(String url, HeartbeatCall service, BooleanSupplier works, LongSupplier nanos) {
+  /** Creates the service. {@code canSendAlerts} reports whether this node could send an alert. */
+  HeartbeatService(
+      String url, HeartbeatCall service, BooleanSupplier canSendAlerts, LongSupplier nanoClock) {
     this.url = url;
     this.service = service;
-    this.works = works;
-    this.nanos = nanos;
+    this.canSendAlerts = canSendAlerts;
+    this.nanoClock = nanoClock;
   }
 
   /** Starts the service if a dead man's switch is configured. */
   static Optional<HeartbeatService> start(
       AlertOptions options, AlertDispatcher dispatcher, AlertService alerts) {
-    BooleanSupplier works =
-        () -> alerts.isWorking() && (!dispatcher.hasReceivers() || dispatcher.isHeard());
+    BooleanSupplier canSendAlerts =
+        () ->
+            alerts.isWorking() && (!dispatcher.hasDestinations() || dispatcher.probeDestinations());
     Optional<HeartbeatService> started =
         options
-            .alive()
+            .heartbeatUrl()
             .map(
                 url ->
                     new HeartbeatService(
-                        url, new HeartbeatCall(options.proxies()), works, System::nanoTime));
-    started.ifPresent(each -> each.schedule(FIRST));
+                        url,
+                        new HeartbeatCall(options.proxies()),
+                        canSendAlerts,
+                        System::nanoTime));
+    started.ifPresent(each -> each.schedule(INITIAL_DELAY));
     return started;
   }
 
   private synchronized void schedule(Duration delay) {
-    if (!thread.isShutdown()) {
+    if (!executor.isShutdown()) {
       ScheduledFuture<?> unused =
-          thread.schedule(this::repeat, delay.toMillis(), TimeUnit.MILLISECONDS);
+          executor.schedule(this::runAndReschedule, delay.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
-  private void repeat() {
+  private void runAndReschedule() {
     Duration delay = PERIOD;
     try {
-      delay = work();
+      delay = sendHeartbeat();
     } catch (RuntimeException e) {
       LOG.warn("alive=failed", e);
     }
@@ -92,10 +97,10 @@ public final class HeartbeatService implements AutoCloseable {
    * Sends a heartbeat if this node is able to send alerts. Returns the delay until the next
    * attempt.
    */
-  Duration work() {
-    boolean well = works.getAsBoolean();
-    holdBack(!well);
-    if (!well) {
+  Duration sendHeartbeat() {
+    boolean healthy = canSendAlerts.getAsBoolean();
+    setSuppressed(!healthy);
+    if (!healthy) {
       return RETRY_MAX;
     }
     try {
@@ -107,11 +112,11 @@ public final class HeartbeatService implements AutoCloseable {
     }
   }
 
-  private synchronized void holdBack(boolean holds) {
-    if (holds && !heldBack) {
+  private synchronized void setSuppressed(boolean suppress) {
+    if (suppress && !suppressed) {
       LOG.info("alive=not-called reason=\"this node cannot send alerts\"");
     }
-    heldBack = holds;
+    suppressed = suppress;
   }
 
   private synchronized Duration backoff() {
@@ -121,30 +126,30 @@ public final class HeartbeatService implements AutoCloseable {
 
   private String call() throws DeliveryException {
     try {
-      String answer = service.call(url, System.nanoTime() + CALL_MAX.toNanos());
-      answered(Optional.empty());
+      String answer = service.call(url, System.nanoTime() + CALL_TIMEOUT.toNanos());
+      recordResult(Optional.empty());
       return answer;
     } catch (DeliveryException e) {
-      answered(Optional.of(e));
+      recordResult(Optional.of(e));
       throw e;
     }
   }
 
-  private synchronized void answered(Optional<DeliveryException> failure) {
-    if (failure.isPresent() && fault.isEmpty()) {
+  private synchronized void recordResult(Optional<DeliveryException> failure) {
+    if (failure.isPresent() && lastError.isEmpty()) {
       LOG.warn("alive=not-called reason=\"{}\"", failure.get().getMessage());
-      failingNanos = nanos.getAsLong();
+      firstFailureNanos = nanoClock.getAsLong();
     }
     failures = failure.isPresent() ? failures + 1 : 0;
-    fault = failure;
+    lastError = failure;
   }
 
   /** Calls the service now; returns a row like those of {@link AlertDispatcher#test}. */
   public Map<String, Object> test() {
     try {
-      return AlertReport.tested(HeartbeatCall.name(url), true, call());
+      return AlertReport.testRow(HeartbeatCall.name(url), true, call());
     } catch (DeliveryException e) {
-      return AlertReport.tested(HeartbeatCall.name(url), false, e.getMessage());
+      return AlertReport.testRow(HeartbeatCall.name(url), false, e.getMessage());
     }
   }
 
@@ -155,17 +160,18 @@ public final class HeartbeatService implements AutoCloseable {
   public Map<String, Object> row() {
     Row row = new Row().with("to", HeartbeatCall.name(url));
     synchronized (this) {
-      boolean refuses = fault.filter(DeliveryException::isLasting).isPresent();
-      boolean missed = fault.isPresent() && nanos.getAsLong() - failingNanos >= PERIOD.toNanos();
-      return row.with("fault", fault.map(DeliveryException::getMessage))
+      boolean refuses = lastError.filter(DeliveryException::isLasting).isPresent();
+      boolean missed =
+          lastError.isPresent() && nanoClock.getAsLong() - firstFailureNanos >= PERIOD.toNanos();
+      return row.with("fault", lastError.map(DeliveryException::getMessage))
           .with("refuses", refuses)
-          .with("needs_you", refuses || (missed && !heldBack))
-          .with("held_back", heldBack);
+          .with("needs_you", refuses || (missed && !suppressed))
+          .with("held_back", suppressed);
     }
   }
 
   @Override
   public synchronized void close() {
-    thread.shutdownNow();
+    executor.shutdownNow();
   }
 }

@@ -28,13 +28,13 @@ import java.util.stream.Collectors;
 
 /** Formats alerts about machines: the main fact first, and the incident's number last. */
 final class IncidentTexts {
-  private static final int NAMED_MAX = 4;
+  private static final int LISTED_NAMES_MAX = 4;
 
   /** Length limit for the machine names in a summary, leaving room for the surrounding text. */
   private static final int SUMMARY_CHARACTERS_MAX = 120;
 
   /** Number of incidents per day at which an alert reports that the machine is flapping. */
-  private static final int OFTEN = 4;
+  private static final int FLAPPING_THRESHOLD = 4;
 
   /**
    * Maximum text length. Leaves room for the incident's number, so that a command at the end is
@@ -49,26 +49,26 @@ final class IncidentTexts {
   }
 
   /** Returns the text, without the incident's number. */
-  String of(DueAlert alert, Instant now) {
+  String format(DueAlert alert, Instant now) {
     return switch (alert.stage()) {
-      case BEGUN -> alert.untilMillis() > 0 ? over(alert, now) : begun(alert, now);
-      case LASTS -> lasts(alert, now);
-      case BACK -> back(alert);
+      case BEGUN -> alert.untilMillis() > 0 ? describePast(alert, now) : describeStart(alert, now);
+      case LASTS -> describeOngoing(alert, now);
+      case BACK -> describeRecovery(alert);
       case REMOVED ->
           names(alert.machines())
               + (alert.machines().size() == 1 ? " was" : " were")
               + " removed from the swarm"
-              + others(alert);
+              + describeRemaining(alert);
     };
   }
 
-  private String begun(DueAlert alert, Instant now) {
+  private String describeStart(DueAlert alert, Instant now) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
     AlertedMachine first = alert.machines().get(0);
-    String since = since(alert, now);
-    String battery = one ? battery(first, "; its battery was at ") : "";
-    Optional<String> wish = first.stalledTask().map(IncidentTexts::wish);
+    String since = formatStartTime(alert, now);
+    String battery = one ? describeBattery(first, "; its battery was at ") : "";
+    Optional<String> stalledText = first.stalledTask().map(IncidentTexts::describeStalledTask);
     String text =
         switch (alert.kind()) {
           case SILENT -> {
@@ -87,7 +87,8 @@ final class IncidentTexts {
                     : ", last heard over " + alert.lastRoute();
             yield silent + lastLink + battery;
           }
-          case OFF -> names + " switched itself off at " + since + battery(first, ", battery ");
+          case OFF ->
+              names + " switched itself off at " + since + describeBattery(first, ", battery ");
           case SHUTDOWN ->
               names
                   + " shut down at "
@@ -97,18 +98,20 @@ final class IncidentTexts {
           case LATE ->
               names + " should be back since " + since + ", and nothing has been heard of it";
           case CRITICAL ->
-              critical(alert) + (first.flapping() ? ", on and off since " : ", since ") + since;
-          case STUCK -> names + ": " + wish.orElse("a task needs you");
+              describeCritical(alert)
+                  + (first.flapping() ? ", on and off since " : ", since ")
+                  + since;
+          case STUCK -> names + ": " + stalledText.orElse("a task needs you");
         };
     String often =
-        alert.occurrences() >= OFTEN && alert.kind() != Kind.STUCK
+        alert.occurrences() >= FLAPPING_THRESHOLD && alert.kind() != Kind.STUCK
             ? "; this happened " + alert.occurrences() + " times within a day"
             : "";
     String others =
         alert.otherMachines().isEmpty() ? "" : "; back: " + names(alert.otherMachines());
     String next =
         alert.kind() == Kind.CRITICAL
-            ? wish.or(() -> advice(alert)).map("; "::concat).orElse("")
+            ? stalledText.or(() -> advice(alert)).map("; "::concat).orElse("")
             : "";
     return AlertText.fit(text + often + others + next, TEXT_CHARACTERS_MAX);
   }
@@ -118,7 +121,7 @@ final class IncidentTexts {
    */
   private static Optional<String> advice(DueAlert alert) {
     AlertedMachine first = alert.machines().get(0);
-    return faults(first, Incident.readings(alert.subject())).stream()
+    return criticalReadings(first, Incident.readings(alert.subject())).stream()
         .limit(1)
         .filter(
             reading ->
@@ -132,7 +135,7 @@ final class IncidentTexts {
   }
 
   /** Describes a stalled task and the command that deals with it. */
-  private static String wish(StalledTask stalled) {
+  private static String describeStalledTask(StalledTask stalled) {
     String task = stalled.task().toString().substring(0, 8);
     return switch (stalled.kind()) {
       case APPROVAL ->
@@ -166,19 +169,20 @@ final class IncidentTexts {
     };
   }
 
-  private static String critical(DueAlert alert) {
+  private static String describeCritical(DueAlert alert) {
     List<AlertedMachine> machines = alert.machines();
     AlertedMachine first = machines.get(0);
-    List<Reading> faults = faults(first, Incident.readings(alert.subject()));
+    List<Reading> faults = criticalReadings(first, Incident.readings(alert.subject()));
     String what =
         faults.isEmpty()
-            ? first.name() + " is unwell" + checks(alert)
+            ? first.name() + " is unwell" + formatChecks(alert)
             : MessageCatalog.of(ReadingReasons.of(first.name(), faults.get(0)))
                 .replaceFirst("\\.$", "");
     return what
         + (faults.size() <= 1
             ? ""
-            : "; also critical: " + checks(faults.stream().skip(1).map(Reading::name).toList()))
+            : "; also critical: "
+                + formatChecks(faults.stream().skip(1).map(Reading::name).toList()))
         + (machines.size() == 1
             ? ""
             : "; the same on " + names(machines.subList(1, machines.size())));
@@ -188,7 +192,7 @@ final class IncidentTexts {
    * Returns the critical readings of an incident. For a missing machine, they come from its last
    * report.
    */
-  private static List<Reading> faults(AlertedMachine machine, List<String> names) {
+  private static List<Reading> criticalReadings(AlertedMachine machine, List<String> names) {
     return !machine.criticalReadings().isEmpty()
         ? machine.criticalReadings()
         : machine.report().stream()
@@ -199,31 +203,31 @@ final class IncidentTexts {
   }
 
   /** Returns the checks of an incident in brackets; empty if it names none. */
-  private static String checks(DueAlert alert) {
+  private static String formatChecks(DueAlert alert) {
     return alert.kind() != Kind.CRITICAL || alert.subject().isEmpty()
         ? ""
-        : " (" + checks(Incident.readings(alert.subject())) + ")";
+        : " (" + formatChecks(Incident.readings(alert.subject())) + ")";
   }
 
-  private static String checks(List<String> readings) {
+  private static String formatChecks(List<String> readings) {
     return Texts.joinWithAnd(readings.stream().map(ReadingText::subject).distinct().toList());
   }
 
-  private String over(DueAlert alert, Instant now) {
+  private String describePast(DueAlert alert, Instant now) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
     String span = Spans.approximate(alert.untilMillis() - alert.sinceMillis());
-    String until = times.of(Instant.ofEpochMilli(alert.untilMillis()), now);
+    String until = times.format(Instant.ofEpochMilli(alert.untilMillis()), now);
     return names
         + (one ? " was " : " were ")
         + switch (alert.kind()) {
-          case CRITICAL, STUCK -> "in trouble" + checks(alert);
+          case CRITICAL, STUCK -> "in trouble" + formatChecks(alert);
           case OFF, SHUTDOWN -> "down";
           case LATE -> "overdue";
           case SILENT -> "silent";
         }
         + " from "
-        + since(alert, now)
+        + formatStartTime(alert, now)
         + " to "
         + until
         + " ("
@@ -231,7 +235,7 @@ final class IncidentTexts {
         + ")";
   }
 
-  private String lasts(DueAlert alert, Instant now) {
+  private String describeOngoing(DueAlert alert, Instant now) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
     String what =
@@ -240,18 +244,23 @@ final class IncidentTexts {
           case OFF -> "off";
           case SHUTDOWN -> "down";
           case LATE -> "missing";
-          case CRITICAL -> "in trouble" + checks(alert);
+          case CRITICAL -> "in trouble" + formatChecks(alert);
           case STUCK -> "waiting for you";
         };
-    return names + (one ? " is" : " are") + " still " + what + ", since " + since(alert, now);
+    return names
+        + (one ? " is" : " are")
+        + " still "
+        + what
+        + ", since "
+        + formatStartTime(alert, now);
   }
 
-  private static String back(DueAlert alert) {
+  private static String describeRecovery(DueAlert alert) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
     String span = Spans.approximate(alert.untilMillis() - alert.sinceMillis());
     String are = one ? " is" : " are";
-    String others = others(alert);
+    String others = describeRemaining(alert);
     if (alert.machines().stream().allMatch(AlertedMachine::isShutDown)) {
       return names + (one ? " was" : " were") + " shut down properly after " + span + others;
     } else if (alert.kind() == Kind.LATE) {
@@ -265,30 +274,38 @@ final class IncidentTexts {
             .flatMap(report -> report.criticalNames().stream())
             .toList();
     return critical.isEmpty() || alert.subject().isEmpty()
-        ? names + are + " well again after " + span + checks(alert) + others
-        : names + ": " + partly(Incident.readings(alert.subject()), span, critical) + others;
+        ? names + are + " well again after " + span + formatChecks(alert) + others
+        : names
+            + ": "
+            + describePartialRecovery(Incident.readings(alert.subject()), span, critical)
+            + others;
   }
 
-  private static String others(DueAlert alert) {
+  private static String describeRemaining(DueAlert alert) {
     String still = alert.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
     return alert.otherMachines().isEmpty() ? "" : still + names(alert.otherMachines());
   }
 
   /** Describes a partial recovery. A recovered and a critical reading may have the same subject. */
-  private static String partly(List<String> ended, String span, List<String> critical) {
+  private static String describePartialRecovery(
+      List<String> ended, String span, List<String> critical) {
     List<String> subjects = ended.stream().map(ReadingText::subject).distinct().toList();
     List<String> rest =
         critical.stream().filter(name -> !subjects.contains(ReadingText.subject(name))).toList();
     if (rest.size() == critical.size()) {
-      return checks(ended) + " recovered after " + span + "; still critical: " + checks(critical);
+      return formatChecks(ended)
+          + " recovered after "
+          + span
+          + "; still critical: "
+          + formatChecks(critical);
     }
-    String improved = checks(ended) + " improved after " + span;
+    String improved = formatChecks(ended) + " improved after " + span;
     if (subjects.size() > 1) {
-      return improved + "; still critical: " + checks(critical);
+      return improved + "; still critical: " + formatChecks(critical);
     }
     return improved
         + ", but is still critical"
-        + (rest.isEmpty() ? "" : "; also critical: " + checks(rest));
+        + (rest.isEmpty() ? "" : "; also critical: " + formatChecks(rest));
   }
 
   /** Returns one summary of many alerts, with missing machines first. */
@@ -297,11 +314,13 @@ final class IncidentTexts {
     List<String> missing = names(alerts, false);
     List<String> back = names(alerts, true);
     back.removeAll(missing);
-    String begin = alerts.size() + " incidents since " + times.of(Instant.ofEpochMilli(since), now);
+    String begin =
+        alerts.size() + " incidents since " + times.format(Instant.ofEpochMilli(since), now);
     int room = SUMMARY_CHARACTERS_MAX - begin.length();
-    String first = missing.isEmpty() ? "" : ". Missing or in trouble: " + fitting(missing, room);
+    String first =
+        missing.isEmpty() ? "" : ". Missing or in trouble: " + joinTruncated(missing, room);
     String second =
-        back.isEmpty() ? "" : ". Back: " + fitting(back, Math.max(0, room - first.length()));
+        back.isEmpty() ? "" : ". Back: " + joinTruncated(back, Math.max(0, room - first.length()));
     return begin + first + second;
   }
 
@@ -317,7 +336,7 @@ final class IncidentTexts {
   }
 
   /** Returns as many names as fit, and the number of others. */
-  private static String fitting(List<String> names, int characters) {
+  private static String joinTruncated(List<String> names, int characters) {
     StringBuilder text = new StringBuilder(names.get(0));
     for (int i = 1; i < names.size(); i++) {
       if (text.length() + names.get(i).length() > characters) {
@@ -328,11 +347,11 @@ final class IncidentTexts {
     return text.toString();
   }
 
-  private String since(DueAlert alert, Instant now) {
-    return times.of(Instant.ofEpochMilli(alert.sinceMillis()), now);
+  private String formatStartTime(DueAlert alert, Instant now) {
+    return times.format(Instant.ofEpochMilli(alert.sinceMillis()), now);
   }
 
-  private static String battery(AlertedMachine machine, String words) {
+  private static String describeBattery(AlertedMachine machine, String words) {
     return machine
         .report()
         .flatMap(report -> report.reading("battery_pct"))
@@ -343,10 +362,10 @@ final class IncidentTexts {
   private static String names(List<AlertedMachine> machines) {
     List<String> names =
         machines.stream().map(AlertedMachine::name).sorted(NaturalOrder.NAMES).toList();
-    if (names.size() <= NAMED_MAX) {
+    if (names.size() <= LISTED_NAMES_MAX) {
       return Texts.joinWithAnd(names);
     }
-    List<String> first = names.subList(0, NAMED_MAX - 1);
+    List<String> first = names.subList(0, LISTED_NAMES_MAX - 1);
     return String.join(", ", first) + " and " + (names.size() - first.size()) + " others";
   }
 }

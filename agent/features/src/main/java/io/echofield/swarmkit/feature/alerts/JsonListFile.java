@@ -23,8 +23,8 @@ final class JsonListFile {
   private static final long BYTES_MAX = 4 << 20;
 
   private final Path file;
-  private String written = "[]";
-  private boolean failing;
+  private String lastWritten = "[]";
+  private boolean writeFailing;
 
   JsonListFile(Path file) {
     this.file = file;
@@ -36,8 +36,8 @@ final class JsonListFile {
       if (Files.size(file) > BYTES_MAX) {
         throw new IOException("more than " + BYTES_MAX + " bytes");
       }
-      written = Files.readString(file);
-      for (Object row : JSON.std.listFrom(written)) {
+      lastWritten = Files.readString(file);
+      for (Object row : JSON.std.listFrom(lastWritten)) {
         if (row instanceof Map<?, ?> map) {
           rows.add(map);
         }
@@ -53,23 +53,23 @@ final class JsonListFile {
   synchronized void write(List<Map<String, Object>> rows) {
     try {
       String text = JSON.std.asString(rows);
-      if (text.equals(written)) {
+      if (text.equals(lastWritten)) {
         return;
       }
       AtomicFile.createFolders(file.getParent());
       PrivateText.write(file, text); // Destination addresses are secrets.
-      written = text;
-      failing = false;
+      lastWritten = text;
+      writeFailing = false;
     } catch (ClosedByInterruptException e) {
       // A node that stops must still store what is queued, and what was delivered.
       Thread.interrupted();
       write(rows);
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      if (!failing) {
+      if (!writeFailing) {
         LOG.warn("notices=not-kept file={} reason=\"{}\"", file, e.toString());
       }
-      failing = true;
+      writeFailing = true;
     }
   }
 }

@@ -22,7 +22,7 @@ final class PendingIncidentsFile {
   }
 
   void write(Collection<PendingIncident> all) {
-    file.write(all.stream().map(PendingIncidentsFile::document).toList());
+    file.write(all.stream().map(PendingIncidentsFile::toDocument).toList());
   }
 
   List<PendingIncident> read() {
@@ -30,11 +30,11 @@ final class PendingIncidentsFile {
   }
 
   /** Returns how many incidents are unreported. Thread-safe. */
-  long unsent() {
+  long unsentCount() {
     return read().stream().filter(each -> !each.sent()).count();
   }
 
-  private static Map<String, Object> document(PendingIncident each) {
+  private static Map<String, Object> toDocument(PendingIncident each) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("number", each.number());
     document.put("kind", each.kind().name());

@@ -15,14 +15,14 @@ import java.util.TreeMap;
  * An alert queued for delivery.
  *
  * @param action the rule action that created the alert; empty if there is none
- * @param receiver the one email recipient that has not received the alert yet; empty for all
+ * @param recipient the one email recipient that has not received the alert yet; empty for all
  *     recipients
  */
-record QueuedAlert(Destination to, Alert alert, String action, String receiver) {
+record QueuedAlert(Destination to, Alert alert, String action, String recipient) {
   /**
    * A target to which alerts are sent in sequence: a destination, or one of its email recipients.
    */
-  record Route(Destination to, String receiver) {
+  record Route(Destination to, String recipient) {
     static Route of(Destination to) {
       return new Route(to, "");
     }
@@ -33,18 +33,18 @@ record QueuedAlert(Destination to, Alert alert, String action, String receiver) 
   }
 
   Route route() {
-    return new Route(to, receiver);
+    return new Route(to, recipient);
   }
 
-  QueuedAlert with(Alert other) {
-    return new QueuedAlert(to, other, action, receiver);
+  QueuedAlert withAlert(Alert other) {
+    return new QueuedAlert(to, other, action, recipient);
   }
 
-  QueuedAlert only(String one) {
+  QueuedAlert withRecipient(String one) {
     return new QueuedAlert(to, alert, action, one);
   }
 
-  Map<String, Object> document() {
+  Map<String, Object> toDocument() {
     return new Row()
         .with("kind", to.kind().name().toLowerCase(Locale.ROOT))
         .with("address", to.address())
@@ -58,7 +58,7 @@ record QueuedAlert(Destination to, Alert alert, String action, String receiver) 
         .with("urgent", alert.urgent())
         .withNonEmpty("link", alert.link())
         .with("action", action)
-        .withNonEmpty("receiver", receiver);
+        .withNonEmpty("receiver", recipient);
   }
 
   /** Parses a stored alert; empty if the document is invalid. */

@@ -29,7 +29,7 @@ final class RuleAlertService {
   private static final Logger LOG = LoggerFactory.getLogger(RuleAlertService.class);
 
   /** Maximum wait for a delivery. A slower destination's result is collected at the next poll. */
-  private static final long TELL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+  private static final long SEND_WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   /** Maximum number of messages per poll, so that rule alerts do not delay incident alerts. */
   private static final int MESSAGES_MAX = 5;
@@ -37,18 +37,18 @@ final class RuleAlertService {
   /** A message and the alerts in it. */
   private record Message(List<RuleAlert> alerts, Alert alert) {}
 
-  private record Sending(Message message, Future<Boolean> accepted) {}
+  private record InFlightMessage(Message message, Future<Boolean> accepted) {}
 
   // Set at construction.
   private final FeatureContext context;
-  private final TimedNode timed;
+  private final TimedNode timedNode;
   private final AlertDispatcher dispatcher;
   private final RuleTexts texts;
   private final RuleWatch watch;
-  private final boolean sends;
+  private final boolean enabled;
 
   /** The message in flight; no other one starts before its result is known. */
-  private Optional<Sending> sending = Optional.empty();
+  private Optional<InFlightMessage> inFlight = Optional.empty();
 
   RuleAlertService(FeatureContext node, AlertDispatcher dispatcher, AlertIndex alertIndex) {
     Set<RuleAlert.Cause> causes = EnumSet.noneOf(RuleAlert.Cause.class);
@@ -59,38 +59,39 @@ final class RuleAlertService {
       causes.add(RuleAlert.Cause.REPAIR);
     }
     this.context = node;
-    this.timed = new TimedNode(node.driver());
+    this.timedNode = new TimedNode(node.driver());
     this.dispatcher = dispatcher;
     this.texts = new RuleTexts(node.name().text(), new AlertTimes());
     this.watch = new RuleWatch(causes, alertIndex, AlertsModule.settleMillis());
-    this.sends = !causes.isEmpty();
+    this.enabled = !causes.isEmpty();
   }
 
   /** Sends the alerts that are due. Call every few seconds, once the index is up to date. */
-  void work() {
-    if (!sends) {
+  void poll() {
+    if (!enabled) {
       return;
     }
-    settle(0);
+    collectResult(0);
     Optional<List<Message>> due = Optional.empty();
     while (due.isEmpty()) {
-      OptionalLong open = dispatcher.openSinceNanos();
-      due = timed.ask(node -> look(node, open));
+      OptionalLong open = dispatcher.reachableSinceNanos();
+      due = timedNode.query(node -> dueMessages(node, open));
     }
-    dispatcher.rulesWait(watch.unsentCount());
+    dispatcher.setPendingRuleAlerts(watch.unsentCount());
     if (watch.hasWaitingAlerts()) {
-      dispatcher.look();
+      dispatcher.startProbes();
     }
-    for (Message message : sending.isEmpty() ? due.get() : List.<Message>of()) {
-      sending = Optional.of(new Sending(message, dispatcher.tell(message.alert())));
-      if (!settle(TELL_NANOS_MAX)) {
+    for (Message message : inFlight.isEmpty() ? due.get() : List.<Message>of()) {
+      inFlight =
+          Optional.of(new InFlightMessage(message, dispatcher.sendToDefaults(message.alert())));
+      if (!collectResult(SEND_WAIT_NANOS_MAX)) {
         return;
       }
     }
   }
 
   /** Returns the messages to send; empty if more of the ledger must be read first. */
-  private Optional<List<Message>> look(SwarmNode node, OptionalLong openNanos) {
+  private Optional<List<Message>> dueMessages(SwarmNode node, OptionalLong openNanos) {
     if (!watch.catchUp(node)) {
       return Optional.empty();
     }
@@ -107,7 +108,7 @@ final class RuleAlertService {
   private Message message(List<RuleAlert> alerts, SwarmNode node, Instant now) {
     List<String> machines =
         alerts.stream().map(RuleAlert::machine).map(node::nameOf).distinct().toList();
-    Alert alert = texts.of(alerts, node::nameOf, now);
+    Alert alert = texts.format(alerts, node::nameOf, now);
     return new Message(alerts, alert.linkedTo(DashboardAddress.link(context, machines)));
   }
 
@@ -116,24 +117,24 @@ final class RuleAlertService {
    * whether the message was accepted.
    */
   @CanIgnoreReturnValue
-  boolean settle(long nanos) {
+  boolean collectResult(long nanos) {
     boolean accepted = false;
-    if (sending.isPresent()) {
-      Message message = sending.get().message();
-      Optional<Boolean> result = AlertDispatcher.result(sending.get().accepted(), nanos);
+    if (inFlight.isPresent()) {
+      Message message = inFlight.get().message();
+      Optional<Boolean> result = AlertDispatcher.await(inFlight.get().accepted(), nanos);
       if (result.isEmpty()) {
         return false;
       }
       accepted = result.get();
-      sending = Optional.empty();
+      inFlight = Optional.empty();
       if (accepted) {
         LOG.info("alert of=rule text=\"{}\"", message.alert().text());
         watch.markSent(message.alerts());
-        dispatcher.rulesWait(watch.unsentCount());
+        dispatcher.setPendingRuleAlerts(watch.unsentCount());
       }
     }
     for (Command record : watch.records()) {
-      if (timed.write(record)) {
+      if (timedNode.write(record)) {
         watch.markRecorded(record);
       }
     }

@@ -14,7 +14,7 @@ import java.util.function.Function;
 /** Formats the alerts of rules. Has no side effects. */
 final class RuleTexts {
   /** Delay after which an alert's text includes the time of the event. */
-  private static final Duration SOON = Duration.ofMinutes(5);
+  private static final Duration LATE_THRESHOLD = Duration.ofMinutes(5);
 
   /** Maximum length of a summary, leaving room for the count of omitted texts. */
   private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 15;
@@ -32,13 +32,14 @@ final class RuleTexts {
    *
    * @param alerts the alerts, oldest first
    */
-  Alert of(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
+  Alert format(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
     Instant at = Instant.ofEpochMilli(alerts.get(0).time().wallMillis());
     String text;
     if (alerts.size() > 1) {
-      text = summary(alerts, names, times.of(at, now));
+      text = summary(alerts, names, times.format(at, now));
     } else {
-      String when = at.isBefore(now.minus(SOON)) ? " (" + times.of(at, now) + ")" : "";
+      String when =
+          at.isBefore(now.minus(LATE_THRESHOLD)) ? " (" + times.format(at, now) + ")" : "";
       text =
           AlertText.fit(line(alerts.get(0), names), Alert.TEXT_CHARACTERS_MAX - when.length())
               + when;

@@ -24,33 +24,33 @@ final class TimedNode {
    * Commands that have no result yet. They are tracked so that a retry on a slow disk does not
    * write them twice.
    */
-  private final Map<Command, Future<Reply.Result>> writing = new HashMap<>();
+  private final Map<Command, Future<Reply.Result>> pendingWrites = new HashMap<>();
 
   TimedNode(NodeDriver driver) {
     this.driver = driver;
   }
 
-  <T> T ask(Function<SwarmNode, T> question) {
+  <T> T query(Function<SwarmNode, T> question) {
     return NodeAnswers.await(driver.query(question), ANSWER_MILLIS_MAX);
   }
 
   /** Repeats a query until it returns a result. Each run reads a part of the ledger. */
-  <T> T askUntilReady(Function<SwarmNode, Optional<T>> question) {
+  <T> T queryUntilReady(Function<SwarmNode, Optional<T>> question) {
     Optional<T> answer = Optional.empty();
     while (answer.isEmpty()) {
-      answer = ask(question);
+      answer = query(question);
     }
     return answer.get();
   }
 
   /** Writes into the ledger; returns whether that was possible. */
   boolean write(Command command) {
-    Future<Reply.Result> answer = writing.computeIfAbsent(command, driver::command);
+    Future<Reply.Result> answer = pendingWrites.computeIfAbsent(command, driver::command);
     try {
       return NodeAnswers.await(answer, ANSWER_MILLIS_MAX) instanceof Reply.Accepted;
     } finally {
       if (answer.isDone()) {
-        writing.remove(command);
+        pendingWrites.remove(command);
       }
     }
   }

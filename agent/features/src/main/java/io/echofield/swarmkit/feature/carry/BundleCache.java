@@ -14,7 +14,7 @@ final class BundleCache {
   /** Maximum number of cached files. The oldest are evicted and must be read again. */
   private static final int FILES_MAX = 1_024;
 
-  private final Map<Bytes, Content> files = BoundedMap.fifo(FILES_MAX);
+  private final Map<Bytes, Content> contentByTail = BoundedMap.fifo(FILES_MAX);
 
   /** Whether a file can be used. */
   enum Quality {
@@ -29,21 +29,21 @@ final class BundleCache {
    * The content of a file.
    *
    * @param arrivals the arrival numbers of the file's entries in the local ledger
-   * @param fault why the file is invalid; empty if it is valid
+   * @param error why the file is invalid; empty if it is valid
    * @param heads a hash of the heads of this node when it wrote the file; empty for files of others
    */
   record Content(
-      SeqRanges arrivals, Quality quality, String fault, Bytes heads, boolean encrypted) {
-    static Content good(SeqRanges arrivals, Bytes heads, boolean encrypted) {
+      SeqRanges arrivals, Quality quality, String error, Bytes heads, boolean encrypted) {
+    static Content valid(SeqRanges arrivals, Bytes heads, boolean encrypted) {
       return new Content(arrivals, Quality.GOOD, "", heads, encrypted);
     }
 
-    static Content bad(SeqRanges arrivals, Quality quality, String fault) {
-      return new Content(arrivals, quality, fault, Bytes.EMPTY, false);
+    static Content invalid(SeqRanges arrivals, Quality quality, String error) {
+      return new Content(arrivals, quality, error, Bytes.EMPTY, false);
     }
 
-    boolean is(Quality asked) {
-      return quality == asked;
+    boolean hasQuality(Quality expected) {
+      return quality == expected;
     }
 
     long entries() {
@@ -51,11 +51,11 @@ final class BundleCache {
     }
   }
 
-  Optional<Content> find(Bytes end) {
-    return Optional.ofNullable(files.get(end));
+  Optional<Content> find(Bytes tail) {
+    return Optional.ofNullable(contentByTail.get(tail));
   }
 
-  void keep(Bytes end, Content content) {
-    files.put(end, content);
+  void put(Bytes tail, Content content) {
+    contentByTail.put(tail, content);
   }
 }

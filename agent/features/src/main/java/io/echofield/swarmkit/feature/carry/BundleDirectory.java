@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.carry.BundleCache.Content;
 import io.echofield.swarmkit.feature.carry.BundleCache.Quality;
-import io.echofield.swarmkit.feature.carry.BundleIndex.Place;
+import io.echofield.swarmkit.feature.carry.BundleIndex.FileName;
 import io.echofield.swarmkit.link.drop.SharedPermissions;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.FolderSync;
@@ -32,28 +32,28 @@ final class BundleDirectory {
 
   // Set at construction.
 
-  private final BundleAuthor maker;
-  private final LedgerSource stock;
+  private final BundleAuthor author;
+  private final LedgerSource ledger;
   private final Progress progress;
-  private final String ownKey;
+  private final String ownKeyPrefix;
   private final BundleIndex files;
-  private final BooleanSupplier encrypts;
+  private final BooleanSupplier encryptionEnabled;
 
-  /** Creates a directory. {@code memory} is shared by all media of this node. */
+  /** Creates a directory. {@code cache} is shared by all media of this node. */
   BundleDirectory(
-      BundleAuthor maker,
-      LedgerSource stock,
-      BundleImporter taker,
-      BundleCache memory,
-      BooleanSupplier encrypts,
+      BundleAuthor author,
+      LedgerSource ledger,
+      BundleImporter importer,
+      BundleCache cache,
+      BooleanSupplier encryptionEnabled,
       Progress progress) {
-    this.encrypts = encrypts;
+    this.encryptionEnabled = encryptionEnabled;
 
-    this.maker = maker;
-    this.stock = stock;
+    this.author = author;
+    this.ledger = ledger;
     this.progress = progress;
-    this.ownKey = maker.signer().author().toString().substring(0, KEY_DIGITS);
-    this.files = new BundleIndex(ownKey, taker, memory);
+    this.ownKeyPrefix = author.signer().author().toString().substring(0, KEY_DIGITS);
+    this.files = new BundleIndex(ownKeyPrefix, importer, cache);
   }
 
   /** Returns the files on the medium. */
@@ -68,10 +68,11 @@ final class BundleDirectory {
    * @param arrivals the number of entries of this node
    * @param headsNow a hash of this node's log heads
    */
-  boolean lacks(long arrivals, Bytes headsNow) {
-    return files.own().stream().noneMatch(place -> files.content(place).heads().equals(headsNow))
-        || files.own().stream().anyMatch(this::mustBeReplaced)
-        || !Ranges.rest(files.arrivals(files.all()), arrivals).ranges().isEmpty();
+  boolean needsUpdate(long arrivals, Bytes headsNow) {
+    return files.ownFiles().stream()
+            .noneMatch(fileName -> files.content(fileName).heads().equals(headsNow))
+        || files.ownFiles().stream().anyMatch(this::mustBeReplaced)
+        || !Ranges.complement(files.arrivals(files.all()), arrivals).ranges().isEmpty();
   }
 
   /**
@@ -80,37 +81,37 @@ final class BundleDirectory {
    *
    * @return the number of bytes written
    */
-  long leave(MediumFinder.Medium medium, long arrivals, Bytes headsNow) throws IOException {
+  long writeMissing(MediumFinder.Medium medium, long arrivals, Bytes headsNow) throws IOException {
     Path folder = medium.folder();
     makeFolder(medium);
     removeUnfinished(folder);
-    List<Place> own = new ArrayList<>(files.own());
-    own.sort(Comparator.comparingLong(place -> files.content(place).entries()));
-    List<Place> stay = new ArrayList<>(files.all());
-    List<Place> old = new ArrayList<>();
-    SeqRanges missing = Ranges.rest(files.arrivals(stay), arrivals);
-    for (Place place : own) {
-      Content content = files.content(place);
+    List<FileName> own = new ArrayList<>(files.ownFiles());
+    own.sort(Comparator.comparingLong(fileName -> files.content(fileName).entries()));
+    List<FileName> retained = new ArrayList<>(files.all());
+    List<FileName> old = new ArrayList<>();
+    SeqRanges missing = Ranges.complement(files.arrivals(retained), arrivals);
+    for (FileName fileName : own) {
+      Content content = files.content(fileName);
       boolean small = content.entries() <= 2 * missing.countTo(missing.max());
       // A file from this node's former swarm may be needed there.
-      if (mustBeReplaced(place) || (small && content.is(Quality.GOOD))) {
-        stay.remove(place);
-        old.add(place);
-        missing = Ranges.rest(files.arrivals(stay), arrivals);
+      if (mustBeReplaced(fileName) || (small && content.hasQuality(Quality.GOOD))) {
+        retained.remove(fileName);
+        old.add(fileName);
+        missing = Ranges.complement(files.arrivals(retained), arrivals);
       }
     }
-    long number = own.stream().mapToLong(Place::number).max().orElse(0);
-    boolean encrypted = encrypts.getAsBoolean();
-    BundleFiles.Written written =
-        new BundleFiles(maker, stock, BundleFiles.FAT_BYTES_MAX, progress)
+    long number = own.stream().mapToLong(FileName::number).max().orElse(0);
+    boolean encrypted = encryptionEnabled.getAsBoolean();
+    BundleFiles.WriteResult written =
+        new BundleFiles(author, ledger, BundleFiles.FAT_BYTES_MAX, progress)
             .write(missing, volume -> folder.resolve(name(number + volume)));
-    requireThere(medium, folder);
+    requireMounted(medium, folder);
     for (Path file : written.files()) {
       SharedPermissions.showFile(file);
     }
-    for (Place place : old) {
-      Files.deleteIfExists(folder.resolve(place.name()));
-      files.remove(place);
+    for (FileName fileName : old) {
+      Files.deleteIfExists(folder.resolve(fileName.name()));
+      files.remove(fileName);
     }
     FolderSync.force(folder);
     files.add(written, missing, headsNow, encrypted);
@@ -119,41 +120,43 @@ final class BundleDirectory {
   }
 
   /** Whether a file written by this node is damaged, or predates the swarm's encryption. */
-  private boolean mustBeReplaced(Place place) {
-    Content content = files.content(place);
-    return content.is(Quality.DAMAGED)
-        || (content.is(Quality.GOOD) && !content.encrypted() && encrypts.getAsBoolean());
+  private boolean mustBeReplaced(FileName fileName) {
+    Content content = files.content(fileName);
+    return content.hasQuality(Quality.DAMAGED)
+        || (content.hasQuality(Quality.GOOD)
+            && !content.encrypted()
+            && encryptionEnabled.getAsBoolean());
   }
 
   private String name(long number) {
-    return Texts.format("%s-%s.%d.bundle", maker.name(), ownKey, number);
+    return Texts.format("%s-%s.%d.bundle", author.name(), ownKeyPrefix, number);
   }
 
   private static void makeFolder(MediumFinder.Medium medium) throws IOException {
     Path folder = medium.folder();
     if (Files.notExists(folder, LinkOption.NOFOLLOW_LINKS)) {
       Files.createDirectory(folder);
-      if (!medium.holds(folder)) {
+      if (!medium.contains(folder)) {
         Files.delete(folder);
       }
-      requireThere(medium, folder);
+      requireMounted(medium, folder);
       SharedPermissions.share(folder);
-      FolderSync.force(medium.place());
+      FolderSync.force(medium.mountPoint());
     }
     if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException(folder + " is not a folder");
     }
   }
 
-  private static void requireThere(MediumFinder.Medium medium, Path folder) throws IOException {
-    if (!Files.isDirectory(folder) || !medium.holds(folder)) {
+  private static void requireMounted(MediumFinder.Medium medium, Path folder) throws IOException {
+    if (!Files.isDirectory(folder) || !medium.contains(folder)) {
       throw new IOException("it was removed");
     }
   }
 
   /** Removes unfinished files of this node; no other process uses these names. */
   private void removeUnfinished(Path folder) throws IOException {
-    for (Path file : FolderListing.of(folder, ".*-" + ownKey + ".*.bundle.tmp")) {
+    for (Path file : FolderListing.of(folder, ".*-" + ownKeyPrefix + ".*.bundle.tmp")) {
       Files.deleteIfExists(file);
     }
   }

@@ -27,21 +27,21 @@ public final class BundleFiles {
   /** Minimum volume size; the file's trailer must fit. */
   public static final long VOLUME_BYTES_MIN = 1L << 20;
 
-  private final BundleAuthor maker;
-  private final LedgerSource stock;
+  private final BundleAuthor author;
+  private final LedgerSource ledger;
   private final long volumeBytesMax;
   private final Progress progress;
 
   public BundleFiles(
-      BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
-    this.maker = maker;
-    this.stock = stock;
+      BundleAuthor author, LedgerSource ledger, long volumeBytesMax, Progress progress) {
+    this.author = author;
+    this.ledger = ledger;
     this.volumeBytesMax = volumeBytesMax;
     this.progress = progress;
   }
 
   /** The files that were written, all of them safely on the medium. */
-  public record Written(List<Path> files, long entries, long bytes) {}
+  public record WriteResult(List<Path> files, long entries, long bytes) {}
 
   /**
    * Returns the name of a file of an export: the second one ends in {@code .2}.
@@ -53,7 +53,7 @@ public final class BundleFiles {
   }
 
   /** Returns whether a file was named by an inbox, not by an export. */
-  public static boolean isOfInbox(Path file) {
+  public static boolean isInboxFile(Path file) {
     return BundleIndex.NAME.matcher(file.getFileName().toString()).matches();
   }
 
@@ -63,10 +63,10 @@ public final class BundleFiles {
    * @param names returns the name of each file, numbered from 1; existing files are replaced
    * @throws IOException if the medium is full, was removed, or fails; finished files stay
    */
-  public Written write(SeqRanges arrivals, IntFunction<Path> names) throws IOException {
-    List<LogState> logs = stock.logs();
+  public WriteResult write(SeqRanges arrivals, IntFunction<Path> names) throws IOException {
+    List<LogState> logs = ledger.logs();
     long total = arrivals.countTo(arrivals.max());
-    long forgotten = stock.forgottenEntries();
+    long forgotten = ledger.forgottenEntries();
     if (forgotten > 0) {
       total = Math.min(total, logs.stream().mapToLong(LogState::count).sum() - forgotten);
     }
@@ -74,12 +74,12 @@ public final class BundleFiles {
     long bytes = 0;
     List<Path> files = new ArrayList<>();
     files.add(names.apply(1));
-    BundleVolume volume = begin(files, total);
+    BundleVolume volume = openVolume(files, total);
     try {
       for (SeqRanges.Range range : arrivals.ranges()) {
         long last = range.from() - 1;
         while (last < range.to()) {
-          List<StoredEntry> page = stock.after(last);
+          List<StoredEntry> page = ledger.entriesAfter(last);
           if (page.isEmpty()) {
             break;
           }
@@ -91,7 +91,7 @@ public final class BundleFiles {
             if (volume.bytes() >= volumeBytesMax) {
               bytes += volume.finish(true);
               files.add(names.apply(files.size() + 1));
-              volume = begin(files, total);
+              volume = openVolume(files, total);
             }
             volume.add(stored.entry());
             entries++;
@@ -105,19 +105,19 @@ public final class BundleFiles {
     } finally {
       volume.close();
     }
-    return new Written(files, entries, bytes);
+    return new WriteResult(files, entries, bytes);
   }
 
-  private BundleVolume begin(List<Path> files, long total) throws IOException {
+  private BundleVolume openVolume(List<Path> files, long total) throws IOException {
     HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
     return new BundleVolume(
         files.get(files.size() - 1),
-        maker,
-        new BundleManifest(maker.signer().author(), now, total, files.size(), maker.name()));
+        author,
+        new BundleManifest(author.signer().author(), now, total, files.size(), author.name()));
   }
 
   /** Removes further volumes of an earlier, larger export. */
-  public static void removeFurther(Path first, int volumes) throws IOException {
+  public static void removeExtraVolumes(Path first, int volumes) throws IOException {
     for (int number = volumes + 1; Files.deleteIfExists(volume(first, number)); number++) {
       // The loop condition deletes volumes until one is missing.
     }

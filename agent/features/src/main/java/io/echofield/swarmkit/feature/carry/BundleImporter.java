@@ -52,12 +52,13 @@ public final class BundleImporter {
   /**
    * A bundle file whose header is valid.
    *
-   * @param maker the name of the node that wrote the file, or its key ID
+   * @param authorName the name of the node that wrote the file, or its key ID
    * @param extent how much of the file is valid
    */
-  public record Checked(Path file, BundleHead head, String maker, BundleCheck.Extent extent) {
+  public record CheckedFile(
+      Path file, BundleHead head, String authorName, BundleCheck.Extent extent) {
     /** Returns the first error in the file; empty if the whole file is valid. */
-    public Optional<BundleReader.Broken> fault() {
+    public Optional<BundleReader.Broken> error() {
       return extent.fault();
     }
   }
@@ -66,19 +67,20 @@ public final class BundleImporter {
    * The result of importing a file.
    *
    * @param entries the number of entries read, including known ones
-   * @param fresh the number of entries that were new to this node
+   * @param newEntries the number of entries that were new to this node
    * @param arrivals the entries' arrival numbers in the local ledger
    */
-  public record Taken(Checked checked, long entries, long fresh, SeqRanges arrivals) {}
+  public record ImportResult(
+      CheckedFile checked, long entries, long newEntries, SeqRanges arrivals) {}
 
   /**
    * Checks a file.
    *
-   * @param mayTake whether to import the file's roster if the author or the key is unknown
+   * @param mayImportRoster whether to import the file's roster if the author or the key is unknown
    * @throws CallRefusal if it is not a file of this swarm, or its author is not a member
    * @throws IOException if it cannot be read
    */
-  public Checked check(Path file, boolean mayTake) throws IOException {
+  public CheckedFile check(Path file, boolean mayImportRoster) throws IOException {
     BundleHead head;
     try (InputStream in = open(file)) {
       head =
@@ -90,10 +92,10 @@ public final class BundleImporter {
                       file + " cannot be used: " + reason,
                       "copy it again, or name a file that sync export wrote"));
     }
-    ApiAnswer maker = maker(file, head);
-    if (mayTake && (maker.text("state").equals("unknown") || !isReadable(maker))) {
-      takeRoster(file, head);
-      maker = maker(file, head);
+    ApiAnswer maker = lookUpAuthor(file, head);
+    if (mayImportRoster && (maker.text("state").equals("unknown") || !isReadable(maker))) {
+      importRoster(file, head);
+      maker = lookUpAuthor(file, head);
     }
     String name = maker.text("node");
     String state = maker.text("state");
@@ -110,7 +112,7 @@ public final class BundleImporter {
       throw new CallRefusal(
           Exit.DENIED,
           file + " is encrypted with a key of the swarm that this node does not have",
-          mayTake
+          mayImportRoster
               ? "if this node is still a member, connect it to another one, or import a complete export"
               : "if the key is new, the file may bring it: echofield sync import");
     }
@@ -130,7 +132,7 @@ public final class BundleImporter {
               new Ed25519Verifier(),
               key,
               bytes -> progress.at("checking the file", bytes, size));
-      return new Checked(file, head, name, check.check(in));
+      return new CheckedFile(file, head, name, check.check(in));
     }
   }
 
@@ -142,7 +144,7 @@ public final class BundleImporter {
     return !Boolean.FALSE.equals(maker.document().get("readable"));
   }
 
-  private ApiAnswer maker(Path file, BundleHead head) {
+  private ApiAnswer lookUpAuthor(Path file, BundleHead head) {
     Map<String, Object> arguments = new LinkedHashMap<>();
     arguments.put("swarm", head.swarm().bytes().hex());
     arguments.put("maker", head.manifest().maker().toString());
@@ -155,7 +157,7 @@ public final class BundleImporter {
    * Imports the roster from a file, which may name its author and have its key. The authority
    * signed it.
    */
-  private void takeRoster(Path file, BundleHead head) throws IOException {
+  private void importRoster(Path file, BundleHead head) throws IOException {
     long readable;
     try (InputStream in = open(file)) {
       readable =
@@ -164,7 +166,7 @@ public final class BundleImporter {
               .check(in)
               .goodBytes();
     }
-    pieces(file, readable, new Sender(head, Optional.of("roster_only")));
+    readPieces(file, readable, new Sender(head, Optional.of("roster_only")));
   }
 
   /**
@@ -173,10 +175,11 @@ public final class BundleImporter {
    * @throws CallRefusal if the node refuses it
    * @throws IOException if it cannot be read
    */
-  public Taken take(Checked checked) throws IOException {
+  public ImportResult take(CheckedFile checked) throws IOException {
     Sender sender = new Sender(checked.head(), Optional.empty());
-    pieces(checked.file(), checked.extent().goodBytes(), sender);
-    return new Taken(checked, sender.entries, sender.fresh, Ranges.union(sender.arrivals));
+    readPieces(checked.file(), checked.extent().goodBytes(), sender);
+    return new ImportResult(
+        checked, sender.entries, sender.newEntries, Ranges.union(sender.arrivals));
   }
 
   /**
@@ -185,7 +188,7 @@ public final class BundleImporter {
    *
    * @throws IOException if it cannot be read
    */
-  public long entries(Checked checked) throws IOException {
+  public long entries(CheckedFile checked) throws IOException {
     BundleHead head = checked.head();
     BundleCheck.Extent extent = checked.extent();
     if (extent.whole() && !extent.more() && head.manifest().volume() <= 1) {
@@ -193,12 +196,12 @@ public final class BundleImporter {
     }
     if (head.keyId().isPresent()) {
       Sender counter = new Sender(head, Optional.of("count_only"));
-      pieces(checked.file(), extent.goodBytes(), counter);
+      readPieces(checked.file(), extent.goodBytes(), counter);
       return counter.entries;
     }
     EntryWire codec = new EntryWire(new SwarmHash(head.swarm()));
     AtomicLong entries = new AtomicLong();
-    pieces(
+    readPieces(
         checked.file(),
         extent.goodBytes(),
         (payload, offset) -> {
@@ -215,9 +218,10 @@ public final class BundleImporter {
         Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES);
   }
 
-  private static void pieces(Path file, long bytes, BundleCheck.Pieces taker) throws IOException {
+  private static void readPieces(Path file, long bytes, BundleCheck.Pieces consumer)
+      throws IOException {
     try (InputStream in = open(file)) {
-      BundleCheck.pieces(in, bytes, taker);
+      BundleCheck.pieces(in, bytes, consumer);
     }
   }
 
@@ -227,7 +231,7 @@ public final class BundleImporter {
     private final Optional<String> flag;
     private final List<SeqRanges> arrivals = new ArrayList<>();
     private long entries;
-    private long fresh;
+    private long newEntries;
 
     /** Creates a sender. {@code flag} is a flag of {@code sync.take} that restricts the import. */
     Sender(BundleHead head, Optional<String> flag) {
@@ -248,7 +252,7 @@ public final class BundleImporter {
       link.ifPresent(name -> arguments.put("link", name.text()));
       ApiAnswer answer = node.call("sync.take", arguments).orRefuse();
       entries += number(answer, "entries");
-      fresh += number(answer, "new");
+      newEntries += number(answer, "new");
       link.ifPresent(name -> arrivals.add(Ranges.ofDocument(answer.document().get("arrivals"))));
       progress.at("taking entries", entries, Math.max(entries, head.manifest().entries()));
     }

@@ -60,57 +60,57 @@ final class BundleIndex {
   private static final long CHECKED_BYTES_MAX = 256L * 1024 * 1024;
 
   // Set at construction.
-  private final String ownKey;
-  private final BundleImporter taker;
-  private final BundleCache memory;
+  private final String ownKeyPrefix;
+  private final BundleImporter importer;
+  private final BundleCache cache;
 
   // Valid while the medium is mounted.
-  private final SortedMap<Place, Known> files = new TreeMap<>(Place.ORDER);
+  private final SortedMap<FileName, IndexedFile> files = new TreeMap<>(FileName.ORDER);
   private RefusedFiles refusals = new RefusedFiles();
 
   /**
    * Creates an empty index.
    *
-   * @param ownKey the digits of this node's key in the names of its files
-   * @param memory the cache shared by all media of this node
+   * @param ownKeyPrefix the digits of this node's key in the names of its files
+   * @param cache the cache shared by all media of this node
    */
-  BundleIndex(String ownKey, BundleImporter taker, BundleCache memory) {
-    this.ownKey = ownKey;
-    this.taker = taker;
-    this.memory = memory;
+  BundleIndex(String ownKeyPrefix, BundleImporter importer, BundleCache cache) {
+    this.ownKeyPrefix = ownKeyPrefix;
+    this.importer = importer;
+    this.cache = cache;
   }
 
   /** A file's name, ordered as its author wrote the files. */
-  record Place(String key, long number, String name) {
-    private static final Comparator<Place> ORDER =
-        Comparator.comparing(Place::key)
-            .thenComparingLong(Place::number)
-            .thenComparing(Place::name);
+  record FileName(String key, long number, String name) {
+    private static final Comparator<FileName> ORDER =
+        Comparator.comparing(FileName::key)
+            .thenComparingLong(FileName::number)
+            .thenComparing(FileName::name);
   }
 
-  private record Known(long size, long modifiedMillis, Content content) {
-    boolean is(BasicFileAttributes now) {
+  private record IndexedFile(long size, long modifiedMillis, Content content) {
+    boolean matches(BasicFileAttributes now) {
       return size == now.size() && modifiedMillis == now.lastModifiedTime().toMillis();
     }
   }
 
   /** Forgets the files: the medium was removed, and another one may follow. */
-  void forget() {
+  void clear() {
     files.clear();
     refusals = new RefusedFiles();
   }
 
   /** A file that cannot be used completely. */
-  record Fault(String file, Quality quality, String reason) {}
+  record FileError(String file, Quality quality, String reason) {}
 
   /** Returns the unusable files of other nodes. This node rewrites its own damaged files. */
-  List<Fault> faults() {
-    List<Fault> faults = new ArrayList<>();
+  List<FileError> errors() {
+    List<FileError> faults = new ArrayList<>();
     files.forEach(
-        (place, known) -> {
+        (fileName, known) -> {
           Content content = known.content();
-          if (!content.is(Quality.GOOD)) {
-            faults.add(new Fault(place.name(), content.quality(), content.fault()));
+          if (!content.hasQuality(Quality.GOOD)) {
+            faults.add(new FileError(fileName.name(), content.quality(), content.error()));
           }
         });
     return faults;
@@ -121,19 +121,19 @@ final class BundleIndex {
    *
    * @return the number of bytes read
    */
-  long take(Path folder) throws IOException {
-    SortedMap<Place, BasicFileAttributes> present = list(folder);
+  long importFrom(Path folder) throws IOException {
+    SortedMap<FileName, BasicFileAttributes> present = list(folder);
     files.keySet().retainAll(present.keySet());
     long bytes = 0;
-    for (Map.Entry<Place, BasicFileAttributes> each : present.entrySet()) {
-      Known known = files.get(each.getKey());
-      if (known == null || !known.is(each.getValue())) {
-        bytes += take(folder, each.getKey(), each.getValue());
+    for (Map.Entry<FileName, BasicFileAttributes> each : present.entrySet()) {
+      IndexedFile known = files.get(each.getKey());
+      if (known == null || !known.matches(each.getValue())) {
+        bytes += importFrom(folder, each.getKey(), each.getValue());
       }
     }
-    List<Fault> faults = faults();
+    List<FileError> faults = errors();
     if (refusals.isNews(faults.size()) && !faults.isEmpty()) {
-      Fault first = faults.get(0);
+      FileError first = faults.get(0);
       LOG.warn(
           "folder={} refused_files={} first={} reason=\"{}\"",
           folder,
@@ -143,13 +143,13 @@ final class BundleIndex {
     }
     if (bytes > 0) {
       // The new entries may name the authors of refused files: the next scan tries them again.
-      files.values().removeIf(known -> known.content().is(Quality.REFUSED));
+      files.values().removeIf(known -> known.content().hasQuality(Quality.REFUSED));
     }
     return bytes;
   }
 
-  private static SortedMap<Place, BasicFileAttributes> list(Path folder) throws IOException {
-    SortedMap<Place, BasicFileAttributes> present = new TreeMap<>(Place.ORDER);
+  private static SortedMap<FileName, BasicFileAttributes> list(Path folder) throws IOException {
+    SortedMap<FileName, BasicFileAttributes> present = new TreeMap<>(FileName.ORDER);
     if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
       return present;
     }
@@ -160,37 +160,40 @@ final class BundleIndex {
         BasicFileAttributes attributes =
             Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (legal.matches() && attributes.isRegularFile() && present.size() < FILES_MAX) {
-          present.put(new Place(legal.group(1), Long.parseLong(legal.group(2)), name), attributes);
+          present.put(
+              new FileName(legal.group(1), Long.parseLong(legal.group(2)), name), attributes);
         }
       }
     }
     return present;
   }
 
-  private long take(Path folder, Place place, BasicFileAttributes attributes) throws IOException {
-    Path file = folder.resolve(place.name());
+  private long importFrom(Path folder, FileName fileName, BasicFileAttributes attributes)
+      throws IOException {
+    Path file = folder.resolve(fileName.name());
     Bytes tail = tail(file, attributes.size());
-    boolean own = place.key().equals(ownKey) && attributes.size() <= CHECKED_BYTES_MAX;
-    Optional<Content> before = memory.find(tail).filter(known -> !own || isWhole(file));
+    boolean own = fileName.key().equals(ownKeyPrefix) && attributes.size() <= CHECKED_BYTES_MAX;
+    Optional<Content> cached = cache.find(tail).filter(known -> !own || isIntact(file));
     long bytes = 0;
     Content content;
-    if (before.isPresent()) {
-      content = before.get();
+    if (cached.isPresent()) {
+      content = cached.get();
     } else {
       content = read(file);
-      bytes = content.is(Quality.REFUSED) ? 0 : attributes.size();
-      if (content.is(Quality.GOOD)) {
-        memory.keep(tail, content);
+      bytes = content.hasQuality(Quality.REFUSED) ? 0 : attributes.size();
+      if (content.hasQuality(Quality.GOOD)) {
+        cache.put(tail, content);
       }
     }
     files.put(
-        place, new Known(attributes.size(), attributes.lastModifiedTime().toMillis(), content));
+        fileName,
+        new IndexedFile(attributes.size(), attributes.lastModifiedTime().toMillis(), content));
     return bytes;
   }
 
-  private boolean isWhole(Path file) {
+  private boolean isIntact(Path file) {
     try {
-      return taker.check(file, false).extent().whole();
+      return importer.check(file, false).extent().whole();
     } catch (IOException | CallRefusal e) {
       return false; // Reading the file reports the error.
     }
@@ -198,21 +201,21 @@ final class BundleIndex {
 
   private Content read(Path file) throws IOException {
     try {
-      BundleImporter.Taken taken = taker.take(taker.check(file, true));
-      LOG.info("file={} entries={} new={}", file, taken.entries(), taken.fresh());
+      BundleImporter.ImportResult taken = importer.take(importer.check(file, true));
+      LOG.info("file={} entries={} new={}", file, taken.entries(), taken.newEntries());
       return taken
           .checked()
-          .fault()
-          .map(broken -> Content.bad(taken.arrivals(), Quality.DAMAGED, broken.reason()))
+          .error()
+          .map(broken -> Content.invalid(taken.arrivals(), Quality.DAMAGED, broken.reason()))
           .orElseGet(
               () ->
-                  Content.good(
+                  Content.valid(
                       taken.arrivals(), Bytes.EMPTY, taken.checked().head().keyId().isPresent()));
     } catch (CallRefusal e) {
       LOG.debug("file={} refused=\"{}\"", file, e.getMessage());
       return switch (e.exit()) {
-        case Exit.DENIED -> Content.bad(SeqRanges.NONE, Quality.REFUSED, e.getMessage());
-        case Exit.FAILED -> Content.bad(SeqRanges.NONE, Quality.DAMAGED, e.getMessage());
+        case Exit.DENIED -> Content.invalid(SeqRanges.NONE, Quality.REFUSED, e.getMessage());
+        case Exit.FAILED -> Content.invalid(SeqRanges.NONE, Quality.DAMAGED, e.getMessage());
         default -> throw e; // The node failed, not the file.
       };
     }
@@ -228,33 +231,33 @@ final class BundleIndex {
   }
 
   /** Returns all files, in the order of their authors' keys. */
-  List<Place> all() {
+  List<FileName> all() {
     return List.copyOf(files.keySet());
   }
 
-  void remove(Place place) {
-    files.remove(place);
+  void remove(FileName fileName) {
+    files.remove(fileName);
   }
 
   /** Returns what is known of a file. */
-  Content content(Place place) {
-    return files.get(place).content();
+  Content content(FileName fileName) {
+    return files.get(fileName).content();
   }
 
   /** Returns the files of this node. */
-  List<Place> own() {
-    return files.keySet().stream().filter(place -> place.key().equals(ownKey)).toList();
+  List<FileName> ownFiles() {
+    return files.keySet().stream().filter(fileName -> fileName.key().equals(ownKeyPrefix)).toList();
   }
 
   /** Returns the arrival numbers of all entries in these files. */
-  SeqRanges arrivals(Iterable<Place> places) {
+  SeqRanges arrivals(Iterable<FileName> fileNames) {
     List<SeqRanges> sets = new ArrayList<>();
-    places.forEach(place -> sets.add(content(place).arrivals()));
+    fileNames.forEach(fileName -> sets.add(content(fileName).arrivals()));
     return Ranges.union(sets);
   }
 
   /** Adds files that this node wrote. Several volumes count as one. */
-  void add(BundleFiles.Written written, SeqRanges arrivals, Bytes heads, boolean encrypted)
+  void add(BundleFiles.WriteResult written, SeqRanges arrivals, Bytes heads, boolean encrypted)
       throws IOException {
     Path last = written.files().get(written.files().size() - 1);
     for (Path file : written.files()) {
@@ -263,11 +266,11 @@ final class BundleIndex {
       if (name.matches()) {
         // Only the last volume contains the heads.
         Content content =
-            Content.good(arrivals, file.equals(last) ? heads : Bytes.EMPTY, encrypted);
+            Content.valid(arrivals, file.equals(last) ? heads : Bytes.EMPTY, encrypted);
         files.put(
-            new Place(ownKey, Long.parseLong(name.group(2)), name.group()),
-            new Known(attributes.size(), attributes.lastModifiedTime().toMillis(), content));
-        memory.keep(tail(file, attributes.size()), content);
+            new FileName(ownKeyPrefix, Long.parseLong(name.group(2)), name.group()),
+            new IndexedFile(attributes.size(), attributes.lastModifiedTime().toMillis(), content));
+        cache.put(tail(file, attributes.size()), content);
       }
     }
   }

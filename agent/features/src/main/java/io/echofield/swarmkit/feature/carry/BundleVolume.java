@@ -17,31 +17,31 @@ import java.util.Optional;
  */
 final class BundleVolume implements AutoCloseable {
   /** Number of bytes after which entries are signed; enough to fill one record. */
-  private static final int SIGNED_BYTES = 56_000;
+  private static final int SIGN_INTERVAL_BYTES = 56_000;
 
   /**
    * Data is forced to the medium after this many bytes. The system accepts data faster than a slow
    * USB drive, and closing the file would take minutes.
    */
-  private static final long FORCED_BYTES = 16L * 1024 * 1024;
+  private static final long SYNC_INTERVAL_BYTES = 16L * 1024 * 1024;
 
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final Path file;
-  private final AtomicFile draft;
-  private final OutputStream buffered;
+  private final AtomicFile atomicFile;
+  private final OutputStream out;
   private final BundleWriter bundle;
-  private long forcedBytes;
+  private long syncedBytes;
   private int unsignedBytes;
 
-  BundleVolume(Path file, BundleAuthor maker, BundleManifest manifest) throws IOException {
-    Optional<BundleKey> key = maker.key().get();
+  BundleVolume(Path file, BundleAuthor author, BundleManifest manifest) throws IOException {
+    Optional<BundleKey> key = author.key().get();
     this.file = file.toAbsolutePath();
-    this.draft = new AtomicFile(hidden(this.file));
-    this.buffered = new BufferedOutputStream(draft.out(), BUFFER_BYTES);
+    this.atomicFile = new AtomicFile(temporaryPath(this.file));
+    this.out = new BufferedOutputStream(atomicFile.out(), BUFFER_BYTES);
     try {
       this.bundle =
-          new BundleWriter(buffered, maker.hash(), maker.swarm(), maker.signer(), manifest, key);
+          new BundleWriter(out, author.hash(), author.swarm(), author.signer(), manifest, key);
     } catch (IOException e) {
       close();
       throw e;
@@ -49,7 +49,7 @@ final class BundleVolume implements AutoCloseable {
   }
 
   /** Returns the name of an unfinished file. */
-  static Path hidden(Path file) {
+  static Path temporaryPath(Path file) {
     return file.resolveSibling("." + file.getFileName() + ".tmp");
   }
 
@@ -60,14 +60,14 @@ final class BundleVolume implements AutoCloseable {
   void add(Entry entry) throws IOException {
     bundle.entry(entry);
     unsignedBytes += entry.canonical().size();
-    if (unsignedBytes >= SIGNED_BYTES) {
+    if (unsignedBytes >= SIGN_INTERVAL_BYTES) {
       bundle.checkpoint();
       unsignedBytes = 0;
     }
-    if (bundle.bytes() - forcedBytes >= FORCED_BYTES) {
-      buffered.flush();
-      draft.sync();
-      forcedBytes = bundle.bytes();
+    if (bundle.bytes() - syncedBytes >= SYNC_INTERVAL_BYTES) {
+      out.flush();
+      atomicFile.sync();
+      syncedBytes = bundle.bytes();
     }
   }
 
@@ -84,14 +84,14 @@ final class BundleVolume implements AutoCloseable {
    */
   long finish(boolean more) throws IOException {
     bundle.end(more);
-    buffered.flush();
-    draft.commit(file);
+    out.flush();
+    atomicFile.commit(file);
     return bundle.bytes();
   }
 
   /** Removes the file if it is unfinished. */
   @Override
   public void close() throws IOException {
-    draft.close();
+    atomicFile.close();
   }
 }

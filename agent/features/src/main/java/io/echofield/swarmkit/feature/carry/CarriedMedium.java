@@ -29,44 +29,45 @@ final class CarriedMedium {
   private static final long UNSETTLED_MILLIS_MAX = 10_000;
 
   /** Maximum delay before a changing ledger is written while a user is waiting. */
-  private static final long ASKED_MILLIS_MAX = 2_000;
+  private static final long INTERACTIVE_DELAY_MILLIS_MAX = 2_000;
 
   /** Initial backoff after a failure; it doubles with each further failure. */
-  private static final long FAILED_MILLIS = 10_000;
+  private static final long BACKOFF_MILLIS_MIN = 10_000;
 
-  private static final long FAILED_MILLIS_MAX = 600_000;
+  private static final long BACKOFF_MILLIS_MAX = 600_000;
 
-  private static final String STAY = "leave the drive in";
+  private static final String KEEP_INSERTED_ADVICE = "leave the drive in";
 
   // Set at construction.
-  private final Path place;
+  private final Path mountPoint;
   private final BundleDirectory bundles;
   private final NodeDriver driver;
   private final LinkStatusRecorder recorder;
 
   // State kept between polls.
-  private Standing standing;
-  private Bytes headsBefore = Bytes.EMPTY;
-  private long sameSinceMono;
-  private long lackingSinceMono = Long.MAX_VALUE;
+  private Status status;
+  private Bytes previousHeads = Bytes.EMPTY;
+  private long unchangedSinceMono;
+  private long outdatedSinceMono = Long.MAX_VALUE;
   private int failures;
   private long pausedUntilMono = Long.MIN_VALUE;
 
   CarriedMedium(
-      Path place, BundleDirectory bundles, NodeDriver driver, LinkStatusRecorder recorder) {
-    this.place = place;
+      Path mountPoint, BundleDirectory bundles, NodeDriver driver, LinkStatusRecorder recorder) {
+    this.mountPoint = mountPoint;
     this.bundles = bundles;
     this.driver = driver;
     this.recorder = recorder;
-    this.standing = new Standing(State.CONNECTING, "reading the files at " + place, STAY);
+    this.status =
+        new Status(State.CONNECTING, "reading the files at " + mountPoint, KEEP_INSERTED_ADVICE);
   }
 
   /**
    * The status shown to users. {@link State#UP} means that the medium had all entries of this node
    * at the last poll.
    */
-  record Standing(State state, String reason, String next) {
-    void show(LinkStatusRecorder recorder) {
+  record Status(State state, String reason, String next) {
+    void reportTo(LinkStatusRecorder recorder) {
       recorder.enter(state, reason, next);
     }
   }
@@ -74,94 +75,98 @@ final class CarriedMedium {
   /**
    * Synchronises with the medium once and returns its status.
    *
-   * @param asked whether a user is waiting; if so, the backoff is skipped and a changing ledger is
-   *     written sooner
+   * @param userWaiting whether a user is waiting; if so, the backoff is skipped and a changing
+   *     ledger is written sooner
    */
-  Standing visit(MediumFinder.Medium there, boolean asked) {
-    if (!asked && LinkThread.monoMillis() < pausedUntilMono) {
-      return standing;
+  Status poll(MediumFinder.Medium medium, boolean userWaiting) {
+    if (!userWaiting && LinkThread.monoMillis() < pausedUntilMono) {
+      return status;
     }
     try {
-      standing = use(there, asked ? ASKED_MILLIS_MAX : UNSETTLED_MILLIS_MAX);
+      status =
+          synchronise(medium, userWaiting ? INTERACTIVE_DELAY_MILLIS_MAX : UNSETTLED_MILLIS_MAX);
       failures = 0;
     } catch (IOException | RuntimeException e) {
-      standing = failed(place, e);
-      bundles.files().forget();
+      status = failureStatus(mountPoint, e);
+      bundles.files().clear();
       failures++;
       pausedUntilMono =
-          LinkThread.monoMillis() + Backoff.delayMillis(failures, FAILED_MILLIS, FAILED_MILLIS_MAX);
+          LinkThread.monoMillis()
+              + Backoff.delayMillis(failures, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
     }
-    return standing;
+    return status;
   }
 
-  private Standing use(MediumFinder.Medium there, long unsettledMillisMax) throws IOException {
-    if (standing.state() != State.UP) {
-      standing.show(recorder);
+  private Status synchronise(MediumFinder.Medium medium, long unsettledMillisMax)
+      throws IOException {
+    if (status.state() != State.UP) {
+      status.reportTo(recorder);
     }
-    long read = bundles.files().take(there.folder());
+    long read = bundles.files().importFrom(medium.folder());
     if (read > 0) {
       recorder.received(read);
     }
-    Held held =
-        RunningLedgerSource.answer(
-            driver.query(n -> new Held(n.ledger().arrivals(), n.headsHash())));
-    if (!bundles.lacks(held.arrivals(), held.heads())) {
-      lackingSinceMono = Long.MAX_VALUE;
-      return complete();
-    } else if (there.readOnly()) {
-      return new Standing(
+    LedgerState ledger =
+        RunningLedgerSource.await(
+            driver.query(n -> new LedgerState(n.ledger().arrivals(), n.headsHash())));
+    if (!bundles.needsUpdate(ledger.arrivals(), ledger.heads())) {
+      outdatedSinceMono = Long.MAX_VALUE;
+      return upToDateStatus();
+    } else if (medium.readOnly()) {
+      return new Status(
           State.DOWN,
           "the medium at "
-              + place
+              + mountPoint
               + " is read-only: its entries were read, but this node cannot write to it",
           "mount it writable");
     }
-    Standing writing = new Standing(State.CONNECTING, "writing to " + place, STAY);
-    writing.show(recorder);
-    if (!isSettled(held.heads(), unsettledMillisMax)) {
+    Status writing = new Status(State.CONNECTING, "writing to " + mountPoint, KEEP_INSERTED_ADVICE);
+    writing.reportTo(recorder);
+    if (!isSettled(ledger.heads(), unsettledMillisMax)) {
       return writing;
     }
-    recorder.sent(bundles.leave(there, held.arrivals(), held.heads()));
-    lackingSinceMono = Long.MAX_VALUE;
-    return complete();
+    recorder.sent(bundles.writeMissing(medium, ledger.arrivals(), ledger.heads()));
+    outdatedSinceMono = Long.MAX_VALUE;
+    return upToDateStatus();
   }
 
   /** The local ledger's arrival count and the hash of its log heads. */
-  private record Held(long arrivals, Bytes heads) {}
+  private record LedgerState(long arrivals, Bytes heads) {}
 
   private boolean isSettled(Bytes heads, long unsettledMillisMax) {
     long now = LinkThread.monoMillis();
-    lackingSinceMono = Math.min(lackingSinceMono, now);
-    if (!heads.equals(headsBefore)) {
-      headsBefore = heads;
-      sameSinceMono = now;
+    outdatedSinceMono = Math.min(outdatedSinceMono, now);
+    if (!heads.equals(previousHeads)) {
+      previousHeads = heads;
+      unchangedSinceMono = now;
     }
-    return now - sameSinceMono >= SETTLED_MILLIS || now - lackingSinceMono >= unsettledMillisMax;
+    return now - unchangedSinceMono >= SETTLED_MILLIS
+        || now - outdatedSinceMono >= unsettledMillisMax;
   }
 
-  private Standing complete() {
-    List<BundleIndex.Fault> faults = bundles.files().faults();
+  private Status upToDateStatus() {
+    List<BundleIndex.FileError> faults = bundles.files().errors();
     if (faults.isEmpty()) {
-      return new Standing(State.UP, "", "");
+      return new Status(State.UP, "", "");
     }
-    BundleIndex.Fault first = faults.get(0);
+    BundleIndex.FileError first = faults.get(0);
     String others =
         faults.size() == 1 ? "" : Texts.format("; the same applies to %d more", faults.size() - 1);
     return first.quality() == BundleCache.Quality.REFUSED
-        ? new Standing(
+        ? new Status(
             State.UP,
             "%s is ignored: %s%s".formatted(first.file(), first.reason(), others),
             "delete it if it is not needed")
-        : new Standing(
+        : new Status(
             State.UP,
             "%s is damaged: %s%s".formatted(first.file(), first.reason(), others),
             "take the drive to the node that wrote the file, which then writes it again");
   }
 
   /** Returns the state of a medium that cannot be used, with the reason and what to do. */
-  static Standing failed(Path place, Exception e) {
-    return new Standing(
-        State.DOWN, "cannot use the medium at " + place + ": " + reason(e), next(e));
+  static Status failureStatus(Path mountPoint, Exception e) {
+    return new Status(
+        State.DOWN, "cannot use the medium at " + mountPoint + ": " + reason(e), next(e));
   }
 
   private static String reason(Exception e) {

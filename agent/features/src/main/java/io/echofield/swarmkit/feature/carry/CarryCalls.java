@@ -59,9 +59,9 @@ public final class CarryCalls implements AgentCalls {
     Arguments arguments = new Arguments(values);
     try {
       return switch (call) {
-        case "sync.maker" -> maker(arguments);
-        case "sync.take" -> take(arguments);
-        case "sync.lacking" -> lacking(arguments);
+        case "sync.maker" -> describeAuthor(arguments);
+        case "sync.take" -> importRecord(arguments);
+        case "sync.lacking" -> missingEntries(arguments);
         default -> ApiAnswer.error(Exit.USAGE, "there is no call " + call, "");
       };
     } catch (IllegalArgumentException e) {
@@ -82,7 +82,7 @@ public final class CarryCalls implements AgentCalls {
   }
 
   /** Handles {@code sync.maker}: returns the membership state and public key of a file's author. */
-  private ApiAnswer maker(Arguments arguments) {
+  private ApiAnswer describeAuthor(Arguments arguments) {
     if (!arguments.text("swarm").equals(context.swarmId().bytes().hex())) {
       Optional<String> title = context.swarmTitle();
       return ApiAnswer.error(
@@ -127,7 +127,7 @@ public final class CarryCalls implements AgentCalls {
   }
 
   /** Handles {@code sync.take}: merges one record of a bundle file into the ledger. */
-  private ApiAnswer take(Arguments arguments) {
+  private ApiAnswer importRecord(Arguments arguments) {
     Bytes record = Bytes.copyOf(Base64.getDecoder().decode(arguments.text("record")));
     boolean rosterOnly = arguments.flag("roster_only");
     Optional<Bytes> key = rosterOnly ? Optional.empty() : key(arguments);
@@ -142,10 +142,10 @@ public final class CarryCalls implements AgentCalls {
     if (arguments.flag("count_only")) {
       return Documents.of("sync.take").with("entries", piece.entries().size()).with("new", 0).ok();
     } else if (key.isPresent()) {
-      keys.encryptedRead();
+      keys.onEncryptedFileRead();
     }
-    List<Entry> entries = rosterOnly ? roster(piece.entries()) : piece.entries();
-    long fresh = entries.isEmpty() ? 0 : client.query(node -> fresh(node, entries));
+    List<Entry> entries = rosterOnly ? validRosterEntries(piece.entries()) : piece.entries();
+    long fresh = entries.isEmpty() ? 0 : client.query(node -> countNew(node, entries));
     Optional<LinkName> link = arguments.optionalText("link").map(LinkName::new);
     boolean known = fresh == 0 && piece.proof().isEmpty() && piece.heads().isEmpty();
     if (!known && !(rosterOnly && entries.isEmpty())) {
@@ -164,7 +164,7 @@ public final class CarryCalls implements AgentCalls {
     }
     Row document = Documents.of("sync.take").with("entries", entries.size()).with("new", fresh);
     if (link.isPresent() && !entries.isEmpty()) {
-      document.put("arrivals", Ranges.document(client.query(node -> arrivals(node, entries))));
+      document.put("arrivals", Ranges.toDocument(client.query(node -> arrivals(node, entries))));
     }
     return document.ok();
   }
@@ -172,7 +172,7 @@ public final class CarryCalls implements AgentCalls {
   /**
    * Returns the valid roster entries: they may come from anybody, since the authority signed them.
    */
-  private List<Entry> roster(List<Entry> entries) {
+  private List<Entry> validRosterEntries(List<Entry> entries) {
     List<Entry> items =
         entries.stream().filter(entry -> entry.body() instanceof Body.RosterItem).toList();
     return items.isEmpty()
@@ -182,7 +182,7 @@ public final class CarryCalls implements AgentCalls {
                 items.stream().filter(entry -> node.roster().hasValidSignature(entry)).toList());
   }
 
-  private static long fresh(SwarmNode node, List<Entry> entries) {
+  private static long countNew(SwarmNode node, List<Entry> entries) {
     return entries.stream().filter(each -> !node.ledger().knows(each)).count();
   }
 
@@ -202,7 +202,7 @@ public final class CarryCalls implements AgentCalls {
    * Returns the arrival numbers, after the given one, of entries that a member has not confirmed;
    * and the last number that was examined, or 0 at the end.
    */
-  private ApiAnswer lacking(Arguments arguments) {
+  private ApiAnswer missingEntries(Arguments arguments) {
     String name = arguments.text("node");
     Author peer = client.query(node -> new Lookup(node).node(name, context.name()));
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
@@ -224,7 +224,7 @@ public final class CarryCalls implements AgentCalls {
       next = entries.get(entries.size() - 1).arrival();
     }
     return Documents.of("sync.lacking")
-        .with("arrivals", Ranges.document(SeqRanges.ofAscending(lacking)))
+        .with("arrivals", Ranges.toDocument(SeqRanges.ofAscending(lacking)))
         .with("next", next)
         .ok();
   }

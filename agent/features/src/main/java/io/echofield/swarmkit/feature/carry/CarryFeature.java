@@ -13,14 +13,14 @@ final class CarryFeature implements Feature {
 
   private final FeatureContext node;
   private final InboxStore store;
-  private final CarryCalls files;
+  private final CarryCalls bundleCalls;
   private final Inboxes inboxes;
 
   CarryFeature(FeatureContext node, InboxStore store, CarryKeys keys) {
     this.node = node;
     this.store = store;
-    this.files = new CarryCalls(node, keys);
-    this.inboxes = new Inboxes(node, keys, files);
+    this.bundleCalls = new CarryCalls(node, keys);
+    this.inboxes = new Inboxes(node, keys, bundleCalls);
   }
 
   @Override
@@ -35,21 +35,22 @@ final class CarryFeature implements Feature {
     SyncCalls sync = new SyncCalls(node, store, inboxes);
     Argument maker = Argument.text("maker");
     return List.of(
-        Call.of(CallSignature.of("sync.now").mutatingIdempotently("sync on every link"), sync::now),
+        Call.of(
+            CallSignature.of("sync.now").mutatingIdempotently("sync on every link"), sync::syncNow),
         Call.of(
             CallSignature.of("sync.inbox", Argument.text("folder")).mutating("watch the folder"),
-            sync::inbox),
+            sync::addInbox),
         Call.of(CallSignature.of("sync.inboxes"), sync::inboxes),
-        aboutFile(
+        bundleCall(
             CallSignature.of(
                 "sync.maker",
                 Argument.text("swarm"),
                 maker,
                 Argument.text("file"),
                 Argument.text("key_id"))),
-        aboutFile(
+        bundleCall(
             CallSignature.of("sync.lacking", Argument.text("node"), Argument.number("after"))),
-        aboutFile(
+        bundleCall(
             CallSignature.of(
                     "sync.take",
                     Argument.file("record"),
@@ -63,8 +64,9 @@ final class CarryFeature implements Feature {
                 .mutatingIdempotently("import the entries")));
   }
 
-  private Call aboutFile(CallSignature signature) {
-    return Call.withExitCode(signature, given -> files.call(signature.name(), given.values()));
+  private Call bundleCall(CallSignature signature) {
+    return Call.withExitCode(
+        signature, given -> bundleCalls.call(signature.name(), given.values()));
   }
 
   /**

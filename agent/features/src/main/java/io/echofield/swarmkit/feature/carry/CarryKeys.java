@@ -7,14 +7,14 @@ import java.util.Optional;
 /** Provides the swarm's keys for bundle files. Must not be called on the driver thread. */
 public interface CarryKeys {
   /** Returns the key for a new file; empty if the swarm does not encrypt. */
-  Optional<BundleKey> forWriting();
+  Optional<BundleKey> currentKey();
 
   /** Whether the swarm uses encryption. Cheap to call. */
-  boolean encrypts();
+  boolean isEncryptionEnabled();
 
   /** Returns the frame key with this ID, of any age. */
   Optional<Bytes> find(Bytes keyId);
 
   /** Called when a member's encrypted file was read: this node encrypts from then on. */
-  void encryptedRead();
+  void onEncryptedFileRead();
 }

@@ -51,19 +51,19 @@ public final class InboxLink extends RecordingLink {
    * Maximum number of polls during shutdown. Together they last long enough for the node to sign
    * its last entries.
    */
-  private static final int LAST_LOOKS_MAX = 10;
+  private static final int FINAL_POLLS_MAX = 10;
 
   // Set at construction.
   private final LinkName name;
-  private final Path place;
+  private final Path mountPoint;
   private final MediumFinder mounts;
   private final MediaInUse inUse;
-  private final Function<Path, CarriedMedium> opener;
-  private final StallTimer silence = new StallTimer();
-  private final Semaphore wake = new Semaphore(0);
+  private final Function<Path, CarriedMedium> mediumFactory;
+  private final StallTimer stallTimer = new StallTimer();
+  private final Semaphore wakeSignal = new Semaphore(0);
   private final CountDownLatch started = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private final Queue<CompletableFuture<Void>> questions = new ConcurrentLinkedQueue<>();
+  private final Queue<CompletableFuture<Void>> pollRequests = new ConcurrentLinkedQueue<>();
 
   // Lifecycle state, shared between threads.
   private volatile Thread thread;
@@ -74,38 +74,39 @@ public final class InboxLink extends RecordingLink {
   private final Map<Path, CarriedMedium> media = new TreeMap<>();
 
   /**
-   * Creates a link. {@code place} must be absolute and is never created by this class. {@code
+   * Creates a link. {@code mountPoint} must be absolute and is never created by this class. {@code
    * inUse} is shared by all inboxes of the node.
    */
   InboxLink(
       LinkName name,
-      Path place,
+      Path mountPoint,
       FeatureContext node,
       CarryKeys keys,
       CarryCalls calls,
       MediaInUse inUse) {
-    super(new LinkStatusRecorder(name, "inbox", place.toString()));
+    super(new LinkStatusRecorder(name, "inbox", mountPoint.toString()));
     this.name = name;
-    this.place = place;
+    this.mountPoint = mountPoint;
     this.inUse = inUse;
-    this.mounts = new MediumFinder(place, Path.of("/proc"));
-    BundleCache memory = new BundleCache();
-    LedgerSource stock = new RunningLedgerSource(node.driver());
-    BundleAuthor maker =
-        new BundleAuthor(node.signer(), node.swarmId(), node.name().text(), keys::forWriting);
-    BundleImporter taker = new BundleImporter(calls, Optional.of(name), this::working);
-    this.opener =
+    this.mounts = new MediumFinder(mountPoint, Path.of("/proc"));
+    BundleCache cache = new BundleCache();
+    LedgerSource ledger = new RunningLedgerSource(node.driver());
+    BundleAuthor author =
+        new BundleAuthor(node.signer(), node.swarmId(), node.name().text(), keys::currentKey);
+    BundleImporter importer = new BundleImporter(calls, Optional.of(name), this::onProgress);
+    this.mediumFactory =
         at ->
             new CarriedMedium(
                 at,
-                new BundleDirectory(maker, stock, taker, memory, keys::encrypts, this::working),
+                new BundleDirectory(
+                    author, ledger, importer, cache, keys::isEncryptionEnabled, this::onProgress),
                 node.driver(),
                 recorder);
   }
 
-  private void working(String doing, long done, long total) {
-    silence.answered();
-    doubt(); // The state is unknown until the poll ends.
+  private void onProgress(String activity, long done, long total) {
+    stallTimer.answered();
+    markUnknown(); // The state is unknown until the poll ends.
   }
 
   @Override
@@ -115,15 +116,15 @@ public final class InboxLink extends RecordingLink {
 
   @Override
   public void start(LinkHello hello, LinkEvents events) {
-    away(Optional.empty());
+    reportNoMedium(Optional.empty());
     // Reporting the link as down makes the node count the entries that are pending on it.
     events.down("a carried medium");
-    wake.release();
+    wakeSignal.release();
     Thread made = Daemons.thread("link-" + name, this::run);
     thread = made;
     made.start();
     started.countDown();
-    Daemons.start("watch-" + name, () -> StallTimer.watch(stopped, this::reportSilence));
+    Daemons.start("watch-" + name, () -> StallTimer.watch(stopped, this::reportStall));
   }
 
   /** Refuses all frames: live messages do not belong on a USB drive. */
@@ -137,17 +138,17 @@ public final class InboxLink extends RecordingLink {
    *
    * @return completes when the state shows whether the medium has all entries of this node
    */
-  public CompletableFuture<Void> lookNow() {
+  public CompletableFuture<Void> pollNow() {
     CompletableFuture<Void> answered = new CompletableFuture<>();
-    questions.add(answered);
-    wake.release();
+    pollRequests.add(answered);
+    wakeSignal.release();
     return answered;
   }
 
   /** Marks the state as unknown: the medium may lack entries. Thread-safe. */
-  public void doubt() {
+  public void markUnknown() {
     if (recorder.state() == State.UP) {
-      recorder.enter(State.CONNECTING, "reading the files at " + place, "leave the drive in");
+      recorder.enter(State.CONNECTING, "reading the files at " + mountPoint, "leave the drive in");
     }
   }
 
@@ -159,19 +160,19 @@ public final class InboxLink extends RecordingLink {
     finishing = true;
     // The driver thread starts a link a moment after it was added.
     Daemons.await(started, graceMillis);
-    end(graceMillis);
+    stopThread(graceMillis);
   }
 
   @Override
   public void stop(long graceMillis) {
-    end(graceMillis + STOP_MARGIN_MILLIS);
+    stopThread(graceMillis + STOP_MARGIN_MILLIS);
     recorder.stopped();
   }
 
-  private void end(long graceMillis) {
+  private void stopThread(long graceMillis) {
     stopping = true;
     stopped.countDown();
-    wake.release();
+    wakeSignal.release();
     Thread running = thread;
     if (running != null) {
       Daemons.awaitEnd(running, graceMillis);
@@ -183,19 +184,20 @@ public final class InboxLink extends RecordingLink {
     try {
       while (!stopping) {
         long pauseMillis = waiting.isEmpty() ? POLL_MILLIS : CarriedMedium.SETTLED_MILLIS;
-        boolean asked = wake.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS) || !waiting.isEmpty();
-        wake.drainPermits();
-        for (var each = questions.poll(); each != null; each = questions.poll()) {
+        boolean userWaiting =
+            wakeSignal.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS) || !waiting.isEmpty();
+        wakeSignal.drainPermits();
+        for (var each = pollRequests.poll(); each != null; each = pollRequests.poll()) {
           waiting.add(each);
         }
-        if (!stopping && visit(asked) != State.CONNECTING) {
+        if (!stopping && pollMedia(userWaiting) != State.CONNECTING) {
           waiting.forEach(each -> each.complete(null));
           waiting.clear();
         }
       }
       // The node signs its last entries a moment later.
-      for (int look = 0; finishing && look < LAST_LOOKS_MAX; look++) {
-        finishing = visit(true) == State.CONNECTING;
+      for (int attempt = 0; finishing && attempt < FINAL_POLLS_MAX; attempt++) {
+        finishing = pollMedia(true) == State.CONNECTING;
         TimeUnit.MILLISECONDS.sleep(finishing ? CarriedMedium.SETTLED_MILLIS : 0);
       }
     } catch (InterruptedException e) {
@@ -203,60 +205,61 @@ public final class InboxLink extends RecordingLink {
     }
   }
 
-  private void reportSilence() {
-    long silentMillis = silence.look();
+  private void reportStall() {
+    long silentMillis = stallTimer.look();
     if (silentMillis >= StallTimer.SILENT_MILLIS_MAX) {
       recorder.enter(
           State.DOWN,
-          place + " has not answered for " + silentMillis / 1_000 + " s",
+          mountPoint + " has not answered for " + silentMillis / 1_000 + " s",
           "remove the drive and insert it again; the node keeps working meanwhile");
     }
   }
 
-  /** Polls all mounted media once. {@code asked} is true if a user is waiting. */
-  private State visit(boolean asked) {
-    silence.begin();
+  /** Polls all mounted media once. {@code userWaiting} is true if a user is waiting. */
+  private State pollMedia(boolean userWaiting) {
+    stallTimer.begin();
     try {
-      List<MediumFinder.Medium> there = own(mounts.look());
-      media.keySet().retainAll(there.stream().map(MediumFinder.Medium::place).toList());
-      Optional<CarriedMedium.Standing> worst = Optional.empty();
-      for (MediumFinder.Medium each : there) {
-        CarriedMedium medium = media.computeIfAbsent(each.place(), opener);
-        CarriedMedium.Standing standing = medium.visit(each, asked);
-        if (worst.filter(other -> rank(other) >= rank(standing)).isEmpty()) {
-          worst = Optional.of(standing);
+      List<MediumFinder.Medium> mounted = reserveMedia(mounts.findMedia());
+      media.keySet().retainAll(mounted.stream().map(MediumFinder.Medium::mountPoint).toList());
+      Optional<CarriedMedium.Status> worst = Optional.empty();
+      for (MediumFinder.Medium each : mounted) {
+        CarriedMedium medium = media.computeIfAbsent(each.mountPoint(), mediumFactory);
+        CarriedMedium.Status status = medium.poll(each, userWaiting);
+        if (worst.filter(other -> severity(other) >= severity(status)).isEmpty()) {
+          worst = Optional.of(status);
         }
       }
-      worst.ifPresent(this::enter);
+      worst.ifPresent(this::setStatus);
     } catch (IOException | RuntimeException e) {
-      enter(CarriedMedium.failed(place, e));
+      setStatus(CarriedMedium.failureStatus(mountPoint, e));
     } finally {
-      silence.end();
+      stallTimer.end();
     }
     return recorder.state();
   }
 
   /** Returns the severity of a status. With several media, the link shows the most severe one. */
-  private static int rank(CarriedMedium.Standing standing) {
-    return switch (standing.state()) {
+  private static int severity(CarriedMedium.Status status) {
+    return switch (status.state()) {
       case DOWN -> 3;
       case CONNECTING -> 2;
-      case UP -> standing.reason().isEmpty() ? 0 : 1;
+      case UP -> status.reason().isEmpty() ? 0 : 1;
       case AWAY -> 0;
     };
   }
 
   /** Reserves and returns the media that no other inbox is using. */
-  private List<MediumFinder.Medium> own(List<MediumFinder.Medium> there) throws IOException {
+  private List<MediumFinder.Medium> reserveMedia(List<MediumFinder.Medium> mounted)
+      throws IOException {
     Map<Object, MediumFinder.Medium> found = new LinkedHashMap<>();
-    for (MediumFinder.Medium each : there) {
+    for (MediumFinder.Medium each : mounted) {
       found.put(each.identity(), each);
     }
     inUse.keepOnly(name, found.keySet());
     List<MediumFinder.Medium> own = new ArrayList<>();
     Optional<LinkName> other = Optional.empty();
     for (Map.Entry<Object, MediumFinder.Medium> each : found.entrySet()) {
-      Optional<LinkName> user = inUse.take(each.getKey(), name);
+      Optional<LinkName> user = inUse.reserve(each.getKey(), name);
       if (user.isEmpty()) {
         own.add(each.getValue());
       } else {
@@ -264,29 +267,30 @@ public final class InboxLink extends RecordingLink {
       }
     }
     if (own.isEmpty()) {
-      away(other);
+      reportNoMedium(other);
     }
     return own;
   }
 
-  private void away(Optional<LinkName> other) {
+  private void reportNoMedium(Optional<LinkName> other) {
     if (other.isPresent()) {
-      String reason = "the link %s already uses the medium at %s".formatted(other.get(), place);
-      enter(new CarriedMedium.Standing(State.AWAY, reason, "echofield link remove " + name));
+      String reason =
+          "the link %s already uses the medium at %s".formatted(other.get(), mountPoint);
+      setStatus(new CarriedMedium.Status(State.AWAY, reason, "echofield link remove " + name));
     } else {
       String next =
           "mount a USB drive there; to use the folder as it is: mkdir "
-              + ShellWord.of(place.resolve(MediumFinder.FOLDER));
-      enter(new CarriedMedium.Standing(State.AWAY, "nothing is mounted at " + place, next));
+              + ShellWord.of(mountPoint.resolve(MediumFinder.FOLDER));
+      setStatus(new CarriedMedium.Status(State.AWAY, "nothing is mounted at " + mountPoint, next));
     }
   }
 
-  private void enter(CarriedMedium.Standing standing) {
+  private void setStatus(CarriedMedium.Status status) {
     LinkStatus before = recorder.status();
-    if (before.state() != standing.state() || !before.reason().equals(standing.reason())) {
-      String state = standing.state().name().toLowerCase(Locale.ROOT);
-      LOG.info("link={} state={} place={} reason=\"{}\"", name, state, place, standing.reason());
+    if (before.state() != status.state() || !before.reason().equals(status.reason())) {
+      String state = status.state().name().toLowerCase(Locale.ROOT);
+      LOG.info("link={} state={} place={} reason=\"{}\"", name, state, mountPoint, status.reason());
     }
-    standing.show(recorder);
+    status.reportTo(recorder);
   }
 }

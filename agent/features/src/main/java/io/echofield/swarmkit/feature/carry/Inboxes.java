@@ -12,25 +12,25 @@ import java.util.concurrent.TimeUnit;
 
 /** The node's links to removable media, one per mount point. Thread-safe. */
 public final class Inboxes {
-  /** Longest wait for media in {@link #look}; commands wait 10 s for their answer. */
-  private static final long LOOK_MILLIS_MAX = 4_000;
+  /** Longest wait for media in {@link #poll}; commands wait 10 s for their answer. */
+  private static final long POLL_TIMEOUT_MILLIS = 4_000;
 
   private final FeatureContext node;
   private final CarryKeys keys;
-  private final CarryCalls carry;
+  private final CarryCalls carryCalls;
   private final MediaInUse mediaInUse = new MediaInUse();
   private final List<InboxLink> links = new CopyOnWriteArrayList<>();
 
   /** Creates an instance with no inboxes. */
-  Inboxes(FeatureContext node, CarryKeys keys, CarryCalls carry) {
+  Inboxes(FeatureContext node, CarryKeys keys, CarryCalls carryCalls) {
     this.node = node;
     this.keys = keys;
-    this.carry = carry;
+    this.carryCalls = carryCalls;
   }
 
   /** Starts to read and write media that are mounted at the given path. */
-  public void add(LinkName name, Path place) {
-    InboxLink link = new InboxLink(name, place, node, keys, carry, mediaInUse);
+  public void add(LinkName name, Path mountPoint) {
+    InboxLink link = new InboxLink(name, mountPoint, node, keys, carryCalls, mediaInUse);
     links.add(link);
     node.driver().addLink(link);
   }
@@ -39,26 +39,26 @@ public final class Inboxes {
    * Polls all media and waits until each link's state shows whether its medium is up to date. Links
    * that time out are marked as unknown.
    */
-  public void look() {
-    Map<InboxLink, CompletableFuture<Void>> looks = new LinkedHashMap<>();
-    links.forEach(link -> looks.put(link, link.lookNow()));
+  public void poll() {
+    Map<InboxLink, CompletableFuture<Void>> polls = new LinkedHashMap<>();
+    links.forEach(link -> polls.put(link, link.pollNow()));
     CompletableFuture<Void> all =
-        CompletableFuture.allOf(looks.values().toArray(CompletableFuture[]::new));
+        CompletableFuture.allOf(polls.values().toArray(CompletableFuture[]::new));
     CompletableFuture<Void> unused =
-        all.completeOnTimeout(null, LOOK_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        all.completeOnTimeout(null, POLL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     all.join();
-    looks.forEach(
-        (link, look) -> {
-          if (!look.isDone()) {
-            link.doubt();
+    polls.forEach(
+        (link, poll) -> {
+          if (!poll.isDone()) {
+            link.markUnknown();
           }
         });
   }
 
-  /** As {@link #look}, without waiting. */
-  public void lookSoon() {
+  /** As {@link #poll}, without waiting. */
+  public void pollAsync() {
     for (InboxLink link : links) {
-      CompletableFuture<Void> unused = link.lookNow();
+      CompletableFuture<Void> unused = link.pollNow();
     }
   }
 

@@ -22,5 +22,5 @@ public interface LedgerSource {
    * Returns the next entries in the order of arrival, at most {@value #PAGE_ENTRIES}; none after
    * the last.
    */
-  List<StoredEntry> after(long arrival) throws IOException;
+  List<StoredEntry> entriesAfter(long arrival) throws IOException;
 }

@@ -11,16 +11,18 @@ import java.util.Optional;
  * link or a parent folder, would write files with the same names. Thread-safe.
  */
 public final class MediaInUse {
-  private final Map<Object, LinkName> users = new LinkedHashMap<>();
+  private final Map<Object, LinkName> linkByMedium = new LinkedHashMap<>();
 
   /** Reserves a medium for a link; returns the other link that already uses it. */
-  synchronized Optional<LinkName> take(Object medium, LinkName link) {
-    LinkName user = users.putIfAbsent(medium, link);
+  synchronized Optional<LinkName> reserve(Object medium, LinkName link) {
+    LinkName user = linkByMedium.putIfAbsent(medium, link);
     return Optional.ofNullable(user).filter(other -> !other.equals(link));
   }
 
   /** Releases all media of a link except these. */
   synchronized void keepOnly(LinkName link, Collection<Object> media) {
-    users.entrySet().removeIf(use -> use.getValue().equals(link) && !media.contains(use.getKey()));
+    linkByMedium
+        .entrySet()
+        .removeIf(use -> use.getValue().equals(link) && !media.contains(use.getKey()));
   }
 }

@@ -21,11 +21,11 @@ final class MediumFinder {
   /** Maximum number of media used under one path. */
   static final int MEDIA_MAX = 16;
 
-  private final Path place;
+  private final Path mountPoint;
   private final Path proc;
 
-  MediumFinder(Path place, Path proc) {
-    this.place = place;
+  MediumFinder(Path mountPoint, Path proc) {
+    this.mountPoint = mountPoint;
     this.proc = proc;
   }
 
@@ -34,22 +34,22 @@ final class MediumFinder {
    *
    * @param device identifies the volume; empty if the system does not report it
    */
-  record Medium(Path place, boolean readOnly, Optional<Object> device) {
+  record Medium(Path mountPoint, boolean readOnly, Optional<Object> device) {
     Path folder() {
-      return place.resolve(FOLDER);
+      return mountPoint.resolve(FOLDER);
     }
 
     /** Returns an identity that is the same for each path to the medium. */
     Object identity() throws IOException {
-      Object key = Files.readAttributes(place, BasicFileAttributes.class).fileKey();
-      return key == null ? place : key;
+      Object key = Files.readAttributes(mountPoint, BasicFileAttributes.class).fileKey();
+      return key == null ? mountPoint : key;
     }
 
     /**
      * Returns whether a file or folder is on the medium, and not on the disk below after it was
      * removed.
      */
-    boolean holds(Path file) throws IOException {
+    boolean contains(Path file) throws IOException {
       return device.equals(MediumFinder.device(file));
     }
   }
@@ -58,25 +58,25 @@ final class MediumFinder {
    * Returns the medium that is mounted at the configured path, or otherwise those mounted directly
    * below, where desktops mount them by label; at most {@value #MEDIA_MAX}.
    */
-  List<Medium> look() throws IOException {
-    if (!Files.isDirectory(place)) {
+  List<Medium> findMedia() throws IOException {
+    if (!Files.isDirectory(mountPoint)) {
       return List.of();
     }
-    Path real = place.toRealPath();
-    Optional<Medium> here = at(real);
+    Path real = mountPoint.toRealPath();
+    Optional<Medium> here = mediumAt(real);
     if (here.isPresent()) {
       return List.of(here.get());
     }
     List<Medium> below = new ArrayList<>();
     for (Path point : MountTable.now(proc).below(real)) {
       if (below.size() < MEDIA_MAX && Files.isDirectory(point)) {
-        at(point).ifPresent(below::add);
+        mediumAt(point).ifPresent(below::add);
       }
     }
     return below;
   }
 
-  private Optional<Medium> at(Path real) throws IOException {
+  private Optional<Medium> mediumAt(Path real) throws IOException {
     Optional<Object> device = device(real);
     Optional<MountTable.Mount> mount = MountTable.now(proc).of(real);
     if (mount.filter(MountTable.Mount::automatic).isPresent()) {
@@ -86,8 +86,8 @@ final class MediumFinder {
     }
     boolean mounted = mount.filter(at -> at.point().equals(real)).isPresent();
     // A user may have created the folder in order to use this directory without a mount.
-    boolean meant = Files.isDirectory(real.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS);
-    return mounted || meant
+    boolean hasSwarmFolder = Files.isDirectory(real.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS);
+    return mounted || hasSwarmFolder
         ? Optional.of(
             new Medium(real, mount.filter(MountTable.Mount::readOnly).isPresent(), device))
         : Optional.empty();

@@ -28,18 +28,18 @@ public final class Ranges {
   }
 
   /** Returns the numbers from 1 to {@code last} that are not in a set. */
-  static SeqRanges rest(SeqRanges set, long last) {
+  static SeqRanges complement(SeqRanges set, long last) {
     return last < 1 ? SeqRanges.NONE : new SeqRanges(set.missing(1, last, Integer.MAX_VALUE));
   }
 
   /** Returns a set as a list of pairs. */
-  static List<Object> document(SeqRanges set) {
+  static List<Object> toDocument(SeqRanges set) {
     List<Object> pairs = new ArrayList<>();
     set.ranges().forEach(range -> pairs.add(List.of(range.from(), range.to())));
     return pairs;
   }
 
-  /** Reads the result of {@link #document}; returns an empty set if there is no such list. */
+  /** Reads the result of {@link #toDocument}; returns an empty set if there is no such list. */
   public static SeqRanges ofDocument(Object document) {
     List<SeqRanges.Range> ranges = new ArrayList<>();
     if (document instanceof List<?> pairs) {

@@ -19,20 +19,20 @@ final class RunningLedgerSource implements LedgerSource {
 
   @Override
   public List<LogState> logs() throws IOException {
-    return answer(driver.query(node -> List.copyOf(node.ledger().logs().values())));
+    return await(driver.query(node -> List.copyOf(node.ledger().logs().values())));
   }
 
   @Override
   public long forgottenEntries() throws IOException {
-    return answer(driver.query(node -> node.ledger().floor().forgottenEntries()));
+    return await(driver.query(node -> node.ledger().floor().forgottenEntries()));
   }
 
   @Override
-  public List<StoredEntry> after(long arrival) throws IOException {
-    return answer(driver.query(node -> node.ledger().reader().arrivals(arrival, PAGE_ENTRIES)));
+  public List<StoredEntry> entriesAfter(long arrival) throws IOException {
+    return await(driver.query(node -> node.ledger().reader().arrivals(arrival, PAGE_ENTRIES)));
   }
 
-  static <T> T answer(CompletableFuture<T> future) throws IOException {
+  static <T> T await(CompletableFuture<T> future) throws IOException {
     try {
       return NodeAnswers.await(future);
     } catch (StoreRefusedException e) {

@@ -32,52 +32,52 @@ final class SyncCalls {
    * Stores a folder where USB drives are mounted, and watches it from now on. A folder that is
    * known under another path is not added twice.
    */
-  synchronized Map<String, Object> inbox(Arguments arguments) {
-    Path asked = Path.of(arguments.text("folder")).normalize();
+  synchronized Map<String, Object> addInbox(Arguments arguments) {
+    Path requested = Path.of(arguments.text("folder")).normalize();
     Path data = node.dataDir().toAbsolutePath().normalize();
-    if (Files.exists(asked) && !Files.isDirectory(asked)) {
+    if (Files.exists(requested) && !Files.isDirectory(requested)) {
       throw new CallRefusal(
           Exit.USAGE,
-          asked + " is not a folder",
+          requested + " is not a folder",
           "specify the folder where a USB drive is mounted; for a single file: echofield"
               + " sync import FILE");
     }
-    if (!asked.isAbsolute()) {
+    if (!requested.isAbsolute()) {
       throw new CallRefusal(
-          Exit.USAGE, asked + " is not an absolute path", "specify the full path");
+          Exit.USAGE, requested + " is not an absolute path", "specify the full path");
     }
-    Path place = knownPath(asked);
-    if (overlap(place, data) || overlap(real(place), real(data))) {
+    Path folder = knownPath(requested);
+    if (overlap(folder, data) || overlap(realPath(folder), realPath(data))) {
       throw new CallRefusal(
           Exit.USAGE,
-          place + " cannot be used: the node's own data is in " + data,
+          folder + " cannot be used: the node's own data is in " + data,
           "specify the folder where a USB drive is mounted");
     }
-    boolean isNew = !store.all().containsValue(place);
+    boolean isNew = !store.all().containsValue(folder);
     if (isNew) {
-      store.add(place);
+      store.add(folder);
     }
     LinkName name =
         store.all().entrySet().stream()
-            .filter(each -> each.getValue().equals(place))
+            .filter(each -> each.getValue().equals(folder))
             .findFirst()
             .orElseThrow()
             .getKey();
     if (isNew && node.isLive()) {
-      inboxes.add(name, place);
+      inboxes.add(name, folder);
     }
     return Documents.of("sync.inbox")
         .with("name", name.text())
-        .with("folder", place.toString())
+        .with("folder", folder.toString())
         .with("new", isNew)
         .with("running", node.isLive());
   }
 
-  private Path knownPath(Path asked) {
+  private Path knownPath(Path requested) {
     return store.all().values().stream()
-        .filter(inbox -> real(inbox).equals(real(asked)))
+        .filter(inbox -> realPath(inbox).equals(realPath(requested)))
         .findFirst()
-        .orElse(asked);
+        .orElse(requested);
   }
 
   private static boolean overlap(Path one, Path other) {
@@ -85,7 +85,7 @@ final class SyncCalls {
   }
 
   /** Resolves symbolic links; returns the path unchanged if it cannot be resolved. */
-  private static Path real(Path path) {
+  private static Path realPath(Path path) {
     try {
       return path.toRealPath();
     } catch (IOException e) {
@@ -98,7 +98,7 @@ final class SyncCalls {
    * no links, so its stored folders are listed.
    */
   Map<String, Object> inboxes(Arguments unused) {
-    inboxes.look();
+    inboxes.poll();
     ApiAnswer links = node.api().call("link.list", Map.of());
     if (links.isError()) {
       throw new CallRefusal(links.exit(), links.text("error"), "");
@@ -110,19 +110,19 @@ final class SyncCalls {
                 ? links.rows("links").stream()
                     .filter(link -> "inbox".equals(link.get("kind")))
                     .toList()
-                : stopped(store.all(), links.rows("links")));
+                : stoppedRows(store.all(), links.rows("links")));
   }
 
   /**
    * Returns the inbox rows of a stopped node. {@code links} are the rows from the store, which lack
    * live values.
    */
-  static List<Object> stopped(Map<LinkName, Path> stored, List<Map<String, Object>> links) {
+  static List<Object> stoppedRows(Map<LinkName, Path> stored, List<Map<String, Object>> links) {
     List<Object> rows = new ArrayList<>();
     stored.forEach(
-        (name, place) -> {
+        (name, folder) -> {
           Row row = new Row().with("name", name.text()).with("kind", "inbox");
-          row.put("address", place.toString());
+          row.put("address", folder.toString());
           row.with("state", LinkRow.DOWN)
               .with("reason", LinkRow.NO_AGENT)
               .with("next", LinkRow.START_COMMAND);
@@ -133,12 +133,12 @@ final class SyncCalls {
   }
 
   /** Synchronises on every link now, without waiting for the next beacon. */
-  Map<String, Object> now(Arguments unused) {
+  Map<String, Object> syncNow(Arguments unused) {
     if (!node.isLive()) {
       throw new CallRefusal(
           Exit.UNAVAILABLE, "no agent is running here, so no link is up", "echofield agent run");
     }
-    inboxes.lookSoon();
+    inboxes.pollAsync();
     node.driver().introduceAgain();
     return Documents.of("sync.now").with("links", node.driver().links().size());
   }

@@ -104,7 +104,7 @@ final class CollectReporter implements Feature, ExecutionHook {
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
+  public Optional<Record> extraFields(Record answer) {
     if (!isActive()) {
       return Optional.empty();
     } else if (answer instanceof MetricsText metrics) {

@@ -57,14 +57,14 @@ final class CollectService implements AutoCloseable {
   void update(Situation now) {
     if (!situation.equals(Optional.of(now))) {
       situation = Optional.of(now);
-      timer.plan(0);
+      timer.schedule(0);
     }
   }
 
   /** Queues an unverified note. Never blocks. */
   void onNote(Author author, Bytes signed) {
     if (notes.offer(new SignedNote(author, signed))) {
-      timer.plan(0);
+      timer.schedule(0);
     }
   }
 
@@ -94,7 +94,7 @@ final class CollectService implements AutoCloseable {
       boolean receiverReady = adaptReceiver(now.get().isBase());
       applied = sourcesReady && receiverReady ? now : Optional.empty();
       if (applied.isEmpty()) {
-        timer.plan(WorkerThread.RETRY_MILLIS);
+        timer.schedule(WorkerThread.RETRY_MILLIS);
       }
       retired.findAllExcept(runnerByName.keySet());
     }
@@ -107,7 +107,7 @@ final class CollectService implements AutoCloseable {
       }
     }
     if (now.get().base().isPresent()) {
-      retired.report(now.get().base().get()).ifPresent(timer::plan);
+      retired.report(now.get().base().get()).ifPresent(timer::schedule);
     }
   }
 

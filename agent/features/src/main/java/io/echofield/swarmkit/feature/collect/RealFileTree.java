@@ -111,7 +111,7 @@ final class RealFileTree implements FileTree {
 
   private OpenFolder openFolder(String path) throws IOException {
     String name = path.isEmpty() ? "." : TreePaths.name(path);
-    return inFolder(TreePaths.parent(path), parent -> parent.below(name, false));
+    return inFolder(TreePaths.parent(path), parent -> parent.openSubfolder(name, false));
   }
 
   @Override

@@ -27,7 +27,7 @@ final class AuditLog {
   static final int ROWS_MAX = 200;
   private static final int TEXT_CHARACTERS_MAX = 200;
   private static final int FILE_BYTES_MAX = 1 << 20;
-  private static final String UNKNOWN = "no answer";
+  private static final String UNKNOWN_RESULT = "no answer";
 
   private final Path file;
 
@@ -53,7 +53,7 @@ final class AuditLog {
             .with("name", name)
             .with("call", call)
             .with("subject", oneLine(subject))
-            .with("result", UNKNOWN));
+            .with("result", UNKNOWN_RESULT));
     save();
     return true;
   }
@@ -79,7 +79,7 @@ final class AuditLog {
   }
 
   /** Returns the requests, the newest first. */
-  synchronized List<Map<String, Object>> newest() {
+  synchronized List<Map<String, Object>> newestFirst() {
     List<Map<String, Object>> newest = new ArrayList<>();
     rows().values().forEach(row -> newest.add(0, new LinkedHashMap<>(row)));
     return newest;

@@ -39,13 +39,13 @@ import org.slf4j.LoggerFactory;
 final class BrowserLogins {
   private static final Logger LOG = LoggerFactory.getLogger(BrowserLogins.class);
 
-  static final Duration CODE_LIFE = Duration.ofMinutes(10);
-  static final Duration UNUSED_MAX = Duration.ofDays(90);
+  static final Duration CODE_LIFETIME = Duration.ofMinutes(10);
+  static final Duration IDLE_TIMEOUT = Duration.ofDays(90);
   static final int LOGINS_MAX = 64;
   private static final int CODES_MAX = 16;
 
   /** Granularity of the last-use time. A coarse value saves disk writes. */
-  private static final Duration USE_STEP = Duration.ofHours(1);
+  private static final Duration LAST_USE_GRANULARITY = Duration.ofHours(1);
 
   private static final int CODE_BYTES = 16;
   private static final int TOKEN_BYTES = 32;
@@ -55,20 +55,20 @@ final class BrowserLogins {
       Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._@'-]{0,39}");
 
   /** A logged-in browser, identified by the hash of its token. */
-  record Login(String hash, String name, Instant since, Instant used) {
+  record Login(String hash, String name, Instant createdAt, Instant lastUsed) {
     String id() {
       return hash.substring(0, ID_DIGITS);
     }
   }
 
   /** The login and token that a browser receives in exchange for a code. */
-  record Granted(Login login, String token) {}
+  record Grant(Login login, String token) {}
 
   /**
    * A one-time login code. It expires by the wall clock or the monotonic clock, whichever is first:
    * the former can be set back, and the latter stops during suspend.
    */
-  private record Code(String name, Instant until, long madeNanos) {}
+  private record Code(String name, Instant expiresAt, long createdNanos) {}
 
   private final Path file;
   private final InstantSource clock;
@@ -114,37 +114,37 @@ final class BrowserLogins {
   }
 
   /** Returns a code that logs one browser in under this name. */
-  synchronized String invite(String name) {
+  synchronized String createCode(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new CallRefusal(
           Exit.USAGE,
           "a login name must be 1 to 40 letters, digits, spaces or . _ @ ' -",
           "for example: --as \"Ada's phone\"");
     }
-    requireRoom();
-    String code = secret(CODE_BYTES);
-    codes.put(hash(code), new Code(name, clock.instant().plus(CODE_LIFE), System.nanoTime()));
+    requireCapacity();
+    String code = randomSecret(CODE_BYTES);
+    codes.put(hash(code), new Code(name, clock.instant().plus(CODE_LIFETIME), System.nanoTime()));
     return code;
   }
 
   /** Redeems a one-time code; empty if it is unknown, used or expired. */
-  synchronized Optional<Granted> logIn(String code) {
+  synchronized Optional<Grant> logIn(String code) {
     Code found = codes.remove(hash(code));
     Instant now = clock.instant();
     if (found == null
-        || now.isAfter(found.until())
-        || System.nanoTime() - found.madeNanos() > CODE_LIFE.toNanos()) {
+        || now.isAfter(found.expiresAt())
+        || System.nanoTime() - found.createdNanos() > CODE_LIFETIME.toNanos()) {
       return Optional.empty();
     }
-    requireRoom();
-    String token = secret(TOKEN_BYTES);
+    requireCapacity();
+    String token = randomSecret(TOKEN_BYTES);
     Login login = new Login(hash(token), found.name(), now, now);
     logins.put(login.hash(), login);
     saveIfPossible();
-    return Optional.of(new Granted(login, token));
+    return Optional.of(new Grant(login, token));
   }
 
-  private void requireRoom() {
+  private void requireCapacity() {
     if (all().size() >= LOGINS_MAX) {
       throw new CallRefusal(
           Exit.FAILED,
@@ -154,27 +154,27 @@ final class BrowserLogins {
   }
 
   /** Returns the login of a token, and records its use. */
-  synchronized Optional<Login> of(String token) {
+  synchronized Optional<Login> findByToken(String token) {
     Login login = logins.get(hash(token));
     if (login == null || !all().contains(login)) {
       return Optional.empty();
     }
     Instant now = clock.instant();
-    if (now.isAfter(login.used().plus(USE_STEP))) {
-      logins.put(login.hash(), new Login(login.hash(), login.name(), login.since(), now));
+    if (now.isAfter(login.lastUsed().plus(LAST_USE_GRANULARITY))) {
+      logins.put(login.hash(), new Login(login.hash(), login.name(), login.createdAt(), now));
       saveIfPossible();
     }
     return Optional.of(login);
   }
 
-  private boolean isOver(Login login) {
-    return clock.instant().isAfter(login.used().plus(UNUSED_MAX));
+  private boolean isExpired(Login login) {
+    return clock.instant().isAfter(login.lastUsed().plus(IDLE_TIMEOUT));
   }
 
   synchronized List<Login> all() {
     long before = epochOfLogins;
     epochOfLogins = epoch.getAsLong();
-    if (logins.values().removeIf(login -> before != epochOfLogins || isOver(login))) {
+    if (logins.values().removeIf(login -> before != epochOfLogins || isExpired(login))) {
       saveIfPossible();
     }
     return List.copyOf(logins.values());
@@ -184,12 +184,14 @@ final class BrowserLogins {
    * Revokes the logins and unused codes with the given ID or name, or all if none is given. Returns
    * the revoked logins.
    */
-  synchronized List<Login> end(Optional<String> which) {
-    Predicate<String> meant = word -> which.map(word::equals).orElse(true);
-    boolean hadCode = codes.values().removeIf(code -> meant.test(code.name()));
+  synchronized List<Login> revoke(Optional<String> idOrName) {
+    Predicate<String> matches = word -> idOrName.map(word::equals).orElse(true);
+    boolean hadCode = codes.values().removeIf(code -> matches.test(code.name()));
     List<Login> ended =
-        all().stream().filter(login -> meant.test(login.id()) || meant.test(login.name())).toList();
-    if (ended.isEmpty() && !hadCode && which.isPresent()) {
+        all().stream()
+            .filter(login -> matches.test(login.id()) || matches.test(login.name()))
+            .toList();
+    if (ended.isEmpty() && !hadCode && idOrName.isPresent()) {
       throw new CallRefusal(
           Exit.FAILED, "no login has this name or ID", "list them: echofield open --logins");
     }
@@ -217,8 +219,8 @@ final class BrowserLogins {
   private boolean saveIfPossible() {
     StringBuilder text = new StringBuilder("epoch " + epochOfLogins + "\n");
     for (Login login : logins.values()) {
-      text.append(login.hash()).append(' ').append(login.since().getEpochSecond()).append(' ');
-      text.append(login.used().getEpochSecond()).append(' ').append(login.name()).append('\n');
+      text.append(login.hash()).append(' ').append(login.createdAt().getEpochSecond()).append(' ');
+      text.append(login.lastUsed().getEpochSecond()).append(' ').append(login.name()).append('\n');
     }
     try {
       PrivateText.write(file, text.toString());
@@ -230,7 +232,7 @@ final class BrowserLogins {
   }
 
   /** Returns random bytes as a URL-safe string. */
-  static String secret(int bytes) {
+  static String randomSecret(int bytes) {
     byte[] secret = new byte[bytes];
     new SecureRandom().nextBytes(secret);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);

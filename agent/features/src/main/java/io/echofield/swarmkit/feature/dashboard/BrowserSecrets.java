@@ -17,7 +17,8 @@ final class BrowserSecrets {
    * Cookie attributes. The lifetime is 400 days, the most that browsers allow. Without a path, the
    * cookie is sent only to {@code act/}.
    */
-  private static final String ATTRIBUTES = "; Max-Age=34560000; Secure; HttpOnly; SameSite=Strict";
+  private static final String COOKIE_ATTRIBUTES =
+      "; Max-Age=34560000; Secure; HttpOnly; SameSite=Strict";
 
   private BrowserSecrets() {}
 
@@ -25,7 +26,7 @@ final class BrowserSecrets {
    * Returns the secret in a request's headers. The dashboard has its own header, because a proxy's
    * password may occupy {@code Authorization}.
    */
-  static Optional<String> sent(HttpExchange exchange) {
+  static Optional<String> fromHeaders(HttpExchange exchange) {
     Headers headers = exchange.getRequestHeaders();
     Optional<String> bearer =
         Optional.ofNullable(headers.getFirst("Authorization"))
@@ -39,7 +40,8 @@ final class BrowserSecrets {
    * deletes what a page stores after some weeks without a visit, but not what a server sets. The
    * cookie authorises no other request.
    */
-  static Optional<String> keep(HttpExchange exchange, String kind, Predicate<String> isValid) {
+  static Optional<String> renewCookie(
+      HttpExchange exchange, String kind, Predicate<String> isValid) {
     Headers headers = exchange.getRequestHeaders();
     // Nodes on different ports of one host would overwrite each other's cookie.
     int origin = String.valueOf(headers.getFirst("Origin")).hashCode();
@@ -50,9 +52,10 @@ final class BrowserSecrets {
             .filter(cookie -> cookie.startsWith(start))
             .map(cookie -> cookie.substring(start.length()));
     Optional<String> valid =
-        Stream.concat(sent(exchange).stream(), kept).filter(isValid).findFirst();
+        Stream.concat(fromHeaders(exchange).stream(), kept).filter(isValid).findFirst();
     valid.ifPresent(
-        secret -> exchange.getResponseHeaders().add("Set-Cookie", start + secret + ATTRIBUTES));
+        secret ->
+            exchange.getResponseHeaders().add("Set-Cookie", start + secret + COOKIE_ATTRIBUTES));
     return valid;
   }
 }

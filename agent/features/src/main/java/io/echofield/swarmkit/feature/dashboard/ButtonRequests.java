@@ -11,19 +11,19 @@ import java.util.stream.Stream;
 
 /** Recognises the requests that the dashboard's buttons can send. Has no side effects. */
 final class ButtonRequests {
-  private static final Set<String> OF_ORDER =
+  private static final Set<String> ORDER_ARGUMENTS =
       Set.of("action", "on", "params", "batch", "risked", "check", "unchecked");
-  private static final Set<String> OF_OTHERS =
+  private static final Set<String> OTHER_ARGUMENTS =
       Set.of("id", "on", "about", "until", "reason", "service");
 
   private ButtonRequests() {}
 
   /** Whether a dashboard button could have sent this mutating call with these arguments. */
-  static boolean include(String call, Map<String, Object> arguments) {
+  static boolean isAllowed(String call, Map<String, Object> arguments) {
     if (!call.equals("task.add")) {
-      return OF_OTHERS.containsAll(arguments.keySet());
+      return OTHER_ARGUMENTS.containsAll(arguments.keySet());
     }
-    return OF_ORDER.containsAll(arguments.keySet())
+    return ORDER_ARGUMENTS.containsAll(arguments.keySet())
         && arguments.get("action") instanceof String name
         && ActionName.isLegal(name)
         && isOffered(new ActionName(name), arguments);

@@ -26,7 +26,7 @@ final class Dashboard {
   private final HttpContext http;
   private final BrowserLogins logins;
   private final AuditLog audit;
-  private final DashboardHandler room;
+  private final DashboardHandler handler;
   private final CallThreads threads = new CallThreads("page");
 
   /** The key that grants read access to the dashboard. */
@@ -41,7 +41,7 @@ final class Dashboard {
     this.key = SavedDashboardLink.read(http.dataDir()).key();
     OperatorHandler operators =
         new OperatorHandler(logins, () -> key, new OperatorRequests(http.calls(), audit));
-    this.room = new DashboardHandler(http.calls(), () -> key, operators);
+    this.handler = new DashboardHandler(http.calls(), () -> key, operators);
   }
 
   /** Starts to serve; throws {@link CallRefusal} if the address for other machines is taken. */
@@ -60,7 +60,7 @@ final class Dashboard {
 
   /** Serves this machine on the agent's own port. Any local user may read the metrics. */
   private void serve(ApiServer server) {
-    server.addHandler("/", room);
+    server.addHandler("/", handler);
     if (http.settings().get(DashboardModule.METRICS)) {
       server.addHandler(METRICS, metrics(ApiServer::isLocal));
     }
@@ -73,9 +73,9 @@ final class Dashboard {
   private void serve(HttpContext.Remote other) {
     try {
       HttpPort server = HttpPort.bind(other.address(), other.tls(), threads);
-      server.serve("/", room);
+      server.serve("/", handler);
       if (http.settings().get(DashboardModule.METRICS)) {
-        server.serve(METRICS, metrics(room::mayRead));
+        server.serve(METRICS, metrics(handler::mayRead));
       }
       server.start();
       remote = Optional.of(server);
@@ -96,7 +96,7 @@ final class Dashboard {
         DashboardHandler.refuse(
             exchange, 401, "the reader's key is missing", "echofield open --print");
       } else {
-        room.metrics(exchange);
+        handler.serveMetrics(exchange);
       }
     };
   }
@@ -111,15 +111,15 @@ final class Dashboard {
     if (renew) {
       key = ReaderKey.random();
       saveLink();
-      List<Row> unused = end(Optional.empty());
+      List<Row> unused = revokeLogins(Optional.empty());
     }
     return links("page.link", node, url, key.text());
   }
 
   /** Handles {@code page.login}: links that log one browser in. */
   Map<String, Object> login(NodeId node, String url, String name) {
-    Row row = links("page.login", node, url, "login=" + logins.invite(name));
-    return row.with("name", name).with("valid_s", BrowserLogins.CODE_LIFE.toSeconds());
+    Row row = links("page.login", node, url, "login=" + logins.createCode(name));
+    return row.with("name", name).with("valid_s", BrowserLogins.CODE_LIFETIME.toSeconds());
   }
 
   private Row links(String call, NodeId node, String url, String fragment) {
@@ -137,20 +137,20 @@ final class Dashboard {
   Map<String, Object> logins() {
     return Documents.of("page.logins")
         .with("logins", logins.all().stream().map(Dashboard::row).toList())
-        .with("requests", audit.newest());
+        .with("requests", audit.newestFirst());
   }
 
   /** Revokes the logins with this ID or name, or all, and returns them. */
-  List<Row> end(Optional<String> which) {
-    return logins.end(which).stream().map(Dashboard::row).toList();
+  List<Row> revokeLogins(Optional<String> idOrName) {
+    return logins.revoke(idOrName).stream().map(Dashboard::row).toList();
   }
 
   private static Row row(BrowserLogins.Login login) {
     return new Row()
         .with("id", login.id())
         .with("name", login.name())
-        .with("since", Documents.time(login.since().toEpochMilli()))
-        .with("used", Documents.time(login.used().toEpochMilli()));
+        .with("since", Documents.time(login.createdAt().toEpochMilli()))
+        .with("used", Documents.time(login.lastUsed().toEpochMilli()));
   }
 
   /** Returns the port for other machines; empty if they are not served. */
@@ -163,7 +163,7 @@ final class Dashboard {
   }
 
   void close() {
-    room.close();
+    handler.close();
     remote.ifPresent(HttpPort::close);
     threads.close();
   }

@@ -15,9 +15,9 @@ final class DashboardFiles {
    * Matches valid paths. The only dot allowed is before the extension, which prevents path
    * traversal.
    */
-  private static final Pattern LEGAL = Pattern.compile("(/[a-zA-Z0-9_-]+)+\\.([a-z0-9]+)");
+  private static final Pattern VALID_PATH = Pattern.compile("(/[a-zA-Z0-9_-]+)+\\.([a-z0-9]+)");
 
-  private static final Map<String, String> TYPES =
+  private static final Map<String, String> MEDIA_TYPE_BY_EXTENSION =
       Map.of(
           "html", "text/html; charset=utf-8",
           "css", "text/css; charset=utf-8",
@@ -28,20 +28,20 @@ final class DashboardFiles {
   private DashboardFiles() {}
 
   /** A file and its media type. */
-  record Found(Bytes content, String type) {}
+  record StaticFile(Bytes content, String type) {}
 
   /** Returns the file for a path such as {@code /app.js}; {@code /} is the page itself. */
-  static Optional<Found> find(String path) throws IOException {
+  static Optional<StaticFile> find(String path) throws IOException {
     String name = path.equals("/") ? "/index.html" : path;
-    var matcher = LEGAL.matcher(name);
-    String type = matcher.matches() ? TYPES.get(matcher.group(2)) : null;
+    var matcher = VALID_PATH.matcher(name);
+    String type = matcher.matches() ? MEDIA_TYPE_BY_EXTENSION.get(matcher.group(2)) : null;
     if (type == null) {
       return Optional.empty();
     }
     try (InputStream in = DashboardFiles.class.getResourceAsStream(ROOT + name)) {
       return in == null
           ? Optional.empty()
-          : Optional.of(new Found(Bytes.copyOf(in.readAllBytes()), type));
+          : Optional.of(new StaticFile(Bytes.copyOf(in.readAllBytes()), type));
     }
   }
 }

@@ -34,31 +34,31 @@ import org.slf4j.LoggerFactory;
 final class DashboardHandler implements HttpHandler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DashboardHandler.class);
 
-  static final String DOCUMENTS = "/page/";
+  static final String DOCUMENTS_PATH = "/page/";
 
   /** Maximum size of a response that is sent uncompressed; it fits into one packet. */
-  private static final int PLAIN_BYTES_MAX = 1_400;
+  private static final int UNCOMPRESSED_BYTES_MAX = 1_400;
 
-  private static final String NEWS = DOCUMENTS + "events";
+  private static final String EVENTS_PATH = DOCUMENTS_PATH + "events";
 
   /**
    * Content security policy: the dashboard loads nothing from other servers, and no other page can
    * embed it.
    */
-  private static final String POLICY =
+  private static final String CONTENT_SECURITY_POLICY =
       "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline';"
           + " frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
   private final DeclaredCalls calls;
   private final Supplier<ReaderKey> key;
   private final OperatorHandler operators;
-  private final SseBroadcaster news;
+  private final SseBroadcaster broadcaster;
 
   DashboardHandler(DeclaredCalls calls, Supplier<ReaderKey> key, OperatorHandler operators) {
     this.operators = operators;
     this.calls = calls;
     this.key = key;
-    this.news = new SseBroadcaster(calls);
+    this.broadcaster = new SseBroadcaster(calls);
   }
 
   @Override
@@ -67,40 +67,40 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     Headers headers = exchange.getResponseHeaders();
     headers.set("X-Content-Type-Options", "nosniff");
     headers.set("Referrer-Policy", "no-referrer");
-    headers.set("Content-Security-Policy", POLICY);
+    headers.set("Content-Security-Policy", CONTENT_SECURITY_POLICY);
     headers.set("Cache-Control", "no-cache");
     if (exchange.getRequestMethod().equals("POST") && path.startsWith(OperatorHandler.PATH)) {
       operators.handle(exchange);
     } else if (!exchange.getRequestMethod().equals("GET")) {
       headers.set("Allow", "GET");
       refuse(exchange, 405, "this address is read-only", "echofield help");
-    } else if (!path.startsWith(DOCUMENTS)) {
-      file(exchange, path);
+    } else if (!path.startsWith(DOCUMENTS_PATH)) {
+      serveFile(exchange, path);
     } else if (!mayRead(exchange)) {
       refuse(exchange, 401, "the reader's key is missing or out of date", "echofield open");
-    } else if (path.equals(NEWS)) {
-      news(exchange);
+    } else if (path.equals(EVENTS_PATH)) {
+      serveEvents(exchange);
     } else {
-      document(exchange, path.substring(DOCUMENTS.length()));
+      serveDocument(exchange, path.substring(DOCUMENTS_PATH.length()));
     }
   }
 
   /** Returns whether a request has the reader's key, or a login. */
   boolean mayRead(HttpExchange exchange) {
-    return BrowserSecrets.sent(exchange).filter(key.get()::matches).isPresent()
+    return BrowserSecrets.fromHeaders(exchange).filter(key.get()::matches).isPresent()
         || CallThreads.work(() -> operators.loginOf(exchange)).isPresent();
   }
 
-  private static void file(HttpExchange exchange, String path) throws IOException {
-    Optional<DashboardFiles.Found> found = DashboardFiles.find(path);
+  private static void serveFile(HttpExchange exchange, String path) throws IOException {
+    Optional<DashboardFiles.StaticFile> found = DashboardFiles.find(path);
     if (found.isEmpty()) {
       refuse(exchange, 404, "there is nothing at this address", "echofield open");
       return;
     }
-    answer(exchange, 200, found.get().type(), found.get().content().toArray());
+    sendResponse(exchange, 200, found.get().type(), found.get().content().toArray());
   }
 
-  private void document(HttpExchange exchange, String call) throws IOException {
+  private void serveDocument(HttpExchange exchange, String call) throws IOException {
     Optional<CallSignature> readable =
         calls.signature(call).filter(one -> one.caller() == CallSignature.Caller.READER);
     if (readable.isEmpty()) {
@@ -126,30 +126,30 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
       answer = ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");
     }
     int refusal = answer.exit() == Exit.DENIED ? 403 : 400;
-    answer(exchange, answer.isError() ? refusal : 200, answer);
+    sendResponse(exchange, answer.isError() ? refusal : 200, answer);
   }
 
   static void refuse(HttpExchange exchange, int status, String error, String next)
       throws IOException {
     // A 401 makes the browser forget its proxy password, so the dashboard gets 498 (invalid token)
     // instead.
-    boolean isOwn =
+    boolean fromDashboard =
         status == 401 && exchange.getRequestHeaders().containsKey(BrowserSecrets.HEADER);
-    answer(exchange, isOwn ? 498 : status, ApiAnswer.error(Exit.DENIED, error, next));
+    sendResponse(exchange, fromDashboard ? 498 : status, ApiAnswer.error(Exit.DENIED, error, next));
   }
 
-  private static void answer(HttpExchange exchange, int status, ApiAnswer answer)
+  private static void sendResponse(HttpExchange exchange, int status, ApiAnswer answer)
       throws IOException {
-    answer(exchange, status, "application/json", JSON.std.asBytes(answer.document()));
+    sendResponse(exchange, status, "application/json", JSON.std.asBytes(answer.document()));
   }
 
-  static void answer(HttpExchange exchange, int status, String type, byte[] content)
+  static void sendResponse(HttpExchange exchange, int status, String type, byte[] content)
       throws IOException {
     try (exchange) {
       Headers headers = exchange.getResponseHeaders();
       headers.set("Content-Type", type);
       byte[] sent = content;
-      if (content.length > PLAIN_BYTES_MAX && takesGzip(exchange)) {
+      if (content.length > UNCOMPRESSED_BYTES_MAX && acceptsGzip(exchange)) {
         headers.set("Content-Encoding", "gzip");
         headers.set("Vary", "Accept-Encoding");
         sent = gzip(content);
@@ -158,9 +158,9 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     }
   }
 
-  private static boolean takesGzip(HttpExchange exchange) {
+  private static boolean acceptsGzip(HttpExchange exchange) {
     return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Accept-Encoding"))
-        .filter(said -> said.contains("gzip"))
+        .filter(encodings -> encodings.contains("gzip"))
         .isPresent();
   }
 
@@ -173,11 +173,11 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
   }
 
   /** Answers in Prometheus' text format, if the agent has metrics. */
-  void metrics(HttpExchange exchange) throws IOException {
+  void serveMetrics(HttpExchange exchange) throws IOException {
     ApiAnswer answer = CallThreads.work(() -> calls.call("metrics", Map.of()));
     try {
       byte[] text = answer.text("text").getBytes(StandardCharsets.UTF_8);
-      answer(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", text);
+      sendResponse(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", text);
     } catch (NoSuchElementException e) {
       refuse(exchange, 503, e.getMessage(), "");
     }
@@ -186,8 +186,8 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
   /**
    * Starts the event stream on its own thread, because it lasts as long as the dashboard is open.
    */
-  private void news(HttpExchange exchange) throws IOException {
-    Optional<SseBroadcaster.Reader> reader = news.admit();
+  private void serveEvents(HttpExchange exchange) throws IOException {
+    Optional<SseBroadcaster.Reader> reader = broadcaster.admit();
     if (reader.isEmpty()) {
       exchange.getResponseHeaders().set("Retry-After", "10");
       refuse(
@@ -197,17 +197,17 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
           "close one of them");
       return;
     }
-    long last = last(exchange.getRequestHeaders().getFirst("Last-Event-ID"));
+    long lastEventId = parseLastEventId(exchange.getRequestHeaders().getFirst("Last-Event-ID"));
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
     // This header makes nginx and similar proxies forward each event immediately.
     exchange.getResponseHeaders().set("X-Accel-Buffering", "no");
-    Daemons.start("page-news", () -> sendNews(reader.get(), exchange, last));
+    Daemons.start("page-news", () -> streamEvents(reader.get(), exchange, lastEventId));
   }
 
-  private void sendNews(SseBroadcaster.Reader reader, HttpExchange exchange, long last) {
+  private void streamEvents(SseBroadcaster.Reader reader, HttpExchange exchange, long lastEventId) {
     try (exchange;
         OutputStream out = open(exchange)) {
-      news.send(reader, out, last);
+      broadcaster.send(reader, out, lastEventId);
     } catch (IOException e) {
       // The browser closed the connection.
     } catch (InterruptedException e) {
@@ -215,7 +215,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     } catch (RuntimeException e) {
       LOG.warn("page=events state=ended reason=\"{}\"", e.toString());
     } finally {
-      news.leave(reader);
+      broadcaster.release(reader);
     }
   }
 
@@ -233,12 +233,12 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     };
   }
 
-  private static long last(String header) {
+  private static long parseLastEventId(String header) {
     return header != null && header.matches("[0-9]{1,18}") ? Long.parseLong(header) : -1;
   }
 
   @Override
   public void close() {
-    news.close();
+    broadcaster.close();
   }
 }

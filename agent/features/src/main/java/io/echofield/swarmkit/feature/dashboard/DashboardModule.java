@@ -58,7 +58,7 @@ public final class DashboardModule extends FeatureModule {
    * only from its peers that its disk image was restored.
    */
   @ProvidesIntoSet
-  AfterCommitHook followEpoch() {
+  AfterCommitHook trackEpoch() {
     return AfterCommitHook.following((node, now) -> epoch = node.epoch());
   }
 
@@ -81,19 +81,21 @@ public final class DashboardModule extends FeatureModule {
       @Override
       public List<Call> calls() {
         return List.of(
-            Call.of(link, given -> running().link(node.name(), url, given.flag("renew"))),
-            Call.of(login, given -> running().login(node.name(), url, given.text("name"))),
-            Call.of(CallSignature.of("page.logins"), given -> running().logins()),
+            Call.of(link, given -> requireDashboard().link(node.name(), url, given.flag("renew"))),
+            Call.of(login, given -> requireDashboard().login(node.name(), url, given.text("name"))),
+            Call.of(CallSignature.of("page.logins"), given -> requireDashboard().logins()),
             Call.of(
                 logout,
                 given ->
                     Documents.of("page.logout")
-                        .with("ended", running().end(Optional.of(given.text("which"))))));
+                        .with(
+                            "ended",
+                            requireDashboard().revokeLogins(Optional.of(given.text("which"))))));
       }
     };
   }
 
-  private Dashboard running() {
+  private Dashboard requireDashboard() {
     return dashboard.orElseThrow(
         () -> new CallRefusal(Exit.UNAVAILABLE, "no agent is running here", "echofield agent run"));
   }

@@ -21,7 +21,7 @@ final class OperatorHandler {
   static final String PATH = "/act/";
 
   private static final int BODY_BYTES_MAX = 65_536;
-  private static final String LOG_IN = "echofield open --operator";
+  private static final String LOGIN_COMMAND = "echofield open --operator";
 
   private final BrowserLogins logins;
   private final Supplier<ReaderKey> key;
@@ -34,20 +34,20 @@ final class OperatorHandler {
   }
 
   Optional<BrowserLogins.Login> loginOf(HttpExchange exchange) {
-    return BrowserSecrets.sent(exchange).flatMap(logins::of);
+    return BrowserSecrets.fromHeaders(exchange).flatMap(logins::findByToken);
   }
 
   void handle(HttpExchange exchange) throws IOException {
     exchange.getResponseHeaders().set("Cache-Control", "no-store");
     String call = exchange.getRequestURI().getPath().substring(PATH.length());
-    Optional<String> fault = RequestOrigin.fault(exchange);
+    Optional<String> fault = RequestOrigin.refusalReason(exchange);
     Optional<BrowserLogins.Login> login = CallThreads.work(() -> loginOf(exchange));
     if (fault.isPresent()) {
       DashboardHandler.refuse(exchange, 403, fault.get(), "");
     } else if (call.equals("remember")) {
       DashboardHandler.respond(exchange, call, () -> remember(exchange));
     } else if (login.isEmpty() && !call.equals("login")) {
-      DashboardHandler.refuse(exchange, 401, "this browser is not logged in", LOG_IN);
+      DashboardHandler.refuse(exchange, 401, "this browser is not logged in", LOGIN_COMMAND);
     } else {
       byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
       if (body.length > BODY_BYTES_MAX) {
@@ -55,43 +55,44 @@ final class OperatorHandler {
         return;
       }
       String request = String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
-      DashboardHandler.respond(exchange, call, () -> answer(call, login, body, request));
+      DashboardHandler.respond(exchange, call, () -> dispatch(call, login, body, request));
     }
   }
 
   /** Keeps a browser's key and login in cookies, and returns them. */
   private ApiAnswer remember(HttpExchange exchange) {
     Optional<String> token =
-        BrowserSecrets.keep(exchange, "login", text -> logins.of(text).isPresent());
+        BrowserSecrets.renewCookie(exchange, "login", text -> logins.findByToken(text).isPresent());
     return Documents.of("page.remember")
-        .with("key", BrowserSecrets.keep(exchange, "key", key.get()::matches))
-        .with("name", token.flatMap(logins::of).map(BrowserLogins.Login::name))
+        .with("key", BrowserSecrets.renewCookie(exchange, "key", key.get()::matches))
+        .with("name", token.flatMap(logins::findByToken).map(BrowserLogins.Login::name))
         .with("token", token)
         .ok();
   }
 
-  private ApiAnswer answer(
+  private ApiAnswer dispatch(
       String call, Optional<BrowserLogins.Login> login, byte[] body, String request) {
     Map<String, Object> arguments = CallBody.parseObject(body);
     if (call.equals("login")) {
       return logIn(String.valueOf(arguments.get("code")), login);
     } else if (call.equals("logout")) {
-      end(login.orElseThrow());
+      revoke(login.orElseThrow());
       return Documents.of("page.logout").ok();
     }
     return calls.call(login.orElseThrow(), call, arguments, request);
   }
 
   /**
-   * Logs a browser in. Revokes {@code before}, its previous login, whose token it is about to
-   * discard.
+   * Logs a browser in. Revokes {@code previousLogin}, its previous login, whose token it is about
+   * to discard.
    */
-  private ApiAnswer logIn(String code, Optional<BrowserLogins.Login> before) {
-    Optional<BrowserLogins.Granted> granted = logins.logIn(code);
+  private ApiAnswer logIn(String code, Optional<BrowserLogins.Login> previousLogin) {
+    Optional<BrowserLogins.Grant> granted = logins.logIn(code);
     if (granted.isEmpty()) {
-      return ApiAnswer.error(Exit.DENIED, "this login link was used, or has expired", LOG_IN);
+      return ApiAnswer.error(
+          Exit.DENIED, "this login link was used, or has expired", LOGIN_COMMAND);
     }
-    before.ifPresent(this::end);
+    previousLogin.ifPresent(this::revoke);
     BrowserLogins.Login login = granted.get().login();
     LOG.info("page=login login=\"{}\" id={}", login.name(), login.id());
     return Documents.of("page.login")
@@ -100,8 +101,8 @@ final class OperatorHandler {
         .ok();
   }
 
-  private void end(BrowserLogins.Login login) {
-    List<BrowserLogins.Login> unused = logins.end(Optional.of(login.id()));
+  private void revoke(BrowserLogins.Login login) {
+    List<BrowserLogins.Login> unused = logins.revoke(Optional.of(login.id()));
     LOG.info("page=logout login=\"{}\" id={}", login.name(), login.id());
   }
 }

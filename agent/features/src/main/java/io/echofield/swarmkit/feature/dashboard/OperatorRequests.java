@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 
 /** Executes API calls for a logged-in browser, each request at most once. Thread-safe. */
 final class OperatorRequests {
-  private static final String ADD = "task.add";
+  private static final String TASK_ADD = "task.add";
 
   /** The arguments that describe a request in the audit log. */
-  private static final List<String> SUBJECT =
+  private static final List<String> SUBJECT_ARGUMENTS =
       List.of("action", "id", "on", "about", "service", "until", "params");
 
   private final DeclaredCalls calls;
   private final AuditLog audit;
 
   /** The answers to the latest requests, the oldest first. Guarded by itself. */
-  private final Map<String, CompletableFuture<ApiAnswer>> answers =
+  private final Map<String, CompletableFuture<ApiAnswer>> answerByRequest =
       BoundedMap.fifo(AuditLog.ROWS_MAX);
 
   OperatorRequests(DeclaredCalls calls, AuditLog audit) {
@@ -43,7 +43,7 @@ final class OperatorRequests {
         calls.signature(call).filter(one -> one.caller() == CallSignature.Caller.LOGIN);
     if (allowed.isPresent() && allowed.get().change().isEmpty()) {
       return calls.call(call, arguments);
-    } else if (allowed.isEmpty() || !ButtonRequests.include(call, arguments)) {
+    } else if (allowed.isEmpty() || !ButtonRequests.isAllowed(call, arguments)) {
       return ApiAnswer.error(
           Exit.DENIED, "the dashboard cannot do that", "use the echofield command");
     } else if (!Arguments.isRequestId(request)) {
@@ -51,31 +51,31 @@ final class OperatorRequests {
     }
     CompletableFuture<ApiAnswer> own = new CompletableFuture<>();
     CompletableFuture<ApiAnswer> first;
-    synchronized (answers) {
-      first = answers.putIfAbsent(request, own);
+    synchronized (answerByRequest) {
+      first = answerByRequest.putIfAbsent(request, own);
     }
     if (first != null) {
       return first.join();
     }
     ApiAnswer answer = ApiAnswer.error(Exit.FAILED, "the agent failed", "see its log");
     try {
-      answer = once(login, call, arguments, request);
+      answer = executeOnce(login, call, arguments, request);
       return answer;
     } finally {
       own.complete(answer);
       if (answer.isError()) {
-        synchronized (answers) {
-          answers.remove(request);
+        synchronized (answerByRequest) {
+          answerByRequest.remove(request);
         }
       }
     }
   }
 
-  private ApiAnswer once(
+  private ApiAnswer executeOnce(
       BrowserLogins.Login login, String call, Map<String, Object> arguments, String request) {
     boolean isNew = audit.begin(request, login.name(), call, subject(arguments));
     Map<String, Object> given = new LinkedHashMap<>(arguments);
-    if (call.equals(ADD)) {
+    if (call.equals(TASK_ADD)) {
       given.put("check", !given.containsKey("unchecked"));
       // The ledger detects whether the task was already added.
       given.putAll(Map.of("request", request, "repeated", !isNew));
@@ -93,7 +93,7 @@ final class OperatorRequests {
   }
 
   private static String subject(Map<String, Object> arguments) {
-    return SUBJECT.stream()
+    return SUBJECT_ARGUMENTS.stream()
         .filter(arguments::containsKey)
         .map(name -> name + "=" + arguments.get(name))
         .collect(Collectors.joining(" "));

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public final class ReaderKey {
   private static final int BYTES = 18;
-  private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{24}");
+  private static final Pattern KEY_PATTERN = Pattern.compile("[A-Za-z0-9_-]{24}");
 
   private final String text;
 
@@ -20,12 +20,12 @@ public final class ReaderKey {
   }
 
   static ReaderKey random() {
-    return new ReaderKey(BrowserLogins.secret(BYTES));
+    return new ReaderKey(BrowserLogins.randomSecret(BYTES));
   }
 
   /** Parses a key; empty if the string is malformed. */
   static Optional<ReaderKey> of(String text) {
-    return Optional.of(text).filter(FORM.asMatchPredicate()).map(ReaderKey::new);
+    return Optional.of(text).filter(KEY_PATTERN.asMatchPredicate()).map(ReaderKey::new);
   }
 
   /** Returns 24 characters that need no escape in a URL. */

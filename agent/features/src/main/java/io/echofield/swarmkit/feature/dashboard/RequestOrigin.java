@@ -19,35 +19,35 @@ final class RequestOrigin {
   private RequestOrigin() {}
 
   /** Returns why a request is refused; empty if it is not. */
-  static Optional<String> fault(HttpExchange exchange) {
+  static Optional<String> refusalReason(HttpExchange exchange) {
     boolean isPrivate =
         exchange instanceof HttpsExchange
             || exchange.getLocalAddress().getAddress().isLoopbackAddress();
-    return fault(exchange.getRequestHeaders(), isPrivate);
+    return refusalReason(exchange.getRequestHeaders(), isPrivate);
   }
 
   /**
    * Returns why a request with these headers is refused. {@code isPrivate} is true if the
    * connection is encrypted or local.
    */
-  static Optional<String> fault(Headers headers, boolean isPrivate) {
+  static Optional<String> refusalReason(Headers headers, boolean isPrivate) {
     String origin = headers.getFirst("Origin");
     String site = headers.getFirst("Sec-Fetch-Site");
     Matcher parts = ORIGIN.matcher(origin == null ? "" : origin);
-    boolean isNamed = parts.matches();
+    boolean hasOrigin = parts.matches();
     // A proxy may change Host, so Sec-Fetch-Site takes precedence. Non-browser clients send neither
     // it nor Origin.
-    boolean isOwn =
+    boolean sameOrigin =
         site != null
             ? site.equals("same-origin")
             : origin == null
-                || (isNamed && parts.group(2).equalsIgnoreCase(headers.getFirst("Host")));
-    if (!isOwn) {
+                || (hasOrigin && parts.group(2).equalsIgnoreCase(headers.getFirst("Host")));
+    if (!sameOrigin) {
       return Optional.of("this request comes from another site");
     }
-    boolean isPlain =
-        isNamed && parts.group(1).equals("http") && !LOOPBACK.matcher(parts.group(2)).matches();
-    return isPlain || !isPrivate
+    boolean plainHttp =
+        hasOrigin && parts.group(1).equals("http") && !LOOPBACK.matcher(parts.group(2)).matches();
+    return plainHttp || !isPrivate
         ? Optional.of("changes from another machine require https")
         : Optional.empty();
   }

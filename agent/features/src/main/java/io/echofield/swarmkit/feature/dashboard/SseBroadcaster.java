@@ -25,21 +25,21 @@ import java.util.concurrent.TimeUnit;
 final class SseBroadcaster implements AutoCloseable {
   static final int READERS_MAX = 16;
 
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_INTERVAL_MILLIS = 1_000;
 
   /** Minimum time that a dashboard keeps its slot when there are more dashboards than slots. */
-  private static final long STAY_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
+  private static final long SLOT_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
   /**
    * Number of unchanged polls after which a dashboard is refreshed anyway, to update the ages that
    * it shows.
    */
-  private static final int LOOKS_UNCHANGED_MAX = 15;
+  private static final int UNCHANGED_POLLS_MAX = 15;
 
   private static final int EVENTS_MAX = 200;
 
   /** Fields that differ in each answer although nothing happened. */
-  private static final Set<String> ALWAYS_NEW =
+  private static final Set<String> VOLATILE_FIELDS =
       Set.of(
           "time",
           "age_s",
@@ -51,23 +51,23 @@ final class SseBroadcaster implements AutoCloseable {
           "readings");
 
   private final AgentCalls calls;
-  private final long stayNanosMin;
+  private final long slotNanosMin;
   private volatile boolean closed;
 
   // Oldest first. Guarded by itself.
   private final Deque<Reader> readers = new ArrayDeque<>();
 
   // Guarded by this object's monitor.
-  private long lookedMillis;
-  private int state;
+  private long lastPollMillis;
+  private int overviewHash;
 
   SseBroadcaster(AgentCalls calls) {
-    this(calls, STAY_NANOS_MIN);
+    this(calls, SLOT_NANOS_MIN);
   }
 
-  SseBroadcaster(AgentCalls calls, long stayNanosMin) {
+  SseBroadcaster(AgentCalls calls, long slotNanosMin) {
     this.calls = calls;
-    this.stayNanosMin = stayNanosMin;
+    this.slotNanosMin = slotNanosMin;
   }
 
   /** An open dashboard. */
@@ -77,8 +77,8 @@ final class SseBroadcaster implements AutoCloseable {
   }
 
   /**
-   * Reserves a slot for a dashboard, which must {@link #leave} it later; returns empty if all were
-   * taken within the last minute.
+   * Reserves a slot for a dashboard, which must {@link #release} it later; returns empty if all
+   * were taken within the last minute.
    */
   Optional<Reader> admit() {
     if (closed) {
@@ -87,7 +87,7 @@ final class SseBroadcaster implements AutoCloseable {
     synchronized (readers) {
       Reader oldest = readers.peekFirst();
       if (readers.size() >= READERS_MAX) {
-        if (System.nanoTime() - oldest.sinceNanos < stayNanosMin) {
+        if (System.nanoTime() - oldest.sinceNanos < slotNanosMin) {
           return Optional.empty();
         }
         oldest.replaced = true;
@@ -99,7 +99,7 @@ final class SseBroadcaster implements AutoCloseable {
     }
   }
 
-  void leave(Reader reader) {
+  void release(Reader reader) {
     synchronized (readers) {
       boolean unused = readers.remove(reader);
     }
@@ -108,24 +108,25 @@ final class SseBroadcaster implements AutoCloseable {
   /**
    * Sends events to one dashboard until it is closed.
    *
-   * @param last the ID of the last event that the dashboard received; -1 if none
+   * @param lastEventId the ID of the last event that the dashboard received; -1 if none
    * @throws IOException when the connection is closed
    */
-  void send(Reader reader, OutputStream out, long last) throws IOException, InterruptedException {
-    long newest = newest();
-    long known = last < 0 || last > newest ? newest : last;
+  void send(Reader reader, OutputStream out, long lastEventId)
+      throws IOException, InterruptedException {
+    long newest = latestEventId();
+    long lastSentId = lastEventId < 0 || lastEventId > newest ? newest : lastEventId;
     int before = 0;
     int unchanged = 0;
     write(out, "retry: 3000\n\n");
     while (!closed && !reader.replaced) {
       StringBuilder text = new StringBuilder();
-      for (Map<String, Object> event : after(known)) {
-        known = Math.max(known, ((Number) event.get("id")).longValue());
+      for (Map<String, Object> event : eventsAfter(lastSentId)) {
+        lastSentId = Math.max(lastSentId, ((Number) event.get("id")).longValue());
         text.append("event: log\nid: ").append(event.get("id"));
         text.append("\ndata: ").append(JSON.std.asString(event)).append("\n\n");
       }
-      int now = state();
-      if (now != before || ++unchanged >= LOOKS_UNCHANGED_MAX) {
+      int now = overviewHash();
+      if (now != before || ++unchanged >= UNCHANGED_POLLS_MAX) {
         text.append("event: changed\ndata: {\"overview\":").append(now).append("}\n\n");
         before = now;
         unchanged = 0;
@@ -133,7 +134,7 @@ final class SseBroadcaster implements AutoCloseable {
       if (!text.isEmpty()) {
         write(out, text.toString());
       }
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
     }
   }
 
@@ -142,15 +143,15 @@ final class SseBroadcaster implements AutoCloseable {
     out.flush();
   }
 
-  private long newest() {
+  private long latestEventId() {
     List<Map<String, Object>> events = events(Map.of("limit", 1));
     return events.isEmpty() ? 0 : ((Number) events.get(0).get("id")).longValue();
   }
 
   /** Returns the events after the given ID, oldest first. */
-  private List<Map<String, Object>> after(long known) {
+  private List<Map<String, Object>> eventsAfter(long lastSentId) {
     List<Map<String, Object>> events =
-        new ArrayList<>(events(Map.of("after", known, "limit", EVENTS_MAX)));
+        new ArrayList<>(events(Map.of("after", lastSentId, "limit", EVENTS_MAX)));
     Collections.reverse(events);
     return events;
   }
@@ -161,30 +162,30 @@ final class SseBroadcaster implements AutoCloseable {
   }
 
   /** Returns a hash that changes when the overview changes. All dashboards share one poll. */
-  private synchronized int state() {
+  private synchronized int overviewHash() {
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    if (lookedMillis == 0 || nowMillis - lookedMillis >= LOOK_MILLIS / 2) {
-      state = steady(calls.call("overview", Map.of()).document()).hashCode();
-      lookedMillis = nowMillis;
+    if (lastPollMillis == 0 || nowMillis - lastPollMillis >= POLL_INTERVAL_MILLIS / 2) {
+      overviewHash = withoutVolatileFields(calls.call("overview", Map.of()).document()).hashCode();
+      lastPollMillis = nowMillis;
     }
-    return state;
+    return overviewHash;
   }
 
   /** Removes the fields that always differ. */
-  private static Object steady(Object value) {
+  private static Object withoutVolatileFields(Object value) {
     if (value instanceof Map<?, ?> fields) {
       List<Object> kept = new ArrayList<>();
       fields.forEach(
           (name, each) -> {
-            if (!ALWAYS_NEW.contains(name)) {
+            if (!VOLATILE_FIELDS.contains(name)) {
               kept.add(name);
-              kept.add(steady(each));
+              kept.add(withoutVolatileFields(each));
             }
           });
       return kept;
     }
     return value instanceof List<?> list
-        ? list.stream().map(SseBroadcaster::steady).toList()
+        ? list.stream().map(SseBroadcaster::withoutVolatileFields).toList()
         : value;
   }
 

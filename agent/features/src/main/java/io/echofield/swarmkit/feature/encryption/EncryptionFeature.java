@@ -32,12 +32,12 @@ final class EncryptionFeature implements Feature {
   private static final String COMMAND = "echofield swarm encrypt";
 
   /** Entries that arrive within this time are read together. */
-  private static final long GATHER_MILLIS = 1_000;
+  private static final long DEBOUNCE_MILLIS = 1_000;
 
   private final FeatureContext node;
   private final EncryptionSwitch encryption;
   private final NodeClient client;
-  private final OnDemandTimer timer = new OnDemandTimer("encryption", this::answer);
+  private final OnDemandTimer timer = new OnDemandTimer("encryption", this::answerPoll);
 
   EncryptionFeature(FeatureContext node, EncryptionSwitch encryption) {
     this.node = node;
@@ -48,16 +48,16 @@ final class EncryptionFeature implements Feature {
   @Override
   public void start() {
     if (node.isLive() && node.swarmTitle().isPresent() && !encryption.isOn()) {
-      node.driver().addHook(timer.onEntries(GATHER_MILLIS, () -> !encryption.isOn()));
+      node.driver().addHook(timer.onEntries(DEBOUNCE_MILLIS, () -> !encryption.isOn()));
     }
   }
 
-  private void answer() {
-    ask(MemberPoll::dueAnswer).ifPresent(note -> client.command(note, CALL).orRefuse());
+  private void answerPoll() {
+    queryPoll(MemberPoll::dueAnswer).ifPresent(note -> client.command(note, CALL).orRefuse());
   }
 
-  private <T> T ask(Function<MemberPoll, T> question) {
-    return EncryptionPoll.ask(client, question);
+  private <T> T queryPoll(Function<MemberPoll, T> question) {
+    return EncryptionPoll.query(client, question);
   }
 
   @Override
@@ -86,9 +86,9 @@ final class EncryptionFeature implements Feature {
       encryption.requireAuthority();
       // Read the list only once: if the last answer arrived between two reads, the response would
       // name no member.
-      List<Author> missing = ask(MemberPoll::membersWithoutAnswer);
+      List<Author> missing = queryPoll(MemberPoll::membersWithoutAnswer);
       if (check || !missing.isEmpty()) {
-        if (!check && !ask(MemberPoll::isAsked)) {
+        if (!check && !queryPoll(MemberPoll::isAsked)) {
           client.command(EncryptionPoll.question(), CALL).orRefuse();
         }
         return state(false, missing);
@@ -109,7 +109,7 @@ final class EncryptionFeature implements Feature {
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
+  public Optional<Record> extraFields(Record answer) {
     if (answer instanceof NodeStatus) {
       return Optional.of(new EncryptionFields(encryption.isOn(), Optional.empty()));
     } else if (answer instanceof LinkDetails details) {
@@ -121,7 +121,7 @@ final class EncryptionFeature implements Feature {
       if (encryption.isOn()) {
         visible.add("what members left here before encryption, until they use this link again");
       }
-      visible.addAll(encryption.documents(new LinkName(details.link().name())));
+      visible.addAll(encryption.plaintextDocuments(new LinkName(details.link().name())));
       return Optional.of(new EncryptionFields(encryption.isOn(), Optional.of(visible)));
     }
     return Optional.empty();
@@ -129,7 +129,7 @@ final class EncryptionFeature implements Feature {
 
   @Override
   public Optional<NodeStatus.Suggestion> suggestion() {
-    return !encryption.isOn() && node.swarmTitle().isPresent() && encryption.isHere()
+    return !encryption.isOn() && node.swarmTitle().isPresent() && encryption.hasAuthorityKey()
         ? Optional.of(new NodeStatus.Suggestion(client.query(EncryptionFeature::advice), COMMAND))
         : Optional.empty();
   }

@@ -20,12 +20,12 @@ public final class EncryptionPoll {
               RecordType.Writers.OPERATORS,
               (task, tasks) -> Optional.of(true),
               facts -> facts.authorName() + " asked who can read encrypted messages")
-          .withRetention(client -> ask(client, MemberPoll::questions));
+          .withRetention(client -> query(client, MemberPoll::questions));
 
   private EncryptionPoll() {}
 
   /** Reads the poll once the recent tasks are computed. Must not be called on the driver thread. */
-  static <T> T ask(NodeClient client, Function<MemberPoll, T> question) {
+  static <T> T query(NodeClient client, Function<MemberPoll, T> question) {
     client.repeatUntilDone(core -> core.ledger().index().advanceRecent());
     return client.query(core -> question.apply(of(core)));
   }

@@ -12,7 +12,7 @@ public interface EncryptionSwitch {
   boolean isOn();
 
   /** Whether this node has the authority's key. */
-  boolean isHere();
+  boolean hasAuthorityKey();
 
   /**
    * Checks that this node may change the roster.
@@ -30,5 +30,5 @@ public interface EncryptionSwitch {
   /**
    * Describes the unencrypted documents that this node publishes on a link, one phrase per kind.
    */
-  List<String> documents(LinkName link);
+  List<String> plaintextDocuments(LinkName link);
 }

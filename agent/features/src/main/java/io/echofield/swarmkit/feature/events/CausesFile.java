@@ -27,8 +27,8 @@ public final class CausesFile {
   private static final int BYTES_MAX = 4 << 20;
 
   private final Path file;
-  private String written = "";
-  private boolean failing;
+  private String lastWritten = "";
+  private boolean writeFailing;
 
   public CausesFile(Path file) {
     this.file = file;
@@ -36,51 +36,54 @@ public final class CausesFile {
 
   /** Returns the stored data, which is empty if the file is missing or damaged. */
   public SavedState read() {
-    SavedState kept = new SavedState(new TreeMap<>(), new TreeMap<>());
+    SavedState saved = new SavedState(new TreeMap<>(), new TreeMap<>());
     try {
       Map<String, Object> document = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
       ((Map<?, ?>) document.get("states"))
-          .forEach((key, spell) -> kept.periods().put((String) key, spell((List<?>) spell)));
+          .forEach(
+              (key, spell) -> saved.periods().put((String) key, parseStatePeriod((List<?>) spell)));
       ((Map<?, ?>) document.get("last_links"))
           .forEach(
               (key, link) ->
-                  kept.lastLinks()
+                  saved
+                      .lastLinks()
                       .put(new Author(Bytes.ofHex((String) key)), new LinkName((String) link)));
-      return kept;
+      return saved;
     } catch (NoSuchFileException e) {
-      return kept;
+      return saved;
     } catch (IOException | RuntimeException e) {
       LOG.info("causes=not-read file={} reason=\"{}\"", file, e.getClass().getSimpleName());
       return new SavedState(new TreeMap<>(), new TreeMap<>());
     }
   }
 
-  private static StatePeriod spell(List<?> parts) {
+  private static StatePeriod parseStatePeriod(List<?> parts) {
     return new StatePeriod(
         parts.get(0).toString(), ((Number) parts.get(1)).longValue(), (Boolean) parts.get(2));
   }
 
   /** Replaces the content if it differs; the first failure is logged. */
-  void write(SavedState kept) {
+  void write(SavedState saved) {
     Map<String, Object> states = new TreeMap<>();
-    kept.periods()
+    saved
+        .periods()
         .forEach(
             (key, one) ->
                 states.put(key, List.of(one.state(), one.sinceMillis(), one.startObserved())));
     Map<String, Object> links = new TreeMap<>();
-    kept.lastLinks().forEach((machine, link) -> links.put(machine.toString(), link.text()));
+    saved.lastLinks().forEach((machine, link) -> links.put(machine.toString(), link.text()));
     try {
       String text = JSON.std.asString(new TreeMap<>(Map.of("states", states, "last_links", links)));
-      if (!text.equals(written)) {
+      if (!text.equals(lastWritten)) {
         PrivateText.writeCache(file, text);
-        written = text;
+        lastWritten = text;
       }
-      failing = false;
+      writeFailing = false;
     } catch (IOException e) {
-      if (!failing) {
+      if (!writeFailing) {
         LOG.info("causes=not-kept file={} reason=\"{}\"", file, e.toString());
       }
-      failing = true;
+      writeFailing = true;
     }
   }
 }

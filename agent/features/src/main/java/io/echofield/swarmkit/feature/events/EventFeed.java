@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public final class EventFeed {
   /** How often to call {@link #next}. */
-  public static final long LOOK_MILLIS = 500;
+  public static final long POLL_INTERVAL_MILLIS = 500;
 
   /** Number of task changes after which a call returns. The rest follow in the next call. */
   private static final int TASKS_MAX = 5_000;
@@ -42,14 +42,14 @@ public final class EventFeed {
   private record Machine(String node, String key) {}
 
   /** A problem and one machine that it affects. */
-  private record Affected(String node, ProblemRow problem) {}
+  private record NodeProblem(String node, ProblemRow problem) {}
 
   private final AgentCalls calls;
   private final Supplier<NodeDriver> driver;
   private final TaskChanges tasks;
-  private NodeDriver followed;
-  private Map<Machine, String> states = Map.of();
-  private Map<String, Affected> problems = Map.of();
+  private NodeDriver currentDriver;
+  private Map<Machine, String> stateByMachine = Map.of();
+  private Map<String, NodeProblem> problemById = Map.of();
 
   /**
    * Creates a feed that reports events from now on.
@@ -60,9 +60,9 @@ public final class EventFeed {
     this.calls = calls;
     this.driver = driver;
     // Poll before getting the driver, because a call blocks while the node changes its swarm.
-    lookAtFleet(new ArrayList<>());
-    this.followed = driver.get();
-    this.tasks = NodeAnswers.await(followed.query(TaskChanges::new));
+    pollFleet(new ArrayList<>());
+    this.currentDriver = driver.get();
+    this.tasks = NodeAnswers.await(currentDriver.query(TaskChanges::new));
   }
 
   /**
@@ -72,9 +72,9 @@ public final class EventFeed {
     List<Map<String, Object>> events = new ArrayList<>();
     try {
       NodeDriver now = driver.get();
-      if (now != followed) {
+      if (now != currentDriver) {
         boolean unused = NodeAnswers.await(now.query(tasks::onRestart));
-        followed = now;
+        currentDriver = now;
       }
       do {
         for (Map<String, Object> change : NodeAnswers.await(now.query(tasks::next))) {
@@ -82,7 +82,7 @@ public final class EventFeed {
           events.add(change);
         }
       } while (!tasks.isCaughtUp() && events.size() < TASKS_MAX);
-      lookAtFleet(events);
+      pollFleet(events);
     } catch (RuntimeException e) {
       // The store is down, or the node restarts.
     }
@@ -95,30 +95,30 @@ public final class EventFeed {
     return Documents.of("event").with("event", kind).with("time", now);
   }
 
-  private void lookAtFleet(List<Map<String, Object>> events) {
+  private void pollFleet(List<Map<String, Object>> events) {
     ApiAnswer answer = calls.call("overview", Map.of());
     if (!answer.isError()) {
       Overview overview = JsonRecords.read(Overview.class, answer.document());
-      states = states(overview.nodes(), events);
-      problems = problems(overview.problems(), events);
+      stateByMachine = diffStates(overview.nodes(), events);
+      problemById = diffProblems(overview.problems(), events);
     }
   }
 
-  private Map<Machine, String> states(List<NodeRow> nodes, List<Map<String, Object>> events) {
+  private Map<Machine, String> diffStates(List<NodeRow> nodes, List<Map<String, Object>> events) {
     Map<Machine, String> now = new LinkedHashMap<>();
     for (NodeRow node : nodes) {
       Machine machine = new Machine(node.node(), node.key());
       now.put(machine, node.state());
-      if (!node.state().equals(states.get(machine))) {
+      if (!node.state().equals(stateByMachine.get(machine))) {
         Row event = event("machine").with("node", node.node()).with("state", node.state());
         events.add(
             event
                 .with("reason", node.reason())
-                .with("before", Optional.ofNullable(states.get(machine))));
+                .with("before", Optional.ofNullable(stateByMachine.get(machine))));
       }
     }
     Set<String> names = nodes.stream().map(NodeRow::node).collect(Collectors.toSet());
-    states.forEach(
+    stateByMachine.forEach(
         (machine, before) -> {
           if (!names.contains(machine.node())) {
             Row event = event("machine").with("node", machine.node()).with("state", "removed");
@@ -132,26 +132,29 @@ public final class EventFeed {
    * Adds events for problems that began or ended, and returns the current problems. A problem of
    * several machines is tracked separately for each.
    */
-  private Map<String, Affected> problems(List<ProblemRow> rows, List<Map<String, Object>> events) {
-    Map<String, Affected> now = new LinkedHashMap<>();
+  private Map<String, NodeProblem> diffProblems(
+      List<ProblemRow> rows, List<Map<String, Object>> events) {
+    Map<String, NodeProblem> now = new LinkedHashMap<>();
     for (ProblemRow row : rows) {
       for (String node : row.nodes()) {
-        now.putIfAbsent(row.code() + "/" + node + "/" + row.about(), new Affected(node, row));
+        now.putIfAbsent(row.code() + "/" + node + "/" + row.about(), new NodeProblem(node, row));
       }
     }
-    Stream.concat(missing(problems, now, "problem-ended"), missing(now, problems, "problem-began"))
+    Stream.concat(
+            eventsForDifference(problemById, now, "problem-ended"),
+            eventsForDifference(now, problemById, "problem-began"))
         .forEach(events::add);
     return now;
   }
 
-  private static Stream<Row> missing(
-      Map<String, Affected> of, Map<String, Affected> in, String kind) {
-    return of.keySet().stream()
-        .filter(id -> !in.containsKey(id))
-        .map(id -> with(event(kind), id, of.get(id)));
+  private static Stream<Row> eventsForDifference(
+      Map<String, NodeProblem> source, Map<String, NodeProblem> other, String kind) {
+    return source.keySet().stream()
+        .filter(id -> !other.containsKey(id))
+        .map(id -> withProblem(event(kind), id, source.get(id)));
   }
 
-  private static Row with(Row event, String id, Affected affected) {
+  private static Row withProblem(Row event, String id, NodeProblem affected) {
     ProblemRow row = affected.problem();
     return event
         .with("id", id)

@@ -23,19 +23,19 @@ final class EventFiles {
   static final int FILE_BYTES_MAX = 1 << 19;
   private static final int LINE_CHARS_MAX = 16_384;
 
-  private final Path newer;
-  private final Path older;
-  private boolean begun;
+  private final Path currentFile;
+  private final Path previousFile;
+  private boolean hasAppended;
 
   EventFiles(Path folder) {
-    this.newer = folder.resolve("events.jsonl");
-    this.older = folder.resolve("events.old.jsonl");
+    this.currentFile = folder.resolve("events.jsonl");
+    this.previousFile = folder.resolve("events.old.jsonl");
   }
 
   /** Returns the stored events, oldest first, without damaged lines. */
   List<FleetEvent> read() throws IOException {
     List<FleetEvent> all = new ArrayList<>();
-    for (Path file : List.of(older, newer)) {
+    for (Path file : List.of(previousFile, currentFile)) {
       // Unlike Files.newBufferedReader, this reader tolerates invalid UTF-8.
       try (InputStream in = Files.newInputStream(file);
           BufferedReader lines =
@@ -61,17 +61,17 @@ final class EventFiles {
     }
   }
 
-  void append(List<FleetEvent> happenings) throws IOException {
-    Files.createDirectories(newer.getParent());
-    if (Files.exists(newer) && Files.size(newer) > FILE_BYTES_MAX) {
-      AtomicFile.rename(newer, older);
+  void append(List<FleetEvent> events) throws IOException {
+    Files.createDirectories(currentFile.getParent());
+    if (Files.exists(currentFile) && Files.size(currentFile) > FILE_BYTES_MAX) {
+      AtomicFile.rename(currentFile, previousFile);
     }
     // Starts on a new line: a crash may have left an incomplete one.
-    StringBuilder lines = new StringBuilder(begun ? "" : "\n");
-    begun = true;
-    for (FleetEvent each : happenings) {
-      lines.append(JSON.std.asString(each.document())).append('\n');
+    StringBuilder lines = new StringBuilder(hasAppended ? "" : "\n");
+    hasAppended = true;
+    for (FleetEvent each : events) {
+      lines.append(JSON.std.asString(each.toDocument())).append('\n');
     }
-    Files.writeString(newer, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    Files.writeString(currentFile, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 }

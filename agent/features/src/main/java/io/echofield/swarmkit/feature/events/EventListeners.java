@@ -14,34 +14,36 @@ import org.slf4j.LoggerFactory;
 public final class EventListeners implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EventListeners.class);
 
-  private final Set<CountDownLatch> ends = ConcurrentHashMap.newKeySet();
+  private final Set<CountDownLatch> stopSignals = ConcurrentHashMap.newKeySet();
 
   /** Passes the events of a feed to a listener, until the result is closed. */
   public AutoCloseable add(EventFeed feed, Consumer<Map<String, Object>> listener) {
-    CountDownLatch end = new CountDownLatch(1);
-    ends.add(end);
-    Daemons.start("listener", () -> run(feed, listener, end));
-    return end::countDown;
+    CountDownLatch stopSignal = new CountDownLatch(1);
+    stopSignals.add(stopSignal);
+    Daemons.start("listener", () -> run(feed, listener, stopSignal));
+    return stopSignal::countDown;
   }
 
-  private void run(EventFeed feed, Consumer<Map<String, Object>> listener, CountDownLatch end) {
+  private void run(
+      EventFeed feed, Consumer<Map<String, Object>> listener, CountDownLatch stopSignal) {
     try {
-      while (!end.await(EventFeed.LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+      while (!stopSignal.await(EventFeed.POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
         for (Map<String, Object> event : feed.next()) {
-          if (end.getCount() == 0) {
+          if (stopSignal.getCount() == 0) {
             break;
           }
-          tell(listener, event);
+          notifyListener(listener, event);
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      ends.remove(end);
+      stopSignals.remove(stopSignal);
     }
   }
 
-  private static void tell(Consumer<Map<String, Object>> listener, Map<String, Object> event) {
+  private static void notifyListener(
+      Consumer<Map<String, Object>> listener, Map<String, Object> event) {
     try {
       listener.accept(event);
     } catch (RuntimeException | AssertionError | LinkageError e) {
@@ -51,6 +53,6 @@ public final class EventListeners implements AutoCloseable {
 
   @Override
   public void close() {
-    ends.forEach(CountDownLatch::countDown);
+    stopSignals.forEach(CountDownLatch::countDown);
   }
 }

@@ -29,19 +29,19 @@ import org.slf4j.LoggerFactory;
 final class EventLogger {
   private static final Logger LOG = LoggerFactory.getLogger(EventLogger.class);
 
-  private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(7);
-  private static final int KEPT_MAX = 2_000;
+  private static final long RETENTION_MILLIS = TimeUnit.DAYS.toMillis(7);
+  private static final int EVENTS_MAX = 2_000;
 
   /**
    * Number of recorded states per skipped poll. A snapshot visits every machine, so large fleets
    * are polled less often.
    */
-  private static final int STATES_FOR_A_SKIP = 100;
+  private static final int STATES_PER_SKIPPED_POLL = 100;
 
   private static final int SKIPS_MAX = 4;
 
   /** Maximum interval between scans while the node is idle. */
-  static final long STILL_MILLIS = 15_000;
+  static final long IDLE_SCAN_INTERVAL_MILLIS = 15_000;
 
   /** The repair counts that this feature adds to {@code overview}. */
   record Repairs(Counts repairs) {
@@ -55,10 +55,10 @@ final class EventLogger {
   private final EventFiles files;
   private final RepairEventFinder repairs = new RepairEventFinder();
   private final String node;
-  private final OverviewDiff difference = new OverviewDiff();
+  private final OverviewDiff overviewDiff = new OverviewDiff();
 
   /** The events, oldest first; guarded by this object's monitor. */
-  private final Deque<FleetEvent> kept = new ArrayDeque<>();
+  private final Deque<FleetEvent> events = new ArrayDeque<>();
 
   private volatile Optional<Now> newestEvent = Optional.empty();
 
@@ -66,15 +66,15 @@ final class EventLogger {
    * The node's latest event and the link states at the last scan; empty if that scan left work to
    * do.
    */
-  private List<Object> stillAfter = List.of();
+  private List<Object> idleInputs = List.of();
 
-  private long lookedMillis;
-  private long last;
-  private int states;
-  private int skipped;
+  private long lastScanMillis;
+  private long lastEventId;
+  private int stateCount;
+  private int skippedPolls;
   private boolean initialised;
-  private boolean failing;
-  private boolean undescribed;
+  private boolean writeFailing;
+  private boolean diffPending;
 
   EventLogger(FeatureContext context, Path folder, CausesFile causes) {
     this.api = context.api();
@@ -89,21 +89,21 @@ final class EventLogger {
   void poll() {
     if (!initialised) {
       initialised = true;
-      begin();
+      initialise();
     }
-    if (skipped < Math.min(SKIPS_MAX, states / STATES_FOR_A_SKIP)) {
-      skipped++;
+    if (skippedPolls < Math.min(SKIPS_MAX, stateCount / STATES_PER_SKIPPED_POLL)) {
+      skippedPolls++;
     } else {
-      skipped = 0;
-      look();
+      skippedPolls = 0;
+      scan();
     }
   }
 
-  private void begin() {
+  private void initialise() {
     try {
       List<FleetEvent> before = files.read();
       synchronized (this) {
-        before.forEach(this::keep);
+        before.forEach(this::retain);
       }
     } catch (IOException e) {
       LOG.info("events=not-read reason=\"{}\"", e.toString());
@@ -112,33 +112,34 @@ final class EventLogger {
     add(List.of(FleetEvent.of(now, "ok", List.of(node), node + " started.", false)));
   }
 
-  private void look() {
+  private void scan() {
     try {
       api.withdrawResolvedAcks();
       long wallMillis = System.currentTimeMillis();
       List<Object> inputs =
           List.of(newestEvent, driver.links().stream().map(link -> link.status().state()).toList());
-      if (inputs.equals(stillAfter) && Math.abs(wallMillis - lookedMillis) < STILL_MILLIS) {
+      if (inputs.equals(idleInputs)
+          && Math.abs(wallMillis - lastScanMillis) < IDLE_SCAN_INTERVAL_MILLIS) {
         return;
       }
       Optional<FleetHistory.SavedState> changed = api.recordStateChanges();
       changed.ifPresent(causes::write);
-      states = changed.map(now -> now.periods().size()).orElse(states);
+      stateCount = changed.map(now -> now.periods().size()).orElse(stateCount);
       // The overview costs far more than a snapshot, so it is made only to describe a change.
-      undescribed |= changed.isPresent();
+      diffPending |= changed.isPresent();
       List<FleetEvent> found = new ArrayList<>();
-      if (undescribed) {
+      if (diffPending) {
         Optional<Overview> overview = api.overview(true);
-        undescribed = overview.isEmpty();
-        overview.ifPresent(now -> found.addAll(difference.next(now, System.currentTimeMillis())));
+        diffPending = overview.isEmpty();
+        overview.ifPresent(now -> found.addAll(overviewDiff.next(now, System.currentTimeMillis())));
       }
       Function<SwarmNode, Boolean> rest =
           core -> {
             found.addAll(repairs.next(core));
-            return repairs.isCurrent(core) && staysAsItIs(core.board(), wallMillis);
+            return repairs.isCaughtUp(core) && arePeerStatesStable(core.board(), wallMillis);
           };
-      stillAfter = driver.query(rest).join() && !undescribed ? inputs : List.of();
-      lookedMillis = wallMillis;
+      idleInputs = driver.query(rest).join() && !diffPending ? inputs : List.of();
+      lastScanMillis = wallMillis;
       add(found);
     } catch (RuntimeException e) {
       // The store is down or the node has stopped: the next poll finds the events.
@@ -146,9 +147,9 @@ final class EventLogger {
   }
 
   /** Whether no peer's state will change through silence alone before the next scan is due. */
-  static boolean staysAsItIs(HealthBoard board, long wallMillis) {
+  static boolean arePeerStatesStable(HealthBoard board, long wallMillis) {
     List<PeerState> later =
-        board.views(wallMillis + STILL_MILLIS).stream().map(PeerView::state).toList();
+        board.views(wallMillis + IDLE_SCAN_INTERVAL_MILLIS).stream().map(PeerView::state).toList();
     return later.stream().allMatch(PeerState::isReachable)
         || later.equals(board.views(wallMillis).stream().map(PeerView::state).toList());
   }
@@ -160,35 +161,35 @@ final class EventLogger {
     List<FleetEvent> numbered = new ArrayList<>();
     synchronized (this) {
       for (FleetEvent each : found) {
-        FleetEvent next = each.with(last + 1);
-        keep(next);
+        FleetEvent next = each.withId(lastEventId + 1);
+        retain(next);
         numbered.add(next);
       }
     }
     try {
       files.append(numbered);
-      failing = false;
+      writeFailing = false;
     } catch (IOException e) {
-      if (!failing) {
+      if (!writeFailing) {
         LOG.info("events=not-kept reason=\"{}\"", e.toString());
       }
-      failing = true;
+      writeFailing = true;
     }
   }
 
-  private void keep(FleetEvent happening) {
-    last = Math.max(last, happening.id());
-    kept.addLast(happening);
-    if (kept.size() > KEPT_MAX) {
-      kept.removeFirst();
+  private void retain(FleetEvent event) {
+    lastEventId = Math.max(lastEventId, event.id());
+    events.addLast(event);
+    if (events.size() > EVENTS_MAX) {
+      events.removeFirst();
     }
   }
 
   /** Returns the events after the given ID, newest first. */
-  synchronized List<FleetEvent> after(long id, int max) {
-    long from = System.currentTimeMillis() - KEPT_MILLIS;
+  synchronized List<FleetEvent> eventsAfter(long id, int max) {
+    long from = System.currentTimeMillis() - RETENTION_MILLIS;
     List<FleetEvent> found = new ArrayList<>();
-    Iterator<FleetEvent> newestFirst = kept.descendingIterator();
+    Iterator<FleetEvent> newestFirst = events.descendingIterator();
     while (newestFirst.hasNext() && found.size() < max) {
       FleetEvent each = newestFirst.next();
       if (each.id() <= id) {
@@ -204,8 +205,8 @@ final class EventLogger {
   List<Map<String, Object>> rows(long after, int max) {
     long now = System.currentTimeMillis();
     List<Map<String, Object>> rows = new ArrayList<>();
-    for (FleetEvent each : after(after, max)) {
-      Map<String, Object> row = each.document();
+    for (FleetEvent each : eventsAfter(after, max)) {
+      Map<String, Object> row = each.toDocument();
       row.put("age_s", Math.max(0, (now - each.wallMillis()) / 1_000));
       rows.add(row);
     }
@@ -216,8 +217,9 @@ final class EventLogger {
   synchronized Repairs repairs() {
     long from = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
 
-    long rehearsed = repairs(from, RepairEventFinder.REHEARSED);
-    long begun = repairs(from, "running") - repairs(from, RepairEventFinder.SPARED) - rehearsed;
+    long rehearsed = repairs(from, RepairEventFinder.DRY_RUN_STATE);
+    long begun =
+        repairs(from, "running") - repairs(from, RepairEventFinder.CANCELLED_STATE) - rehearsed;
     long helped = repairs(from, "done");
     long failed = repairs(from, "failed");
     // Repairs that a user approved have no start event.
@@ -226,7 +228,7 @@ final class EventLogger {
   }
 
   private long repairs(long fromMillis, String state) {
-    return kept.stream()
+    return events.stream()
         .filter(each -> !each.rule().isEmpty() && each.state().equals(state))
         .filter(each -> each.wallMillis() >= fromMillis)
         .count();

@@ -26,10 +26,10 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
   /** Maximum number of concurrent streams. Each stream occupies a thread. */
   static final int STREAMS_MAX = 32;
 
-  private static final long ALIVE_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private final Supplier<EventFeed> feeds;
-  private final Semaphore places = new Semaphore(STREAMS_MAX);
+  private final Semaphore slots = new Semaphore(STREAMS_MAX);
   private volatile boolean closed;
 
   public EventStreams(Supplier<EventFeed> feeds) {
@@ -38,7 +38,7 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
 
   @Override
   public void handle(HttpExchange exchange, Map<String, Object> ignored) throws IOException {
-    if (!places.tryAcquire()) {
+    if (!slots.tryAcquire()) {
       String error = STREAMS_MAX + " programs are already reading events";
       ApiServer.sendAnswer(
           exchange, 503, ApiAnswer.error(Exit.UNAVAILABLE, error, "stop one of them"));
@@ -62,16 +62,16 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
         List<Map<String, Object>> events = feed.next();
         // Only a write reveals that a client has disconnected, so write sooner when few slots are
         // left.
-        boolean asks =
-            System.nanoTime() - sentNanos >= ALIVE_NANOS
-                || places.availablePermits() < STREAMS_MAX / 2;
-        if (asks || !events.isEmpty()) {
+        boolean keepAliveDue =
+            System.nanoTime() - sentNanos >= KEEP_ALIVE_NANOS
+                || slots.availablePermits() < STREAMS_MAX / 2;
+        if (keepAliveDue || !events.isEmpty()) {
           write(
               exchange.getResponseBody(),
               events.isEmpty() ? List.of(EventFeed.event("alive")) : events);
           sentNanos = System.nanoTime();
         }
-        TimeUnit.MILLISECONDS.sleep(EventFeed.LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(EventFeed.POLL_INTERVAL_MILLIS);
       }
     } catch (IOException e) {
       // The client has disconnected.
@@ -80,7 +80,7 @@ public final class EventStreams implements ApiServer.Stream, AutoCloseable {
     } catch (RuntimeException e) {
       LOG.warn("api=events state=ended reason=\"{}\"", e.toString());
     } finally {
-      places.release();
+      slots.release();
     }
   }
 

@@ -15,11 +15,14 @@ import java.util.Optional;
 
 /** Maintains the event log, and records when each machine and link entered its state. */
 final class EventsFeature implements Feature {
-  /** The event log's directory. It and {@link #CAUSES} may be deleted while the node is stopped. */
+  /**
+   * The event log's directory. It and {@link #CAUSES_FILE} may be deleted while the node is
+   * stopped.
+   */
   private static final String FOLDER = "events";
 
-  private static final String CAUSES = "causes.json";
-  private static final Duration POLL = Duration.ofSeconds(2);
+  private static final String CAUSES_FILE = "causes.json";
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int EVENTS_MAX = 1_000;
 
   private final FeatureContext node;
@@ -31,12 +34,12 @@ final class EventsFeature implements Feature {
 
   @Override
   public void start() {
-    CausesFile causes = new CausesFile(node.dataDir().resolve(CAUSES));
+    CausesFile causes = new CausesFile(node.dataDir().resolve(CAUSES_FILE));
     node.api().restoreHistory(causes.read());
     if (node.isLive()) {
       EventLogger started = new EventLogger(node, node.dataDir().resolve(FOLDER), causes);
       logger = Optional.of(started);
-      node.every("events", Duration.ZERO, POLL, started::poll);
+      node.schedulePeriodic("events", Duration.ZERO, POLL_INTERVAL, started::poll);
     }
   }
 
@@ -58,7 +61,7 @@ final class EventsFeature implements Feature {
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
+  public Optional<Record> extraFields(Record answer) {
     if (!(answer instanceof Overview)) {
       return Optional.empty();
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  *     {@code down} for a link; {@code running}, {@code done} or {@code failed} for a repair
  * @param nodes the machines concerned
  * @param rule the condition of the rule that acted, or empty
- * @param over whether the event marks the end of a problem
+ * @param resolved whether the event marks the end of a problem
  */
 record FleetEvent(
     long id,
@@ -25,7 +25,7 @@ record FleetEvent(
     List<String> nodes,
     String text,
     String rule,
-    boolean over) {
+    boolean resolved) {
   /** Ends the text about a new machine. It is stored, and the dashboard looks for it. */
   static final String ARRIVED = " is new here.";
 
@@ -35,19 +35,19 @@ record FleetEvent(
 
   /** Returns an event that has no number yet. */
   static FleetEvent of(
-      long wallMillis, String state, List<String> nodes, String text, boolean over) {
-    return new FleetEvent(0, wallMillis, state, nodes, text, "", over);
+      long wallMillis, String state, List<String> nodes, String text, boolean resolved) {
+    return new FleetEvent(0, wallMillis, state, nodes, text, "", resolved);
   }
 
-  FleetEvent with(long number) {
-    return new FleetEvent(number, wallMillis, state, nodes, text, rule, over);
+  FleetEvent withId(long number) {
+    return new FleetEvent(number, wallMillis, state, nodes, text, rule, resolved);
   }
 
-  FleetEvent byRule(String condition) {
-    return new FleetEvent(id, wallMillis, state, nodes, text, condition, over);
+  FleetEvent withRule(String condition) {
+    return new FleetEvent(id, wallMillis, state, nodes, text, condition, resolved);
   }
 
-  Map<String, Object> document() {
+  Map<String, Object> toDocument() {
     return new Row()
         .with("id", id)
         .with("time", Instant.ofEpochMilli(wallMillis).toString())
@@ -55,10 +55,10 @@ record FleetEvent(
         .with("nodes", nodes)
         .with("text", text)
         .withNonEmpty("rule", rule)
-        .with("over", over);
+        .with("over", resolved);
   }
 
-  /** Reads the result of {@link #document}; returns empty for anything else. */
+  /** Reads the result of {@link #toDocument}; returns empty for anything else. */
   static Optional<FleetEvent> read(Map<String, Object> document) {
     if (!(document.get("id") instanceof Number id)
         || !(document.get("nodes") instanceof List<?> nodes)) {

@@ -18,84 +18,87 @@ import java.util.TreeSet;
 
 /** Finds what changed between two answers of {@code overview}. Not thread-safe. */
 final class OverviewDiff {
-  private static final Set<String> UNWELL = Set.of("degraded", "critical");
+  private static final Set<String> UNHEALTHY_STATES = Set.of("degraded", "critical");
 
   /** The state of a machine or link, when that state began, and whether it was ever reachable. */
-  private record Seen(String state, long sinceMillis, boolean seen) {}
+  private record ObservedState(String state, long sinceMillis, boolean everReachable) {}
 
-  private final SortedMap<String, Seen> machines = new TreeMap<>(NaturalOrder.NAMES);
-  private final SortedMap<String, Seen> links = new TreeMap<>();
+  private final SortedMap<String, ObservedState> machines = new TreeMap<>(NaturalOrder.NAMES);
+  private final SortedMap<String, ObservedState> links = new TreeMap<>();
 
   /** Machines that were listed after the start and have not been reachable yet. */
-  private final Set<String> unannounced = new TreeSet<>();
+  private final Set<String> notYetReachable = new TreeSet<>();
 
-  private boolean first = true;
+  private boolean firstOverview = true;
 
   /** Returns the events since the last answer. */
   List<FleetEvent> next(Overview overview, long nowMillis) {
     List<FleetEvent> found = new ArrayList<>();
     Set<String> reported = new LinkedHashSet<>();
     for (NodeRow row : overview.nodes()) {
-      machine(row, overview.problems(), reported, nowMillis).ifPresent(found::add);
+      machineEvent(row, overview.problems(), reported, nowMillis).ifPresent(found::add);
     }
     for (LinkRow row : overview.links()) {
-      link(row, nowMillis).ifPresent(found::add);
+      linkEvent(row, nowMillis).ifPresent(found::add);
     }
-    first = false;
+    firstOverview = false;
     return found;
   }
 
-  private Optional<FleetEvent> machine(
+  private Optional<FleetEvent> machineEvent(
       NodeRow row, List<ProblemRow> problems, Set<String> reported, long now) {
     String name = row.node();
     String state = row.state();
     String key = row.key() + " " + (row.key().isEmpty() ? name : "");
-    Seen before = machines.get(key);
+    ObservedState previous = machines.get(key);
     // Ignore transient states: a broken connection may recover immediately.
     if (state.equals("suspect") || state.equals("starting")) {
       return Optional.empty();
     }
-    boolean isThere = !NodeRow.isGone(state);
-    boolean same = before != null && before.state().equals(state);
+    boolean isPresent = !NodeRow.isGone(state);
+    boolean same = previous != null && previous.state().equals(state);
     if (!same) {
-      machines.put(key, new Seen(state, now, isThere || (before != null && before.seen())));
+      machines.put(
+          key,
+          new ObservedState(
+              state, now, isPresent || (previous != null && previous.everReachable())));
     }
-    boolean begins = before == null && row.self();
-    if (same || first || begins) {
+    boolean begins = previous == null && row.self();
+    if (same || firstOverview || begins) {
       return Optional.empty();
-    } else if (before == null && !isThere) {
+    } else if (previous == null && !isPresent) {
       // An invitation, an entry or a beacon without health data may list a machine before it is
       // reachable.
-      unannounced.add(key);
+      notYetReachable.add(key);
       return Optional.empty();
-    } else if (before == null || (isThere && unannounced.remove(key))) {
+    } else if (previous == null || (isPresent && notYetReachable.remove(key))) {
       return Optional.of(
           FleetEvent.of(now, state, List.of(name), name + FleetEvent.ARRIVED, false));
     } else if (state.equals("ok")) {
-      return well(name, before, now);
+      return recoveryEvent(name, previous, now);
     }
-    return unwell(name, state, before, problems, reported, now);
+    return problemEvent(name, state, previous, problems, reported, now);
   }
 
-  private static Optional<FleetEvent> well(String name, Seen before, long now) {
-    String span = Spans.approximate(now - before.sinceMillis());
-    if (UNWELL.contains(before.state())) {
+  private static Optional<FleetEvent> recoveryEvent(String name, ObservedState previous, long now) {
+    String span = Spans.approximate(now - previous.sinceMillis());
+    if (UNHEALTHY_STATES.contains(previous.state())) {
       String text = "%s is well again after %s.".formatted(name, span);
       return Optional.of(FleetEvent.of(now, "ok", List.of(name), text, true));
     }
     // Report a return only for a peer that was reachable before, not for first contact after this
     // node's start.
-    return before.seen()
+    return previous.everReachable()
         ? Optional.of(
             FleetEvent.of(
                 now, "ok", List.of(name), "%s is back after %s.".formatted(name, span), true))
         : Optional.empty();
   }
 
-  private static Optional<FleetEvent> unwell(
+  private static Optional<FleetEvent> problemEvent(
       String name,
       String state,
-      Seen before,
+      ObservedState previous,
       List<ProblemRow> problems,
       Set<String> reported,
       long now) {
@@ -104,7 +107,7 @@ final class OverviewDiff {
             .filter(each -> each.nodes().contains(name))
             .filter(each -> isCause(each, state))
             .findFirst();
-    if (NodeRow.isGone(state) && !before.seen()) {
+    if (NodeRow.isGone(state) && !previous.everReachable()) {
       return Optional.empty();
     } else if (problem.isEmpty()) {
       // A shutdown notice may only mean that the agent is restarting.
@@ -127,22 +130,24 @@ final class OverviewDiff {
         : problem.fields().containsKey("reading");
   }
 
-  private Optional<FleetEvent> link(LinkRow row, long now) {
+  private Optional<FleetEvent> linkEvent(LinkRow row, long now) {
     String name = row.name();
     String state = row.state();
-    Seen before = links.get(name);
+    ObservedState previous = links.get(name);
     boolean isUp = row.isUp();
-    if (before != null && before.state().equals("up") == isUp) {
+    if (previous != null && previous.state().equals("up") == isUp) {
       return Optional.empty();
     }
-    links.put(name, new Seen(state, now, isUp || (before != null && before.seen())));
-    if (before == null || !before.seen()) {
+    links.put(
+        name,
+        new ObservedState(state, now, isUp || (previous != null && previous.everReachable())));
+    if (previous == null || !previous.everReachable()) {
       return Optional.empty();
     }
     String text =
         isUp
             ? "The link %s is up again after %s."
-                .formatted(name, Spans.approximate(now - before.sinceMillis()))
+                .formatted(name, Spans.approximate(now - previous.sinceMillis()))
             : "The link %s went down: %s.".formatted(name, row.reason());
     return Optional.of(FleetEvent.of(now, isUp ? "up" : "down", List.of(), text, isUp));
   }

@@ -17,19 +17,19 @@ import java.util.Optional;
  */
 final class RepairEventFinder {
   /** The state of a repair whose action only reported what it would do. */
-  static final String REHEARSED = "open";
+  static final String DRY_RUN_STATE = "open";
 
   /**
    * The state of a repair that was cancelled because the problem ended before its action started.
    */
-  static final String SPARED = "cancelled";
+  static final String CANCELLED_STATE = "cancelled";
 
   private static final int ENTRIES_MAX = 500;
 
   private long cursor = -1;
 
   /** Whether no backlog is left. */
-  boolean isCurrent(SwarmNode node) {
+  boolean isCaughtUp(SwarmNode node) {
     return cursor >= node.ledger().arrivals();
   }
 
@@ -47,13 +47,13 @@ final class RepairEventFinder {
           || (stored.entry().body() instanceof Body.Result result
               && RepairNote.dryRunIn(result.text()).isPresent())
           || stored.entry().body() instanceof Body.Cancel) {
-        happening(stored.entry(), node).ifPresent(found::add);
+        toEvent(stored.entry(), node).ifPresent(found::add);
       }
     }
     return found;
   }
 
-  private static Optional<FleetEvent> happening(Entry entry, SwarmNode node) {
+  private static Optional<FleetEvent> toEvent(Entry entry, SwarmNode node) {
     Optional<TaskView> task = entry.key().flatMap((TaskKey key) -> node.ledger().task(key));
     Optional<RepairNote> rule =
         task.filter(TaskView::accepted)
@@ -61,10 +61,10 @@ final class RepairEventFinder {
             .flatMap(RepairNote::of);
     return rule.flatMap(
         note ->
-            happening(entry, task.get(), note, node).map(event -> event.byRule(note.condition())));
+            toEvent(entry, task.get(), note, node).map(event -> event.withRule(note.condition())));
   }
 
-  private static Optional<FleetEvent> happening(
+  private static Optional<FleetEvent> toEvent(
       Entry entry, TaskView task, RepairNote rule, SwarmNode node) {
     String name = node.nameOf(entry.author());
     long at = entry.hlc().wallMillis();
@@ -72,7 +72,7 @@ final class RepairEventFinder {
       String text =
           "%s was well again before it did anything: %s.".formatted(name, rule.condition());
       return task.attempts() == 0 && task.gen() == 0
-          ? Optional.of(FleetEvent.of(at, SPARED, List.of(name), text, true))
+          ? Optional.of(FleetEvent.of(at, CANCELLED_STATE, List.of(name), text, true))
           : Optional.empty();
     }
     String action = task.body().action().text();
@@ -82,7 +82,7 @@ final class RepairEventFinder {
               + " only simulated its repair: "
               + RepairNote.dryRunIn(result.text()).orElseThrow()
               + ".";
-      return Optional.of(FleetEvent.of(at, REHEARSED, List.of(name), text, false));
+      return Optional.of(FleetEvent.of(at, DRY_RUN_STATE, List.of(name), text, false));
     } else if (entry.body() instanceof Body.Note note && RepairNote.isAsking(note.text())) {
       return Optional.of(
           FleetEvent.of(at, "degraded", List.of(name), name + " " + note.text() + ".", false));
@@ -97,8 +97,8 @@ final class RepairEventFinder {
     }
     // A rule's mode may differ from its machine's, so only later entries show whether the action
     // runs.
-    boolean asks = isInMode("approve", entry, node);
-    boolean unsure = asks || isInMode("dry-run", entry, node);
+    boolean needsApproval = isInMode("approve", entry, node);
+    boolean unsure = needsApproval || isInMode("dry-run", entry, node);
     String text =
         cured
             .map(seen -> "%s repaired itself: %s. It used %s.".formatted(name, seen, action))
@@ -117,7 +117,7 @@ final class RepairEventFinder {
     } else if (back.isPresent()) {
       state = "failed";
     } else {
-      state = asks ? "degraded" : "running";
+      state = needsApproval ? "degraded" : "running";
     }
     return Optional.of(FleetEvent.of(at, state, List.of(name), text, cured.isPresent()));
   }

@@ -51,14 +51,15 @@ final class EarlierRolls {
     for (TaskKey key : runner.unfinished()) {
       GroupReader other = GroupReader.of(client, hooks, key).orElseThrow();
       if (isSameOrder(other.plan(), plan)
-          && other.notes().cancel().isEmpty()
+          && other.notes().cancelReason().isEmpty()
           && !Collections.disjoint(machines, other.plan().machines())) {
         Roll roll = other.read();
-        boolean ranOut = ranOutOfTime(other, roll);
+        boolean ranOut = hasOnlyExpired(other, roll);
         if (!ranOut) {
-          requireAtRest(other, roll);
+          requireIdle(other, roll);
         }
-        List<GroupMember> open = ranOut ? roll.in(GroupMember.State.EXPIRED) : roll.open();
+        List<GroupMember> open =
+            ranOut ? roll.membersIn(GroupMember.State.EXPIRED) : roll.openMembers();
         if (!open.isEmpty() && open.stream().allMatch(one -> machines.contains(one.machine()))) {
           replaced.add(other);
         }
@@ -68,10 +69,10 @@ final class EarlierRolls {
   }
 
   /** Whether the roll has expired without any other failure. */
-  private static boolean ranOutOfTime(GroupReader group, Roll roll) {
-    return roll.failure().filter(one -> !one.hasTask()).isPresent()
-        && group.notes().stop().stream().allMatch(RollStop.Cause.EXPIRED::matches)
-        && !roll.isHeld();
+  private static boolean hasOnlyExpired(GroupReader group, Roll roll) {
+    return roll.firstFailure().filter(one -> !one.hasTask()).isPresent()
+        && group.notes().stopReason().stream().allMatch(RollStop.Cause.EXPIRED::matches)
+        && !roll.isBatchInProgress();
   }
 
   private static boolean isSameOrder(GroupPlan one, GroupPlan other) {
@@ -80,20 +81,20 @@ final class EarlierRolls {
         && one.spec().parameters().equals(other.spec().parameters());
   }
 
-  private static void requireAtRest(GroupReader group, Roll roll) {
+  private static void requireIdle(GroupReader group, Roll roll) {
     String id = group.key().brief();
     String earlier = "an earlier roll of " + group.plan().action();
-    if (group.notes().stop().isPresent() || roll.failure().isPresent()) {
+    if (group.notes().stopReason().isPresent() || roll.firstFailure().isPresent()) {
       throw new CallRefusal(
           Exit.FAILED,
           earlier + " has stopped",
           (group.plan().isExpired() ? "" : "continue it: echofield task retry " + id + "; or ")
               + "cancel it: echofield task cancel "
               + id);
-    } else if (!roll.next().isEmpty()
-        || !roll.missing().isEmpty()
-        || roll.receives()
-        || roll.isHeld()) {
+    } else if (!roll.nextBatch().isEmpty()
+        || !roll.missingMembers().isEmpty()
+        || roll.isReceivingPackages()
+        || roll.isBatchInProgress()) {
       throw new CallRefusal(
           Exit.FAILED,
           earlier + " is still running",

@@ -34,16 +34,18 @@ final class GroupChanges {
 
   TaskChanged cancel(String reason) {
     String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
-    boolean isNew = group.notes().cancel().isEmpty() && !roll.isDone();
+    boolean isNew = group.notes().cancelReason().isEmpty() && !roll.isDone();
     if (isNew) {
       // Write the note first, so that no further batch begins.
-      writer.note(group, new GroupNote.Cancelled(fitting));
+      writer.addNote(group, new GroupNote.Cancelled(fitting));
     }
     int changed = writer.cancel(group, group.read().members(), fitting);
-    return changed(
+    return result(
         new TaskChanged.OfGroup(changed, Optional.empty()),
         isNew,
-        "the group is " + (group.notes().cancel().isPresent() ? "cancelled" : "done") + " already");
+        "the group is "
+            + (group.notes().cancelReason().isPresent() ? "cancelled" : "done")
+            + " already");
   }
 
   TaskChanged retry(RollTexts texts) {
@@ -55,29 +57,29 @@ final class GroupChanges {
           "cancel it, then add it again: echofield task cancel " + group.key().brief());
     }
     int changed =
-        writer.retry(group, roll.in(GroupMember.State.FAILED))
+        writer.retry(group, roll.membersIn(GroupMember.State.FAILED))
             // Cancelled tasks are retried on the machines that replaced their targets.
-            + writer.retry(group, roll.in(GroupMember.State.CANCELLED));
-    Optional<GroupReader> puts = group.needsInput() ? group.earlier() : Optional.empty();
+            + writer.retry(group, roll.membersIn(GroupMember.State.CANCELLED));
+    Optional<GroupReader> puts = group.needsInput() ? group.predecessor() : Optional.empty();
     if (puts.filter(one -> one.plan().action().equals(TransferKind.PUT.action())).isPresent()) {
-      changed += writer.retry(puts.get(), puts.get().read().in(GroupMember.State.FAILED));
+      changed += writer.retry(puts.get(), puts.get().read().membersIn(GroupMember.State.FAILED));
     }
     boolean continues =
-        !group.isOver()
-            && (group.notes().stop().isPresent()
-                || roll.failure().isPresent()
-                || !roll.missing().isEmpty());
+        !group.isFinished()
+            && (group.notes().stopReason().isPresent()
+                || roll.firstFailure().isPresent()
+                || !roll.missingMembers().isEmpty());
     if (continues) {
       group.readNotes();
       if (group.plan().isRoll()) {
-        writer.note(group, texts.retried(group, roll));
+        writer.addNote(group, texts.retryNote(group, roll));
       }
       group
           .notes()
-          .continuing((puts.isPresent() ? group.read() : roll).toSkip())
-          .forEach(note -> writer.note(group, note));
+          .resumeNotes((puts.isPresent() ? group.read() : roll).indexesToSkip())
+          .forEach(note -> writer.addNote(group, note));
     }
-    return changed(
+    return result(
         new TaskChanged.OfGroup(changed, Optional.of(continues)),
         continues,
         "no task of this group has failed");
@@ -85,27 +87,28 @@ final class GroupChanges {
 
   TaskChanged approve() {
     requireNotCancelled();
-    boolean isNew = !group.isOver() && !group.notes().isApproved();
+    boolean isNew = !group.isFinished() && !group.notes().isApproved();
     if (isNew) {
-      writer.note(group, GroupNote.Mark.APPROVED);
+      writer.addNote(group, GroupNote.Mark.APPROVED);
     }
-    return changed(
+    return result(
         new TaskChanged.OfGroup(writer.approve(group, roll.members()), Optional.empty()),
         isNew,
         "no task of this group is left to approve");
   }
 
   private void requireNotCancelled() {
-    if (group.notes().cancel().isPresent()) {
+    if (group.notes().cancelReason().isPresent()) {
       throw new CallRefusal(
           Exit.FAILED, "the group is cancelled", "to run it again: echofield task add");
     }
   }
 
-  private TaskChanged changed(TaskChanged.OfGroup change, boolean wroteNote, String nothing) {
+  private TaskChanged result(
+      TaskChanged.OfGroup change, boolean wroteNote, String noChangeMessage) {
     if (change.tasks() == 0 && !wroteNote) {
       throw new CallRefusal(
-          Exit.FAILED, nothing, "see: echofield task show " + group.key().brief());
+          Exit.FAILED, noChangeMessage, "see: echofield task show " + group.key().brief());
     }
     return new TaskChanged(
         group.head().id().toString(),

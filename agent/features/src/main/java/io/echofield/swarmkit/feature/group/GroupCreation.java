@@ -64,7 +64,7 @@ final class GroupCreation {
   TaskAdded.OfGroup check(Arguments arguments) {
     List<String> notices = new ArrayList<>();
     GroupPlan plan = plan(arguments, notices);
-    rolls.replacedBy(plan).forEach(roll -> notices.add(replaces(roll)));
+    rolls.replacedBy(plan).forEach(roll -> notices.add(replacementNotice(roll)));
     return answer(plan, notices, Optional.empty(), Optional.empty());
   }
 
@@ -100,14 +100,14 @@ final class GroupCreation {
     TaskKey head = plan.write(request, client::write).key();
     for (GroupReader roll : replaced) {
       TaskChanged unused =
-          runner.between(
+          runner.runBetweenSteps(
               () -> new GroupChanges(client, roll).cancel("replaced by " + head.brief()));
-      notices.add(replaces(roll));
+      notices.add(replacementNotice(roll));
     }
     return GroupReader.of(client, hooks, head).orElseThrow();
   }
 
-  private static String replaces(GroupReader roll) {
+  private static String replacementNotice(GroupReader roll) {
     return "this replaces the roll " + roll.key().brief() + ", which waited for absent machines";
   }
 
@@ -161,21 +161,22 @@ final class GroupCreation {
     List<Author> chosen =
         task.after()
             .flatMap(id -> GroupReader.of(client, hooks, id.key()))
-            .map(earlier -> within(earlier, choice, matched.machines(), notices))
+            .map(earlier -> restrictToGroup(earlier, choice, matched.machines(), notices))
             .orElse(matched.machines());
     List<Author> machines =
         arguments.flag("unchecked")
             ? chosen
-            : able(task, choice, chosen, batch > 0 || isReboot, notices);
+            : checkMachines(task, choice, chosen, batch > 0 || isReboot, notices);
     Spec spec = task.spec();
     if (isReboot && machines.size() > 1) {
-      requireReboots(machines, batch);
+      validateRebootRoll(machines, batch);
       SortedMap<String, String> parameters = new TreeMap<>(spec.parameters());
       parameters.put(Orders.CONFIRM, "true");
       spec = new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), parameters);
       batch = 1;
     }
-    Map<Boolean, List<Author>> reachable = client.query(node -> byPresence(node, machines));
+    Map<Boolean, List<Author>> reachable =
+        client.query(node -> partitionByReachability(node, machines));
     List<Author> ordered =
         Stream.concat(reachable.get(true).stream(), reachable.get(false).stream()).toList();
     GroupPlan plan =
@@ -197,7 +198,7 @@ final class GroupCreation {
    * Returns those machines that belong to the earlier group. Throws if none does, or if a machine
    * named explicitly does not.
    */
-  private List<Author> within(
+  private List<Author> restrictToGroup(
       GroupReader earlier, MachineChoice choice, List<Author> machines, List<String> notices) {
     List<String> outside =
         client.query(
@@ -235,7 +236,7 @@ final class GroupCreation {
     List<Author> one =
         client.query(
             node -> choice.isEmpty() ? List.of(node.self()) : choice.resolve(node).machines());
-    Author machine = within(earlier, choice, one, new ArrayList<>()).get(0);
+    Author machine = restrictToGroup(earlier, choice, one, new ArrayList<>()).get(0);
     TaskView own =
         client
             .query(node -> earlier.taskOf(node, machine))
@@ -254,7 +255,8 @@ final class GroupCreation {
    * Partitions machines by reachability. This machine comes last among the reachable ones, because
    * it leads the roll and the task may harm it.
    */
-  private static Map<Boolean, List<Author>> byPresence(SwarmNode node, List<Author> machines) {
+  private static Map<Boolean, List<Author>> partitionByReachability(
+      SwarmNode node, List<Author> machines) {
     long now = System.currentTimeMillis();
     return machines.stream()
         .sorted(Comparator.comparing(node.self()::equals))
@@ -270,7 +272,7 @@ final class GroupCreation {
    * @param strict whether one machine that cannot run it is an error. Otherwise its task fails,
    *     unless the machine gets the action first
    */
-  private List<Author> able(
+  private List<Author> checkMachines(
       Command.AddTask task,
       MachineChoice choice,
       List<Author> machines,
@@ -299,7 +301,7 @@ final class GroupCreation {
       throw new CallRefusal(
           first.exit(),
           first.error() + ", so the roll would stop there",
-          (advises ? first.nextStep() + "; " : "") + leaveOut(unable));
+          (advises ? first.nextStep() + "; " : "") + exclusionAdvice(unable));
     }
     unable.forEach(machine -> notices.add(found.get(machine).error() + ", so its task may fail"));
     found.values().stream()
@@ -310,7 +312,7 @@ final class GroupCreation {
     return List.copyOf(found.keySet());
   }
 
-  private String leaveOut(List<Author> machines) {
+  private String exclusionAdvice(List<Author> machines) {
     return client.query(
         node ->
             machines.stream()
@@ -324,14 +326,17 @@ final class GroupCreation {
                         "'")));
   }
 
-  private void requireReboots(List<Author> machines, int batch) {
+  private void validateRebootRoll(List<Author> machines, int batch) {
     if (batch > 1) {
       throw new CallRefusal(Exit.USAGE, "machines reboot one at a time", "omit --batch");
     }
     long now = System.currentTimeMillis();
     List<Author> unable =
         client.query(
-            node -> machines.stream().filter(machine -> !mayConfirm(node, machine, now)).toList());
+            node ->
+                machines.stream()
+                    .filter(machine -> !canConfirmReboot(node, machine, now))
+                    .toList());
     if (!unable.isEmpty()) {
       String names =
           client.query(
@@ -339,7 +344,7 @@ final class GroupCreation {
       throw new CallRefusal(
           Exit.DENIED,
           names + " cannot confirm a reboot, so nothing was added",
-          "update EchoField there, or reboot each with --on NODE; " + leaveOut(unable));
+          "update EchoField there, or reboot each with --on NODE; " + exclusionAdvice(unable));
     }
   }
 
@@ -347,7 +352,7 @@ final class GroupCreation {
    * Whether a machine may be able to confirm a reboot. One behind a gateway has no profile here and
    * is assumed to; if its release is too old, it refuses the task.
    */
-  private static boolean mayConfirm(SwarmNode node, Author machine, long nowMillis) {
+  private static boolean canConfirmReboot(SwarmNode node, Author machine, long nowMillis) {
     return new PeerAbilities(node, machine)
         .acceptsParameter(new ActionName(Orders.REBOOT), Orders.CONFIRM)
         .orElseGet(() -> Contact.of(node, machine, nowMillis) != Contact.INDIRECT);

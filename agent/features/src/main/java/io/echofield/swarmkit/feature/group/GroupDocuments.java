@@ -48,7 +48,7 @@ final class GroupDocuments {
   private static final int HISTORY_MAX = 64;
 
   /** Time allowed for an agent restart on a machine that was reachable when the group was added. */
-  private static final long RESTART_MILLIS = 120_000;
+  private static final long RESTART_GRACE_MILLIS = 120_000;
 
   private final NodeClient client;
   private final TaskCalls tasks;
@@ -56,7 +56,7 @@ final class GroupDocuments {
   private final Roll roll;
   private final long nowMillis = System.currentTimeMillis();
   private final boolean isHalted;
-  private final boolean isLed;
+  private final boolean isLeaderReachable;
 
   /** The machines that may still run their cancelled task. */
   private final List<GroupMember> cancelling = new ArrayList<>();
@@ -67,19 +67,20 @@ final class GroupDocuments {
     this.group = group;
     this.roll = group.read();
     client.forEachSlice(
-        roll.in(State.CANCELLED),
+        roll.membersIn(State.CANCELLED),
         (node, slice) ->
             slice.stream()
                 .filter(
-                    one ->
+                    member ->
                         group
-                            .task(node, one.index())
+                            .task(node, member.index())
                             .filter(task -> Cancelling.isInProgress(task, node.roster(), nowMillis))
                             .isPresent())
                 .forEach(cancelling::add));
-    boolean stops = roll.failure().isPresent() || group.notes().stop().isPresent();
-    this.isHalted = group.notes().cancel().isPresent() || (stops && !group.notes().isContinuing());
-    this.isLed =
+    boolean stops = roll.firstFailure().isPresent() || group.notes().stopReason().isPresent();
+    this.isHalted =
+        group.notes().cancelReason().isPresent() || (stops && !group.notes().isContinuing());
+    this.isLeaderReachable =
         client.query(
             node -> Contact.of(node, group.head().creator(), nowMillis) == Contact.REACHABLE);
   }
@@ -91,77 +92,84 @@ final class GroupDocuments {
   private ReportedStatus status() {
     boolean continues =
         group.notes().isContinuing()
-            || !(roll.next().isEmpty() && roll.missing().isEmpty())
-            || roll.receives()
-            || roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable);
+            || !(roll.nextBatch().isEmpty() && roll.missingMembers().isEmpty())
+            || roll.isReceivingPackages()
+            || roll.membersIn(State.BEHIND).stream().anyMatch(GroupMember::isReachable);
     // The leader is about to record the stop.
     boolean stops =
-        isLed
-            && roll.failure().isPresent()
-            && group.notes().stop().isEmpty()
-            && group.notes().cancel().isEmpty()
-            && !group.isOver();
-    if ((isLed && !isHalted && continues) || stops || mayRestart() || roll.isHeld()) {
+        isLeaderReachable
+            && roll.firstFailure().isPresent()
+            && group.notes().stopReason().isEmpty()
+            && group.notes().cancelReason().isEmpty()
+            && !group.isFinished();
+    if ((isLeaderReachable && !isHalted && continues)
+        || stops
+        || mayBeRestarting()
+        || roll.isBatchInProgress()) {
       return ReportedStatus.RUNNING;
-    } else if (group.notes().cancel().isPresent() && !roll.isDone()) {
+    } else if (group.notes().cancelReason().isPresent() && !roll.isDone()) {
       return ReportedStatus.CANCELLED;
-    } else if (group.notes().stop().isPresent()
-        || !roll.in(State.FAILED, State.EXPIRED, State.BLOCKED, State.CONTRADICTED).isEmpty()) {
+    } else if (group.notes().stopReason().isPresent()
+        || !roll.membersIn(State.FAILED, State.EXPIRED, State.BLOCKED, State.CONTRADICTED)
+            .isEmpty()) {
       return ReportedStatus.FAILED;
-    } else if (!roll.open().isEmpty()) {
+    } else if (!roll.openMembers().isEmpty()) {
       return ReportedStatus.OPEN;
     }
     return roll.isDone() ? ReportedStatus.DONE : ReportedStatus.CANCELLED;
   }
 
-  private boolean mayRestart() {
+  private boolean mayBeRestarting() {
     List<GroupMember> gone =
         roll.members().stream()
-            .limit(roll.present())
-            .filter(one -> !group.plan().isRoll() && one.isUnderWay())
+            .limit(roll.reachableCount())
+            .filter(member -> !group.plan().isRoll() && member.isInProgress())
             .toList();
     return !gone.isEmpty()
         && client.query(
             node ->
                 gone.stream()
-                    .flatMap(one -> node.board().peer(one.machine()).stream())
-                    .anyMatch(peer -> nowMillis - peer.lastSeenWallMillis() < RESTART_MILLIS));
+                    .flatMap(member -> node.board().peer(member.machine()).stream())
+                    .anyMatch(
+                        peer -> nowMillis - peer.lastSeenWallMillis() < RESTART_GRACE_MILLIS));
   }
 
-  /** {@code forPeople}: counts machines that are still cancelling separately. */
-  private Map<ReportedStatus, Integer> counts(boolean forPeople) {
+  /** {@code forDisplay}: counts machines that are still cancelling separately. */
+  private Map<ReportedStatus, Integer> counts(boolean forDisplay) {
     Map<ReportedStatus, Integer> counts = new LinkedHashMap<>();
     roll.members().stream()
         .sorted(Comparator.comparing(GroupMember::state))
         .map(
-            one ->
-                forPeople && cancelling.contains(one)
+            member ->
+                forDisplay && cancelling.contains(member)
                     ? ReportedStatus.CANCELLING
-                    : one.state().status())
+                    : member.state().status())
         .forEach(status -> counts.merge(status, 1, Integer::sum));
     return counts;
   }
 
-  private String sentence() {
+  private String summary() {
     String counts =
         counts(true).entrySet().stream()
             .map(count -> count.getValue() + " " + count.getKey().word())
             .collect(Collectors.joining(", "));
     List<GroupMember> silent =
-        roll.missing().stream().filter(one -> !isHalted && isLed && !one.isReachable()).toList();
+        roll.missingMembers().stream()
+            .filter(member -> !isHalted && isLeaderReachable && !member.isReachable())
+            .toList();
     if (!silent.isEmpty()) {
       String names =
           client.query(
               node ->
                   MessageCatalog.joinNames(
-                      silent.stream().map(one -> node.nameOf(one.machine())).toList()));
+                      silent.stream().map(member -> node.nameOf(member.machine())).toList()));
       return counts
           + ". The roll waits for "
           + names
           + (silent.size() == 1 ? ", which is" : ", which are")
           + " silent.";
     }
-    Optional<String> stop = isHalted ? group.notes().stop() : Optional.empty();
+    Optional<String> stop = isHalted ? group.notes().stopReason() : Optional.empty();
     return counts + "." + stop.map(cause -> " The roll stopped: " + cause + ".").orElse("");
   }
 
@@ -186,9 +194,9 @@ final class GroupDocuments {
         plan.spec().priority(),
         created,
         created,
-        group.notes().stop().or(group.notes()::cancel).orElse(""),
+        group.notes().stopReason().or(group.notes()::cancelReason).orElse(""),
         Optional.empty(),
-        sentence(),
+        summary(),
         "task-group",
         Optional.empty(),
         Optional.of(counts(false)),
@@ -198,12 +206,12 @@ final class GroupDocuments {
         Optional.of(
             new TaskRow.Roll(
                 plan.isRoll() ? Optional.of(plan.batch()) : Optional.empty(),
-                group.notes().stop().isPresent())),
+                group.notes().stopReason().isPresent())),
         parameters);
   }
 
   /** Adds to a cancel response whether any machines are still running their tasks. */
-  TaskChanged cancelled(TaskChanged answer) {
+  TaskChanged withCancelProgress(TaskChanged answer) {
     return cancelling.isEmpty()
         ? answer
         : new TaskChanged(
@@ -211,7 +219,7 @@ final class GroupDocuments {
             answer.group(),
             Optional.of(true),
             Optional.empty(),
-            Optional.of(sentence()));
+            Optional.of(summary()));
   }
 
   TaskShow show() {
@@ -221,10 +229,10 @@ final class GroupDocuments {
         roll.members(),
         (node, slice) -> {
           TaskDocuments documents = tasks.documentsOf(node);
-          slice.forEach(one -> machines.add(machine(node, documents, describer, one)));
+          slice.forEach(member -> machines.add(machineRow(node, documents, describer, member)));
         });
     machines.sort(Comparator.comparing(Machine::node, NaturalOrder.NAMES));
-    Optional<String> next = Documents.unlessEmpty(next(machines));
+    Optional<String> next = Documents.unlessEmpty(nextStep(machines));
     return new TaskShow(
         new TaskShow.Details(row(), Optional.empty(), List.of(), Optional.empty(), next),
         Optional.of(machines),
@@ -252,41 +260,41 @@ final class GroupDocuments {
         shown.archived());
   }
 
-  private String next(List<Machine> machines) {
+  private String nextStep(List<Machine> machines) {
     String id = group.key().brief();
     String giveUp = "echofield task cancel " + id + ", to give up";
-    if (group.notes().cancel().isPresent() || !group.entries().archived().isEmpty()) {
+    if (group.notes().cancelReason().isPresent() || !group.entries().archived().isEmpty()) {
       return "";
     } else if (group.plan().isExpired() && status() == ReportedStatus.FAILED) {
       return "echofield task cancel " + id + ", and add it again: it has expired";
-    } else if (group.notes().stop().isPresent()) {
+    } else if (group.notes().stopReason().isPresent()) {
       String wait =
           group.rollbackWait().map(time -> "first wait " + time + " for a rollback; ").orElse("");
       return wait + "echofield task retry " + id + ", to continue; " + giveUp;
-    } else if (!roll.in(State.FAILED).isEmpty()) {
+    } else if (!roll.membersIn(State.FAILED).isEmpty()) {
       return "echofield task retry " + id + ", to run the failed ones again";
-    } else if (!roll.in(State.BLOCKED).isEmpty() && group.plan().after().isPresent()) {
+    } else if (!roll.membersIn(State.BLOCKED).isEmpty() && group.plan().after().isPresent()) {
       String first = group.plan().after().get().key().brief();
       return "echofield task show " + first + ", to see what blocks it; " + giveUp;
     }
-    boolean asks =
+    boolean needsApproval =
         machines.stream()
             .flatMap(machine -> machine.code().stream())
             .anyMatch(
                 List.of(TaskCode.TARGET_ASKS.word(), TaskCode.TASK_NEEDS_APPROVAL.word())
                     ::contains);
-    return asks ? "echofield task approve " + id + ", to let it run on all machines" : "";
+    return needsApproval ? "echofield task approve " + id + ", to let it run on all machines" : "";
   }
 
-  private Machine machine(
-      SwarmNode node, TaskDocuments documents, GroupHook.Describer describer, GroupMember one) {
-    Optional<TaskView> task = group.task(node, one.index());
-    Optional<TaskRow> brief =
-        one.state() == State.WAITING || cancelling.contains(one)
+  private Machine machineRow(
+      SwarmNode node, TaskDocuments documents, GroupHook.Describer describer, GroupMember member) {
+    Optional<TaskView> task = group.task(node, member.index());
+    Optional<TaskRow> taskRow =
+        member.state() == State.WAITING || cancelling.contains(member)
             ? task.map(documents::row)
             : Optional.empty();
     Optional<String> result =
-        one.state().isOpen() ? Optional.empty() : task.flatMap(GroupDocuments::result);
+        member.state().isOpen() ? Optional.empty() : task.flatMap(GroupDocuments::result);
     String last =
         result.stream()
             .flatMap(String::lines)
@@ -294,30 +302,32 @@ final class GroupDocuments {
             .reduce((earlier, later) -> later)
             .orElse("");
     Optional<TaskView> put =
-        one.state() == State.RECEIVING && one.isReachable() && !isHalted
-            ? group.arriving(node, one.index())
+        member.state() == State.RECEIVING && member.isReachable() && !isHalted
+            ? group.pendingPackage(node, member.index())
             : Optional.empty();
     Optional<String> progress =
         put.isPresent()
             ? put.flatMap(documents::progress).map(text -> inputName() + ": " + text)
             : task.flatMap(documents::progress);
     Optional<String> described =
-        stage(one).flatMap(stage -> task.flatMap(found -> describer.describe(node, found, stage)));
+        stage(member)
+            .flatMap(stage -> task.flatMap(found -> describer.describe(node, found, stage)));
     String text =
-        switch (one.state()) {
+        switch (member.state()) {
           case DONE -> described.orElse(last);
-          case FAILED -> failure(task.orElseThrow().reason(), last);
+          case FAILED -> describeFailure(task.orElseThrow().reason(), last);
           case CANCELLED ->
-              brief.map(TaskRow::why).or(() -> task.map(TaskView::reason)).orElse("not started");
+              taskRow.map(TaskRow::why).or(() -> task.map(TaskView::reason)).orElse("not started");
           case EXPIRED -> "";
-          case BLOCKED, BEHIND -> behind(node, one);
+          case BLOCKED, BEHIND -> describeDependency(node, member);
           case REMOVED -> "no longer a member";
           case UNCONFIRMED, CONTRADICTED ->
               group
-                  .objection(node, one.index())
+                  .objection(node, member.index())
                   .or(() -> described)
                   .orElse("done, but not verified yet");
-          case RUNNING -> one.isReachable() ? described.orElse("") : "silent" + since(node, one);
+          case RUNNING ->
+              member.isReachable() ? described.orElse("") : "silent" + lastSeenSuffix(node, member);
           case RECEIVING ->
               put.map(
                       open ->
@@ -325,24 +335,24 @@ final class GroupDocuments {
                               + inputName()
                               + "; see: echofield why task "
                               + open.id().key().brief())
-                  .orElseGet(() -> waits(node, one, brief, described));
-          case WAITING -> waits(node, one, brief, described);
+                  .orElseGet(() -> describeWaiting(node, member, taskRow, described));
+          case WAITING -> describeWaiting(node, member, taskRow, described);
         };
     return new Machine(
-        node.nameOf(one.machine()),
-        one.state().status(),
-        one.isReachable(),
-        brief.flatMap(TaskRow::cancelling),
+        node.nameOf(member.machine()),
+        member.state().status(),
+        member.isReachable(),
+        taskRow.flatMap(TaskRow::cancelling),
         task.map(found -> found.id().toString()),
         put.map(open -> open.id().toString()),
-        brief.map(TaskRow::code),
-        task.flatMap(found -> seconds(node, found, one)),
+        taskRow.map(TaskRow::code),
+        task.flatMap(found -> durationSeconds(node, found, member)),
         progress.orElse(text),
         result);
   }
 
-  private static Optional<GroupHook.Stage> stage(GroupMember one) {
-    return switch (one.state()) {
+  private static Optional<GroupHook.Stage> stage(GroupMember member) {
+    return switch (member.state()) {
       case WAITING -> Optional.of(GroupHook.Stage.NOT_STARTED);
       case RUNNING -> Optional.of(GroupHook.Stage.RUNNING);
       case UNCONFIRMED -> Optional.of(GroupHook.Stage.UNCONFIRMED);
@@ -355,18 +365,18 @@ final class GroupDocuments {
     return group.hook().inputName().orElseThrow();
   }
 
-  private String behind(SwarmNode node, GroupMember one) {
+  private String describeDependency(SwarmNode node, GroupMember member) {
     String first =
         "task " + group.plan().after().orElseThrow().key().brief() + " must be done first";
     return group
-        .after(node, one.index())
+        .prerequisite(node, member.index())
         .flatMap(id -> node.ledger().task(id.key()))
-        .filter(put -> group.isInput(put, one.index()))
+        .filter(put -> group.isInput(put, member.index()))
         .map(put -> "its " + inputName() + " did not arrive: " + put.reason())
         .orElse(first);
   }
 
-  private String failure(String reason, String output) {
+  private String describeFailure(String reason, String output) {
     Optional<String> exit = ScriptEnd.exitCode(reason);
     String cause = exit.map("exit "::concat).orElse(reason);
     // After a rollback the reason says all, and the output is only a log.
@@ -387,67 +397,68 @@ final class GroupDocuments {
         .findFirst();
   }
 
-  private String waits(
-      SwarmNode node, GroupMember one, Optional<TaskRow> brief, Optional<String> described) {
-    if (!one.hasTask() && isHalted) {
+  private String describeWaiting(
+      SwarmNode node, GroupMember member, Optional<TaskRow> taskRow, Optional<String> described) {
+    if (!member.hasTask() && isHalted) {
       return "not started";
-    } else if (one.contact() == Contact.INDIRECT) {
+    } else if (member.contact() == Contact.INDIRECT) {
       return "runs when the task reaches it";
-    } else if (!one.isReachable()) {
-      boolean holds = !isHalted && roll.missing().contains(one);
+    } else if (!member.isReachable()) {
+      boolean holds = !isHalted && roll.missingMembers().contains(member);
       return holds
-          ? "silent" + since(node, one) + "; the roll waits for it"
-          : "away" + since(node, one) + "; runs when it returns";
-    } else if (!one.hasTask()) {
-      return isLed
+          ? "silent" + lastSeenSuffix(node, member) + "; the roll waits for it"
+          : "away" + lastSeenSuffix(node, member) + "; runs when it returns";
+    } else if (!member.hasTask()) {
+      return isLeaderReachable
           ? "for its turn"
           : "for " + node.nameOf(group.head().creator()) + ", which leads the roll";
     }
-    List<String> usual = List.of(TaskCode.TARGET_NOT_STARTED.word(), TaskCode.TASK_NEXT.word());
-    return brief
+    List<String> routineCodes =
+        List.of(TaskCode.TARGET_NOT_STARTED.word(), TaskCode.TASK_NEXT.word());
+    return taskRow
         // The task has started since the group was read.
         .filter(row -> !row.code().equals(TaskCode.TASK_RUNNING.word()))
         .filter(
             row ->
-                !usual.contains(row.code())
+                !routineCodes.contains(row.code())
                     || (!isHalted && row.findings().orElseThrow().fields().containsKey("job")))
         .map(TaskRow::why)
-        .orElseGet(() -> notStarted(described));
+        .orElseGet(() -> describeNotStarted(described));
   }
 
   /** Explains the state of a reachable machine that has received its task but not started it. */
-  private String notStarted(Optional<String> described) {
-    if (isHalted && group.notes().cancel().isEmpty()) {
+  private String describeNotStarted(Optional<String> described) {
+    if (isHalted && group.notes().cancelReason().isEmpty()) {
       return "already has its task and will still run it";
     }
     return described.orElse("");
   }
 
-  private String since(SwarmNode node, GroupMember one) {
+  private String lastSeenSuffix(SwarmNode node, GroupMember member) {
     return node.board()
-        .peer(one.machine())
+        .peer(member.machine())
         .map(Peer::lastSeenWallMillis)
         .filter(WallTime::isPlausible)
         .map(
-            heard ->
+            lastSeen ->
                 " since "
                     + ReturnTimeFormat.text(
-                        Instant.ofEpochMilli(heard),
+                        Instant.ofEpochMilli(lastSeen),
                         Instant.ofEpochMilli(nowMillis),
                         ZoneId.systemDefault()))
         .orElse("");
   }
 
   /** Returns how long the last attempt took, or has been running. */
-  private Optional<Long> seconds(SwarmNode node, TaskView task, GroupMember one) {
-    if (one.state() == State.WAITING
-        || one.state() == State.CANCELLED
-        || (one.state().isOpen() && !one.isReachable())) {
+  private Optional<Long> durationSeconds(SwarmNode node, TaskView task, GroupMember member) {
+    if (member.state() == State.WAITING
+        || member.state() == State.CANCELLED
+        || (member.state().isOpen() && !member.isReachable())) {
       return Optional.empty();
     }
     Body running = new Body.Life(task.gen(), task.term(), Phase.RUNNING, "");
     long end =
-        one.state().isOpen()
+        member.state().isOpen()
             ? nowMillis
             : group.hook().report(task).map(Entry::hlc).orElse(task.updated()).wallMillis();
     return group.entries().history(node, task.id().key(), 0, HISTORY_MAX).stream()

@@ -52,7 +52,7 @@ final class GroupFeature implements Feature, TaskGroups {
       runner.start();
     }
     if (node.isLive() && reboot.isDue()) {
-      rebootTimer.plan(0);
+      rebootTimer.schedule(0);
     }
   }
 
@@ -62,7 +62,7 @@ final class GroupFeature implements Feature, TaskGroups {
       return Optional.empty();
     }
     Optional<GroupReader> group = GroupReader.of(client, hooks, head.id().key());
-    return found(
+    return requireGroup(
         group,
         "this node does not have all of that group yet",
         "try again later, or on the node that added it");
@@ -81,7 +81,7 @@ final class GroupFeature implements Feature, TaskGroups {
                 bare ->
                     GroupReader.of(
                         client, hooks, key, new TaskEntries(archive.withParts(bare.tasks()))));
-    return found(
+    return requireGroup(
         group,
         "part of that group is missing from the archive",
         "see its tasks: echofield task list --archived");
@@ -91,9 +91,10 @@ final class GroupFeature implements Feature, TaskGroups {
     return task.body().action().equals(GroupPlan.TYPE.action());
   }
 
-  private Optional<Group> found(Optional<GroupReader> group, String incomplete, String next) {
+  private Optional<Group> requireGroup(
+      Optional<GroupReader> group, String errorMessage, String next) {
     return Optional.of(
-        new Found(group.orElseThrow(() -> new CallRefusal(Exit.FAILED, incomplete, next))));
+        new GroupHandle(group.orElseThrow(() -> new CallRefusal(Exit.FAILED, errorMessage, next))));
   }
 
   @Override
@@ -127,37 +128,38 @@ final class GroupFeature implements Feature, TaskGroups {
     rebootTimer.close();
   }
 
-  private final class Found implements Group {
+  private final class GroupHandle implements Group {
     private final GroupReader group;
 
-    Found(GroupReader group) {
+    GroupHandle(GroupReader group) {
       this.group = group;
     }
 
     @Override
     public TaskShow show() {
-      return whole(documents().show());
+      return requireRetained(documents().show());
     }
 
     @Override
     public TaskWhy.OfGroup explain() {
-      return whole(documents().why());
+      return requireRetained(documents().why());
     }
 
     @Override
     public TaskChanged cancel(String reason) {
-      TaskChanged answer = runner.between(() -> new GroupChanges(client, group).cancel(reason));
-      return documents().cancelled(answer);
+      TaskChanged answer =
+          runner.runBetweenSteps(() -> new GroupChanges(client, group).cancel(reason));
+      return documents().withCancelProgress(answer);
     }
 
     @Override
     public TaskChanged retry() {
-      return runner.between(() -> new GroupChanges(client, group).retry(texts));
+      return runner.runBetweenSteps(() -> new GroupChanges(client, group).retry(texts));
     }
 
     @Override
     public TaskChanged approve() {
-      return runner.between(() -> new GroupChanges(client, group).approve());
+      return runner.runBetweenSteps(() -> new GroupChanges(client, group).approve());
     }
 
     @Override
@@ -182,7 +184,7 @@ final class GroupFeature implements Feature, TaskGroups {
      * Returns the response, or throws if retention deleted the group while it was being read, since
      * parts may be missing.
      */
-    private <T> T whole(T answer) {
+    private <T> T requireRetained(T answer) {
       if (group.entries().archived().isEmpty()
           && client.query(core -> core.ledger().floor().forgets(group.head().create()))) {
         throw new CallRefusal(

@@ -26,7 +26,7 @@ final class GroupList {
    * Maximum number of group machines per requested row. A page ends early when it reaches this
    * limit.
    */
-  private static final int MACHINES_A_ROW = 20;
+  private static final int MACHINES_PER_ROW = 20;
 
   private static final TaskFilter FILTER = TaskFilter.ALL.withoutInternal();
 
@@ -37,7 +37,7 @@ final class GroupList {
   private final Set<TaskKey> heads = new TreeSet<>();
 
   /** The tasks that are represented by their group's row. */
-  private final Set<TaskKey> folded = new TreeSet<>();
+  private final Set<TaskKey> groupedTasks = new TreeSet<>();
 
   GroupList(NodeClient client, GroupHooks hooks, TaskCalls tasks) {
     this.client = client;
@@ -54,19 +54,20 @@ final class GroupList {
     if (last.isEmpty()) {
       unfinished.stream().limit(limit - 1L).forEach(this::addGroup);
     }
-    int before = folded.size();
+    int before = groupedTasks.size();
     while (true) {
       Optional<TaskSortKey> after = last;
       List<TaskSortKey> page =
           client.queryTaskList(node -> node.ledger().index().page(FILTER, after, PAGE_TASKS));
       for (int at = 0; at < page.size(); ) {
-        boolean isFull = rows.size() >= limit || folded.size() - before >= limit * MACHINES_A_ROW;
-        if (isFull && !folded.contains(page.get(at).task())) {
+        boolean isFull =
+            rows.size() >= limit || groupedTasks.size() - before >= limit * MACHINES_PER_ROW;
+        if (isFull && !groupedTasks.contains(page.get(at).task())) {
           return new ListPage<>(rows, last.map(TaskSortKey::toString));
         }
         int room = Math.max(1, Math.min(limit - rows.size(), NodeClient.SLICE_TASKS));
         at +=
-            folded.contains(page.get(at).task())
+            groupedTasks.contains(page.get(at).task())
                 ? 1
                 : add(page.subList(at, Math.min(page.size(), at + room)));
         last = Optional.of(page.get(at - 1));
@@ -81,28 +82,28 @@ final class GroupList {
    * Adds rows for the leading keys, up to the first that belongs to a group. Returns the number of
    * keys consumed.
    */
-  private int add(List<TaskSortKey> places) {
+  private int add(List<TaskSortKey> sortKeys) {
     List<TaskKey> head = new ArrayList<>();
     List<TaskSortKey> single = new ArrayList<>();
     client.run(
         node -> {
-          for (int i = 0; i < places.size() && head.isEmpty(); i++) {
-            TaskKey key = places.get(i).task();
-            if (folded.contains(key)) {
+          for (int i = 0; i < sortKeys.size() && head.isEmpty(); i++) {
+            TaskKey key = sortKeys.get(i).task();
+            if (groupedTasks.contains(key)) {
               break;
             }
             node.ledger()
                 .task(key)
                 .flatMap(GroupTasks::headOf)
                 .filter(found -> !heads.contains(found))
-                .ifPresentOrElse(head::add, () -> single.add(places.get(single.size())));
+                .ifPresentOrElse(head::add, () -> single.add(sortKeys.get(single.size())));
           }
           rows.addAll(tasks.documentsOf(node).rows(single, FILTER));
         });
     if (single.isEmpty()) {
       // If the group does not list the task, the next call gives it a row of its own.
       head.forEach(this::addGroup);
-      return folded.contains(places.get(0).task()) ? 1 : add(places.subList(0, 1));
+      return groupedTasks.contains(sortKeys.get(0).task()) ? 1 : add(sortKeys.subList(0, 1));
     }
     return single.size();
   }
@@ -120,7 +121,7 @@ final class GroupList {
                           index ->
                               group
                                   .task(node, index)
-                                  .ifPresent(task -> folded.add(task.id().key()))));
+                                  .ifPresent(task -> groupedTasks.add(task.id().key()))));
             });
   }
 }

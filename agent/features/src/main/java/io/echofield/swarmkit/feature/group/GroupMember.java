@@ -85,12 +85,12 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
   }
 
   /** Whether the machine's task has ended without success. */
-  boolean hasEndedUndone() {
+  boolean hasEndedUnsuccessfully() {
     return hasTask && !state.isOpen() && state != State.DONE;
   }
 
   /** Whether the machine has a task that has not ended. */
-  boolean isUnderWay() {
+  boolean isInProgress() {
     return hasTask && state.isOpen();
   }
 }

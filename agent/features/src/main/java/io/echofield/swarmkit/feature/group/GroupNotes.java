@@ -40,36 +40,36 @@ final class GroupNotes {
   private record AcceptedTexts(GroupNote.Scripts scripts, HybridTime time) {}
 
   private final TaskView head;
-  private final int machines;
-  private final Map<Integer, TaskKey> tasks = new TreeMap<>();
-  private final Map<Integer, Long> addedAt = new TreeMap<>();
-  private final Map<Integer, Long> skippedAt = new TreeMap<>();
+  private final int machineCount;
+  private final Map<Integer, TaskKey> taskByIndex = new TreeMap<>();
+  private final Map<Integer, Long> addedArrivalByIndex = new TreeMap<>();
+  private final Map<Integer, Long> skippedArrivalByIndex = new TreeMap<>();
   private final Set<Integer> checked = new TreeSet<>();
   private final Set<Integer> epochs = new TreeSet<>();
   private final List<Unverified> unverified = new ArrayList<>();
 
-  private long arrival;
-  private int stops;
-  private int continued;
-  private String cause = "";
-  private Optional<String> cancelled = Optional.empty();
-  private Optional<AcceptedTexts> texts = Optional.empty();
+  private long lastArrival;
+  private int lastStopNumber;
+  private int lastResumedNumber;
+  private String stopCause = "";
+  private Optional<String> cancelReason = Optional.empty();
+  private Optional<AcceptedTexts> scriptsNote = Optional.empty();
   private boolean approved;
   private boolean ended;
 
-  GroupNotes(TaskView head, int machines) {
+  GroupNotes(TaskView head, int machineCount) {
     this.head = head;
-    this.machines = machines;
+    this.machineCount = machineCount;
     epochs.add(head.create().log().epoch());
   }
 
-  boolean namesTexts() {
-    return texts.isPresent();
+  boolean hasScriptsNote() {
+    return scriptsNote.isPresent();
   }
 
   /** Whether this version of a shared script may run. Only rolls restrict the versions. */
   boolean accepts(String script) {
-    return texts.map(accepted -> accepted.scripts().includes(script)).orElse(true);
+    return scriptsNote.map(accepted -> accepted.scripts().includes(script)).orElse(true);
   }
 
   /**
@@ -84,58 +84,58 @@ final class GroupNotes {
   }
 
   /** Returns the note that stops the roll. */
-  String stopping(String why) {
-    return new RollStop(Math.max(stops, continued) + 1, why).note();
+  String stopNote(String why) {
+    return new RollStop(Math.max(lastStopNumber, lastResumedNumber) + 1, why).note();
   }
 
   /** Returns the notes that resume the roll after its latest stop and skip the given machines. */
-  List<GroupNote> continuing(List<Integer> skipped) {
+  List<GroupNote> resumeNotes(List<Integer> skipped) {
     List<GroupNote> notes = new ArrayList<>();
     for (List<Integer> some : PartChain.slices(skipped, SKIPPED_MAX)) {
       // Only the last note resumes the roll, so that it never acts on a partial list.
       notes.add(new GroupNote.Continued(0, some));
     }
-    notes.add(new GroupNote.Continued(stops, List.of()));
+    notes.add(new GroupNote.Continued(lastStopNumber, List.of()));
     return notes;
   }
 
   /**
    * Reads the next page of notes and returns whether it was the last. Call on the driver thread.
    */
-  boolean follow(SwarmNode node, TaskEntries entries) {
+  boolean readNextPage(SwarmNode node, TaskEntries entries) {
     Ledger ledger = node.ledger();
-    List<StoredEntry> page = entries.history(node, head.id().key(), arrival, PAGE_ENTRIES);
+    List<StoredEntry> page = entries.history(node, head.id().key(), lastArrival, PAGE_ENTRIES);
     for (StoredEntry stored : page) {
-      arrival = stored.arrival();
+      lastArrival = stored.arrival();
       Entry entry = stored.entry();
       if (entry.body() instanceof Body.Note note
           && ledger.isAccepted(entry)
-          && (isOfCreator(entry) || ledger.isOperator(entry.author()))) {
-        take(stored, note.text());
+          && (isByCreator(entry) || ledger.isOperator(entry.author()))) {
+        apply(stored, note.text());
       }
     }
     List<Unverified> verified =
         unverified.stream().filter(one -> ledger.isVerified(one.stored().entry())).toList();
-    verified.forEach(one -> release(one.stored(), one.note()));
+    verified.forEach(one -> applyVerified(one.stored(), one.note()));
     unverified.removeAll(verified);
     return page.size() < PAGE_ENTRIES;
   }
 
-  private boolean isOfCreator(Entry entry) {
+  private boolean isByCreator(Entry entry) {
     return entry.author().equals(head.creator());
   }
 
-  private void take(StoredEntry stored, String text) {
-    if (isOfCreator(stored.entry())) {
+  private void apply(StoredEntry stored, String text) {
+    if (isByCreator(stored.entry())) {
       epochs.add(stored.entry().log().epoch());
     }
-    Optional<RollStop> stop = RollStop.of(text).filter(one -> one.number() > stops);
+    Optional<RollStop> stop = RollStop.of(text).filter(one -> one.number() > lastStopNumber);
     if (stop.isPresent()) {
-      stops = stop.get().number();
-      cause = stop.get().cause();
+      lastStopNumber = stop.get().number();
+      stopCause = stop.get().cause();
     }
     GroupNote.read(text)
-        .filter(note -> isOfCreator(stored.entry()) || !needsCreator(note))
+        .filter(note -> isByCreator(stored.entry()) || !needsCreator(note))
         .ifPresent(note -> apply(stored, note));
   }
 
@@ -149,32 +149,33 @@ final class GroupNotes {
     if (note instanceof GroupNote.Added added) {
       for (int i = 0; i < added.keys().size(); i++) {
         int index = added.indexes().get(i);
-        if (index < machines && tasks.putIfAbsent(index, added.keys().get(i)) == null) {
-          addedAt.put(index, stored.arrival());
+        if (index < machineCount && taskByIndex.putIfAbsent(index, added.keys().get(i)) == null) {
+          addedArrivalByIndex.put(index, stored.arrival());
         }
       }
     } else if (note instanceof GroupNote.Cancelled cancel) {
-      cancelled = Optional.of(cancel.reason());
+      cancelReason = Optional.of(cancel.reason());
     } else if (note.equals(GroupNote.Mark.ENDED)) {
       ended = true;
-    } else if (note instanceof GroupNote.Scripts scripts && texts.isEmpty()) {
-      texts = Optional.of(new AcceptedTexts(scripts, stored.entry().hlc()));
+    } else if (note instanceof GroupNote.Scripts scripts && scriptsNote.isEmpty()) {
+      scriptsNote = Optional.of(new AcceptedTexts(scripts, stored.entry().hlc()));
     } else {
       unverified.add(new Unverified(stored, note));
     }
   }
 
-  private void release(StoredEntry stored, GroupNote note) {
+  private void applyVerified(StoredEntry stored, GroupNote note) {
     if (note instanceof GroupNote.Scripts scripts) {
       HybridTime time = stored.entry().hlc();
-      texts =
-          texts.map(
+      scriptsNote =
+          scriptsNote.map(
               known -> known.time().compareTo(time) > 0 ? known : new AcceptedTexts(scripts, time));
     } else if (note instanceof GroupNote.Checked check) {
       checked.add(check.index());
     } else if (note instanceof GroupNote.Continued next) {
-      continued = Math.max(continued, next.stop());
-      next.skipped().forEach(index -> skippedAt.merge(index, stored.arrival(), Math::max));
+      lastResumedNumber = Math.max(lastResumedNumber, next.stop());
+      next.skipped()
+          .forEach(index -> skippedArrivalByIndex.merge(index, stored.arrival(), Math::max));
     } else if (note.equals(GroupNote.Mark.APPROVED)) {
       approved = true;
     }
@@ -182,11 +183,11 @@ final class GroupNotes {
 
   /** Returns the task of a machine; empty if it has none yet. */
   Optional<TaskKey> task(int index) {
-    return Optional.ofNullable(tasks.get(index));
+    return Optional.ofNullable(taskByIndex.get(index));
   }
 
   Collection<TaskKey> tasks() {
-    return tasks.values();
+    return taskByIndex.values();
   }
 
   /**
@@ -194,7 +195,8 @@ final class GroupNotes {
    * task.
    */
   boolean isSkipped(int index) {
-    return skippedAt.getOrDefault(index, 0L) > addedAt.getOrDefault(index, 0L);
+    return skippedArrivalByIndex.getOrDefault(index, 0L)
+        > addedArrivalByIndex.getOrDefault(index, 0L);
   }
 
   /** Whether the leader has checked a machine's result and had no objection. */
@@ -203,15 +205,15 @@ final class GroupNotes {
   }
 
   /** Returns why the roll is stopped; empty if it is not. */
-  Optional<String> stop() {
-    return stops > continued && !ended && cancelled.isEmpty()
-        ? Optional.of(cause)
+  Optional<String> stopReason() {
+    return lastStopNumber > lastResumedNumber && !ended && cancelReason.isEmpty()
+        ? Optional.of(stopCause)
         : Optional.empty();
   }
 
   /** Returns the reason, which may be an empty string, if the group was cancelled. */
-  Optional<String> cancel() {
-    return cancelled;
+  Optional<String> cancelReason() {
+    return cancelReason;
   }
 
   boolean isApproved() {
@@ -223,13 +225,13 @@ final class GroupNotes {
   }
 
   /** Whether a note still waits for its head signature. */
-  boolean isPending() {
+  boolean hasUnverified() {
     return !unverified.isEmpty();
   }
 
   /** Whether a user has resumed the roll in a note that is not verified yet. */
   boolean isContinuing() {
-    GroupNote note = new GroupNote.Continued(stops, List.of());
+    GroupNote note = new GroupNote.Continued(lastStopNumber, List.of());
     return !ended && unverified.stream().anyMatch(one -> one.note().equals(note));
   }
 

@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  * @param batch the number of machines that run the task at a time; 0 for all at once, which is not
  *     a roll
  * @param machines the machines, in the order in which they get their tasks
- * @param present how many of the first machines were reachable when the order was given
+ * @param reachableCount how many of the first machines were reachable when the order was given
  */
 record GroupPlan(
     ActionName action,
@@ -45,11 +45,11 @@ record GroupPlan(
     boolean exclusive,
     int batch,
     List<Author> machines,
-    int present) {
+    int reachableCount) {
   /** The parameter of the head with the client's request ID. */
   static final String REQUEST = "request";
 
-  private static final String PARAMETER = "param.";
+  private static final String PARAMETER_PREFIX = "param.";
 
   /** Splits the plan across records, with room for the maximum of 16,384 peers. */
   private static final PartChain CHAIN =
@@ -61,7 +61,7 @@ record GroupPlan(
               RecordType.Writers.MEMBERS,
               GroupPlan::of,
               facts -> "tasks for several machines" + facts.withPrefix(": ", "action"))
-          .withRetention(StoredGroups::needed);
+          .withRetention(StoredGroups::tasksToKeep);
 
   /**
    * A continuation record of a plan. It is read only through its head, which also determines how
@@ -80,7 +80,7 @@ record GroupPlan(
 
   /** Whether a machine is done only when it has reported that it is back. */
   boolean awaitsBoot() {
-    return isRoll() && RebootReport.isWanted(action, spec.parameters());
+    return isRoll() && RebootReport.isRequested(action, spec.parameters());
   }
 
   /** Returns the task of one machine, which waits for {@code earlier}. */
@@ -105,7 +105,7 @@ record GroupPlan(
    */
   TaskId write(Optional<String> request, Function<Command.RecordTask, TaskId> write) {
     Map<String, String> head =
-        CHAIN.writeRest(CHAIN.split(text()), part -> write.apply(PART.command(part)).key());
+        CHAIN.writeRest(CHAIN.split(encode()), part -> write.apply(PART.command(part)).key());
     head.put("action", action.text());
     request.ifPresent(id -> head.put(REQUEST, id));
     return write.apply(TYPE.command(head));
@@ -116,19 +116,19 @@ record GroupPlan(
     return CHAIN.follow(head, tasks).keys();
   }
 
-  private String text() {
+  private String encode() {
     ByteBuffer keys = ByteBuffer.allocate(machines.size() * Author.BYTES);
     machines.forEach(machine -> keys.put(machine.bytes().toArray()));
     SortedMap<String, Object> fields = new TreeMap<>();
     fields.put("machines", Base64.getUrlEncoder().encodeToString(keys.array()));
-    fields.put("present", present);
+    fields.put("present", reachableCount);
     fields.put("batch", batch);
     fields.put("priority", spec.priority());
     fields.put("not_after", spec.notAfterSeconds());
     fields.put("attempts", spec.attemptsMax());
     fields.put("exclusive", exclusive);
     after.ifPresent(id -> fields.put("after", id));
-    spec.parameters().forEach((name, value) -> fields.put(PARAMETER + name, value));
+    spec.parameters().forEach((name, value) -> fields.put(PARAMETER_PREFIX + name, value));
     return fields.entrySet().stream()
         .map(
             field ->
@@ -164,8 +164,8 @@ record GroupPlan(
       String value =
           URLDecoder.decode(field.substring(field.indexOf('=') + 1), StandardCharsets.UTF_8);
       fields.put(name, value);
-      if (name.startsWith(PARAMETER)) {
-        parameters.put(name.substring(PARAMETER.length()), value);
+      if (name.startsWith(PARAMETER_PREFIX)) {
+        parameters.put(name.substring(PARAMETER_PREFIX.length()), value);
       }
     }
     byte[] keys = Base64.getUrlDecoder().decode(fields.getOrDefault("machines", ""));

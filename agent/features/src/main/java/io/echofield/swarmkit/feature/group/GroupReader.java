@@ -45,9 +45,9 @@ final class GroupReader {
   private final GroupPlan plan;
   private final GroupHook hook;
   private final GroupNotes notes;
-  private final Map<Author, Integer> indexes = new HashMap<>();
+  private final Map<Author, Integer> indexByMachine = new HashMap<>();
   private List<GroupMember> members = List.of();
-  private Optional<GroupReader> earlier = Optional.empty();
+  private Optional<GroupReader> predecessor = Optional.empty();
 
   private GroupReader(
       NodeClient client, GroupHooks hooks, TaskEntries entries, TaskView head, GroupPlan plan) {
@@ -59,7 +59,7 @@ final class GroupReader {
     this.hook = hooks.of(plan.action(), plan.spec(), plan.isRoll());
     this.notes = new GroupNotes(head, plan.machines().size());
     for (int index = 0; index < plan.machines().size(); index++) {
-      indexes.put(plan.machines().get(index), index);
+      indexByMachine.put(plan.machines().get(index), index);
     }
   }
 
@@ -110,11 +110,11 @@ final class GroupReader {
   }
 
   void readNotes() {
-    client.repeatUntilDone(node -> notes.follow(node, entries));
+    client.repeatUntilDone(node -> notes.readNextPage(node, entries));
   }
 
   /** Whether the group's creator has no work left for the group. */
-  boolean isOver() {
+  boolean isFinished() {
     return notes.isEnded() || (!plan.isRoll() && notes.tasks().size() == plan.machines().size());
   }
 
@@ -128,8 +128,8 @@ final class GroupReader {
   /** Reads new notes and returns the current state of all machines. */
   Roll read() {
     readNotes();
-    if (!isOver()) {
-      earlier().ifPresent(GroupReader::readNotes);
+    if (!isFinished()) {
+      predecessor().ifPresent(GroupReader::readNotes);
     }
     List<GroupMember> now = new ArrayList<>();
     long nowMillis = System.currentTimeMillis();
@@ -139,7 +139,7 @@ final class GroupReader {
     members = now;
     Set<Integer> skipped =
         now.stream().map(GroupMember::index).filter(notes::isSkipped).collect(Collectors.toSet());
-    return new Roll(plan.batch(), plan.present(), now, skipped);
+    return new Roll(plan.batch(), plan.reachableCount(), now, skipped);
   }
 
   /** Returns a machine's task, once it has arrived here. Call on the driver thread. */
@@ -152,31 +152,31 @@ final class GroupReader {
   }
 
   boolean includes(Author machine) {
-    return indexes.containsKey(machine);
+    return indexByMachine.containsKey(machine);
   }
 
   /** Like {@link #task}, but looks up the task by machine. */
   Optional<TaskView> taskOf(SwarmNode node, Author machine) {
-    return Optional.ofNullable(indexes.get(machine)).flatMap(index -> task(node, index));
+    return Optional.ofNullable(indexByMachine.get(machine)).flatMap(index -> task(node, index));
   }
 
   /** Returns the group that this one follows. */
-  Optional<GroupReader> earlier() {
-    earlier = earlier.or(() -> plan.after().flatMap(id -> of(client, hooks, id.key())));
-    return earlier;
+  Optional<GroupReader> predecessor() {
+    predecessor = predecessor.or(() -> plan.after().flatMap(id -> of(client, hooks, id.key())));
+    return predecessor;
   }
 
   /**
    * Returns the prerequisite of a machine's task. Call on the driver thread, after {@link #read}.
    */
-  Optional<TaskId> after(SwarmNode node, int index) {
+  Optional<TaskId> prerequisite(SwarmNode node, int index) {
     return task(node, index)
         .map(TaskView::prerequisite)
         .orElseGet(
             () ->
-                earlier.isEmpty()
+                predecessor.isEmpty()
                     ? plan.after()
-                    : earlier.get().taskOf(node, plan.machines().get(index)).map(TaskView::id));
+                    : predecessor.get().taskOf(node, plan.machines().get(index)).map(TaskView::id));
   }
 
   private GroupMember member(SwarmNode node, int index, long nowMillis) {
@@ -196,7 +196,7 @@ final class GroupReader {
   private State state(SwarmNode node, int index) {
     Optional<TaskView> found = task(node, index);
     if (found.isEmpty()) {
-      return notes.cancel().isPresent() ? State.CANCELLED : waiting(node, index);
+      return notes.cancelReason().isPresent() ? State.CANCELLED : stateOfWaiting(node, index);
     }
     TaskView task = found.get();
     Optional<Entry> report = hook.report(task);
@@ -205,10 +205,10 @@ final class GroupReader {
     }
     return switch (task.status()) {
       case DONE -> isConfirmed(node, task) ? checked(node, index) : State.UNCONFIRMED;
-      case CANCELLED -> cancelled(task.reason());
+      case CANCELLED -> stateOfCancelled(task.reason());
       case RUNNING -> State.RUNNING;
-      case FAILED -> task.isSettled() ? State.FAILED : waiting(node, index);
-      case OPEN, CLAIMED -> waiting(node, index);
+      case FAILED -> task.isSettled() ? State.FAILED : stateOfWaiting(node, index);
+      case OPEN, CLAIMED -> stateOfWaiting(node, index);
     };
   }
 
@@ -217,7 +217,9 @@ final class GroupReader {
       return State.DONE;
     }
     boolean isGivenUp =
-        notes.stop().isPresent() || notes.cancel().isPresent() || notes.isSkipped(index);
+        notes.stopReason().isPresent()
+            || notes.cancelReason().isPresent()
+            || notes.isSkipped(index);
     if (isGivenUp) {
       return State.CONTRADICTED;
     }
@@ -250,7 +252,7 @@ final class GroupReader {
   /**
    * Returns a put by which this node still sends input to a machine. Confined to the driver thread.
    */
-  Optional<TaskView> arriving(SwarmNode node, int index) {
+  Optional<TaskView> pendingPackage(SwarmNode node, int index) {
     return !needsInput() || notes.task(index).isPresent()
         ? Optional.empty()
         : node.transfers().stream()
@@ -275,7 +277,7 @@ final class GroupReader {
         .anyMatch(entry -> node.ledger().isVerified(entry));
   }
 
-  private State cancelled(String reason) {
+  private State stateOfCancelled(String reason) {
     return switch (CancelReason.read(reason)) {
       case EXPIRED -> State.EXPIRED;
       case REMOVED, TARGET_REMOVED -> State.REMOVED;
@@ -284,18 +286,20 @@ final class GroupReader {
     };
   }
 
-  private State waiting(SwarmNode node, int index) {
+  private State stateOfWaiting(SwarmNode node, int index) {
     if (plan.isExpired()) {
       return State.EXPIRED;
-    } else if (arriving(node, index).isPresent()) {
+    } else if (pendingPackage(node, index).isPresent()) {
       return State.RECEIVING;
     } else if (plan.after().isEmpty()) {
       return State.WAITING;
     }
-    Optional<TaskId> after = after(node, index);
+    Optional<TaskId> after = prerequisite(node, index);
     if (after.isEmpty()) {
       boolean isGivenUp =
-          earlier.filter(group -> group.notes.cancel().isPresent() || group.isOver()).isPresent();
+          predecessor
+              .filter(group -> group.notes.cancelReason().isPresent() || group.isFinished())
+              .isPresent();
       return isGivenUp ? State.BLOCKED : State.BEHIND;
     }
     return node.ledger()
@@ -309,7 +313,7 @@ final class GroupReader {
 
   /** Returns how long to wait if the roll stopped at a silent machine that may be rolling back. */
   Optional<String> rollbackWait() {
-    return notes.stop().filter(RollStop.Cause.SILENT::matches).isPresent()
+    return notes.stopReason().filter(RollStop.Cause.SILENT::matches).isPresent()
         ? hook.rollbackTime().map(time -> time.toMinutes() + " minutes")
         : Optional.empty();
   }

@@ -33,22 +33,25 @@ final class GroupRunner implements AutoCloseable {
 
   // Bounds of the poll interval, which doubles while nothing changes. Polling is needed because
   // head signatures and silence create no entry.
-  private static final long PAUSE_MILLIS_MIN = 200;
-  private static final long PAUSE_MILLIS_MAX = 5_000;
+  private static final long POLL_MILLIS_MIN = 200;
+  private static final long POLL_MILLIS_MAX = 5_000;
 
   /** Longest wait for an objection to end: beacons that support a result may arrive after it. */
   private static final long OBJECTION_MILLIS_MAX = 60_000;
 
   /** An unfinished group. */
-  private static final class Watched {
+  private static final class ActiveGroup {
     final GroupReader group;
 
-    /** The {@link System#nanoTime} at which each machine in {@link Roll#missing} went missing. */
-    final Map<Author, Long> missing = new TreeMap<>();
+    /**
+     * The {@link System#nanoTime} at which each machine in {@link Roll#missingMembers} went
+     * missing.
+     */
+    final Map<Author, Long> missingSinceByMachine = new TreeMap<>();
 
-    Optional<Roll> last = Optional.empty();
+    Optional<Roll> lastRoll = Optional.empty();
 
-    Watched(GroupReader group) {
+    ActiveGroup(GroupReader group) {
       this.group = group;
     }
   }
@@ -63,10 +66,10 @@ final class GroupRunner implements AutoCloseable {
   private final OnDemandTimer timer = new OnDemandTimer("groups", this::run);
 
   // Modified only while holding this object's monitor.
-  private final Map<TaskKey, Watched> unfinished = new ConcurrentSkipListMap<>();
+  private final Map<TaskKey, ActiveGroup> unfinished = new ConcurrentSkipListMap<>();
   private volatile boolean recovered;
   private volatile List<Reason> problems = List.of();
-  private long pauseMillis = PAUSE_MILLIS_MIN;
+  private long pollMillis = POLL_MILLIS_MIN;
 
   /** Creates a runner. A machine that is missing for {@code silentAfterMillis} stops a roll. */
   GroupRunner(
@@ -84,8 +87,8 @@ final class GroupRunner implements AutoCloseable {
   }
 
   void start() {
-    context.driver().addHook(timer.onEntries(PAUSE_MILLIS_MIN, () -> !unfinished.isEmpty()));
-    timer.plan(0);
+    context.driver().addHook(timer.onEntries(POLL_MILLIS_MIN, () -> !unfinished.isEmpty()));
+    timer.schedule(0);
   }
 
   /** Returns a problem for each stopped roll. */
@@ -100,16 +103,16 @@ final class GroupRunner implements AutoCloseable {
 
   /** Takes the first step of a new group, or the next one of a group whose request is repeated. */
   synchronized void begin(GroupReader group) {
-    Watched watched = unfinished.computeIfAbsent(group.key(), key -> new Watched(group));
+    ActiveGroup active = unfinished.computeIfAbsent(group.key(), key -> new ActiveGroup(group));
     if (context.isLive()) {
-      pauseMillis = PAUSE_MILLIS_MIN;
-      timer.plan(pauseMillis);
+      pollMillis = POLL_MILLIS_MIN;
+      timer.schedule(pollMillis);
     }
-    step(watched);
+    step(active);
   }
 
   /** Runs a change to a group between two steps, so that no step acts on stale data. */
-  synchronized <T> T between(Supplier<T> change) {
+  synchronized <T> T runBetweenSteps(Supplier<T> change) {
     return change.get();
   }
 
@@ -132,9 +135,9 @@ final class GroupRunner implements AutoCloseable {
 
   private synchronized void recover(TaskKey key) {
     GroupReader.of(client, hooks, key)
-        .filter(group -> !group.isOver())
+        .filter(group -> !group.isFinished())
         .ifPresentOrElse(
-            group -> unfinished.putIfAbsent(key, new Watched(group)), () -> forget(key));
+            group -> unfinished.putIfAbsent(key, new ActiveGroup(group)), () -> forget(key));
   }
 
   private void forget(TaskKey key) {
@@ -150,14 +153,14 @@ final class GroupRunner implements AutoCloseable {
   private void run() {
     recover();
     synchronized (this) {
-      pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
-      for (Watched watched : unfinished.values()) {
-        step(watched);
+      pollMillis = Math.min(POLL_MILLIS_MAX, 2 * pollMillis);
+      for (ActiveGroup active : unfinished.values()) {
+        step(active);
       }
       problems =
-          unfinished.values().stream().flatMap(watched -> problem(watched.group).stream()).toList();
+          unfinished.values().stream().flatMap(active -> problem(active.group).stream()).toList();
       if (!unfinished.isEmpty()) {
-        timer.plan(pauseMillis);
+        timer.schedule(pollMillis);
       }
     }
   }
@@ -165,7 +168,7 @@ final class GroupRunner implements AutoCloseable {
   private static Optional<Reason> problem(GroupReader group) {
     return group
         .notes()
-        .stop()
+        .stopReason()
         .map(
             cause ->
                 GroupProblem.ROLL_STOPPED
@@ -178,103 +181,107 @@ final class GroupRunner implements AutoCloseable {
                     .with("cause", cause));
   }
 
-  private void step(Watched watched) {
-    GroupReader group = watched.group;
+  private void step(ActiveGroup active) {
+    GroupReader group = active.group;
     GroupNotes notes = group.notes();
     group.readNotes();
-    if (group.isOver()) {
+    if (group.isFinished()) {
       forget(group.key());
       return;
-    } else if ((notes.stop().isPresent() && stands(notes.stop().get(), group.read()))
+    } else if ((notes.stopReason().isPresent()
+            && stopStillApplies(notes.stopReason().get(), group.read()))
         || !client.query(node -> node.ledger().mayWrite(node.self()))) {
-      watched.missing.clear();
-      watched.last = Optional.empty();
+      active.missingSinceByMachine.clear();
+      active.lastRoll = Optional.empty();
       return;
     }
     Roll roll = group.read();
-    if (!watched.last.equals(Optional.of(roll))) {
-      pauseMillis = PAUSE_MILLIS_MIN;
+    if (!active.lastRoll.equals(Optional.of(roll))) {
+      pollMillis = POLL_MILLIS_MIN;
     }
     if (group.checksResults()) {
-      followResults(watched, roll);
+      followResults(active, roll);
     }
-    watched.last = Optional.of(roll);
+    active.lastRoll = Optional.of(roll);
     Optional<String> cause =
         roll.isDone()
             ? Optional.empty()
-            : cause(watched, roll).or(() -> texts.untried(group, roll.next()));
-    if (notes.cancel().isPresent()) {
+            : findStopCause(active, roll).or(() -> texts.checkNextBatch(group, roll.nextBatch()));
+    if (notes.cancelReason().isPresent()) {
       // The node that cancelled the group may not have known the newest tasks.
-      int unused = writer.cancel(group, roll.members(), notes.cancel().get());
-      writer.note(group, GroupNote.Mark.ENDED);
+      int unused = writer.cancel(group, roll.members(), notes.cancelReason().get());
+      writer.addNote(group, GroupNote.Mark.ENDED);
     } else if (cause.isPresent()) {
       stop(group, roll, cause.get());
     } else if (roll.isComplete()) {
-      writer.note(group, GroupNote.Mark.ENDED);
-    } else if (notes.stop().isEmpty()) {
+      writer.addNote(group, GroupNote.Mark.ENDED);
+    } else if (notes.stopReason().isEmpty()) {
       if (notes.isApproved()) {
         int unused =
-            writer.approve(group, roll.members().stream().filter(GroupMember::isUnderWay).toList());
+            writer.approve(
+                group, roll.members().stream().filter(GroupMember::isInProgress).toList());
       }
-      if (group.plan().isRoll() && !notes.namesTexts() && !roll.next().isEmpty()) {
-        writer.note(group, texts.first(group, roll.next()));
+      if (group.plan().isRoll() && !notes.hasScriptsNote() && !roll.nextBatch().isEmpty()) {
+        writer.addNote(group, texts.initialNote(group, roll.nextBatch()));
       }
-      writer.add(group, roll.next());
+      writer.add(group, roll.nextBatch());
     }
     group.readNotes();
   }
 
   /** Restarts the timeout of each new result, and records the results that passed their check. */
-  private void followResults(Watched watched, Roll roll) {
-    watched.last.stream()
-        .flatMap(last -> last.in(GroupMember.State.RUNNING).stream())
-        .filter(one -> roll.members().get(one.index()).state() != one.state())
-        .forEach(one -> watched.missing.remove(one.machine()));
+  private void followResults(ActiveGroup active, Roll roll) {
+    active.lastRoll.stream()
+        .flatMap(lastRoll -> lastRoll.membersIn(GroupMember.State.RUNNING).stream())
+        .filter(member -> roll.members().get(member.index()).state() != member.state())
+        .forEach(member -> active.missingSinceByMachine.remove(member.machine()));
     // A machine may change again while this roll waits for others.
-    GroupNotes notes = watched.group.notes();
-    roll.in(GroupMember.State.DONE).stream()
-        .filter(one -> !notes.isPending() && !notes.isChecked(one.index()))
-        .forEach(one -> writer.note(watched.group, new GroupNote.Checked(one.index())));
+    GroupNotes notes = active.group.notes();
+    roll.membersIn(GroupMember.State.DONE).stream()
+        .filter(member -> !notes.hasUnverified() && !notes.isChecked(member.index()))
+        .forEach(member -> writer.addNote(active.group, new GroupNote.Checked(member.index())));
   }
 
   /**
    * Whether the recorded stop reason still applies. A failure supersedes a silence, which it often
    * explains.
    */
-  private static boolean stands(String stop, Roll roll) {
+  private static boolean stopStillApplies(String stop, Roll roll) {
     return !roll.isDone()
-        && (!RollStop.Cause.SILENT.matches(stop) || roll.in(GroupMember.State.FAILED).isEmpty());
+        && (!RollStop.Cause.SILENT.matches(stop)
+            || roll.membersIn(GroupMember.State.FAILED).isEmpty());
   }
 
   /** Returns why the group must stop now; empty if it need not. */
-  private Optional<String> cause(Watched watched, Roll roll) {
-    List<GroupMember> missing = roll.missing();
+  private Optional<String> findStopCause(ActiveGroup active, Roll roll) {
+    List<GroupMember> missing = roll.missingMembers();
     long now = System.nanoTime();
-    watched
-        .missing
+    active
+        .missingSinceByMachine
         .keySet()
         .retainAll(missing.stream().map(GroupMember::machine).collect(Collectors.toSet()));
-    missing.forEach(one -> watched.missing.putIfAbsent(one.machine(), now));
+    missing.forEach(member -> active.missingSinceByMachine.putIfAbsent(member.machine(), now));
     return client.query(
         node -> {
-          if (!watched.group.notes().hasEpoch(node.epoch()) && !roll.isComplete()) {
+          if (!active.group.notes().hasEpoch(node.epoch()) && !roll.isComplete()) {
             // Machines may have tasks that the restored ledger lacks, and would run the order
             // twice.
             return Optional.of("the data of " + context.name() + " was restored or copied");
           } else if (node.links().stream().noneMatch(LinkView::up)) {
             // All local links are down, so the silence says nothing about the other machines.
-            watched.missing.replaceAll((machine, since) -> now);
+            active.missingSinceByMachine.replaceAll((machine, since) -> now);
           }
           List<GroupMember> overdue =
               missing.stream()
                   .filter(
-                      one ->
-                          TimeUnit.NANOSECONDS.toMillis(now - watched.missing.get(one.machine()))
-                              >= patienceMillis(node, watched.group, one))
+                      member ->
+                          TimeUnit.NANOSECONDS.toMillis(
+                                  now - active.missingSinceByMachine.get(member.machine()))
+                              >= timeoutMillis(node, active.group, member))
                   .toList();
-          return roll.failure()
-              .map(one -> failure(node, watched.group, one))
-              .or(() -> silence(node, watched.group, overdue));
+          return roll.firstFailure()
+              .map(member -> describeFailure(node, active.group, member))
+              .or(() -> describeSilence(node, active.group, overdue));
         });
   }
 
@@ -282,11 +289,11 @@ final class GroupRunner implements AutoCloseable {
    * Returns how long a machine may be missing before the roll stops. Over a radio link, a head
    * signature may take a long time.
    */
-  private long patienceMillis(SwarmNode node, GroupReader group, GroupMember one) {
-    if (one.isReachable() && group.objection(node, one.index()).isPresent()) {
+  private long timeoutMillis(SwarmNode node, GroupReader group, GroupMember member) {
+    if (member.isReachable() && group.objection(node, member.index()).isPresent()) {
       return Math.min(silentAfterMillis, OBJECTION_MILLIS_MAX);
     }
-    if (!one.isReachable()) {
+    if (!member.isReachable()) {
       return silentAfterMillis;
     }
     return node.links().stream()
@@ -295,47 +302,48 @@ final class GroupRunner implements AutoCloseable {
         .orElse(silentAfterMillis);
   }
 
-  private static String failure(SwarmNode node, GroupReader group, GroupMember one) {
-    String name = node.nameOf(one.machine());
-    return switch (one.state()) {
+  private static String describeFailure(SwarmNode node, GroupReader group, GroupMember member) {
+    String name = node.nameOf(member.machine());
+    return switch (member.state()) {
       case FAILED -> RollStop.Cause.FAILED.of(name);
       case CONTRADICTED, UNCONFIRMED ->
-          name + " " + group.objection(node, one.index()).orElse(group.hook().missingProof());
+          name + " " + group.objection(node, member.index()).orElse(group.hook().missingProof());
       case REMOVED -> name + " was removed";
       case EXPIRED ->
-          one.hasTask() ? "the task of " + name + " expired" : RollStop.Cause.EXPIRED.of(name);
-      default -> "the task of " + name + " was " + one.state().status().word();
+          member.hasTask() ? "the task of " + name + " expired" : RollStop.Cause.EXPIRED.of(name);
+      default -> "the task of " + name + " was " + member.state().status().word();
     };
   }
 
-  private static Optional<String> silence(
+  private static Optional<String> describeSilence(
       SwarmNode node, GroupReader group, List<GroupMember> overdue) {
     if (overdue.isEmpty()) {
       return Optional.empty();
     }
     String names =
-        MessageCatalog.joinNames(overdue.stream().map(one -> node.nameOf(one.machine())).toList());
+        MessageCatalog.joinNames(
+            overdue.stream().map(member -> node.nameOf(member.machine())).toList());
     if (overdue.stream().noneMatch(GroupMember::isReachable)) {
       return Optional.of(RollStop.Cause.SILENT.of(names));
     } else if (group.objection(node, overdue.get(0).index()).isPresent()) {
-      return Optional.of(failure(node, group, overdue.get(0)));
+      return Optional.of(describeFailure(node, group, overdue.get(0)));
     }
     return Optional.of(names + " " + group.hook().missingProof());
   }
 
   private void stop(GroupReader group, Roll roll, String cause) {
-    if (group.notes().stop().filter(earlier -> stands(earlier, roll)).isPresent()) {
+    if (group.notes().stopReason().filter(earlier -> stopStillApplies(earlier, roll)).isPresent()) {
       return;
     }
     String id = group.key().brief();
     LOG.warn("roll={} state=stopped reason=\"{}\"", id, cause);
     // Send no alert if a user cancelled the task or removed the machine. The alert is written
     // before the note, so a crash may repeat it but cannot lose it.
-    if (roll.failure()
+    if (roll.firstFailure()
         .filter(
-            one ->
-                one.state() == GroupMember.State.CANCELLED
-                    || one.state() == GroupMember.State.REMOVED)
+            member ->
+                member.state() == GroupMember.State.CANCELLED
+                    || member.state() == GroupMember.State.REMOVED)
         .isEmpty()) {
       String text =
           "the roll of "

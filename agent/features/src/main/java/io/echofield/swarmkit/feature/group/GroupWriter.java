@@ -24,12 +24,12 @@ final class GroupWriter {
     this.client = client;
   }
 
-  void note(GroupReader group, GroupNote note) {
+  void addNote(GroupReader group, GroupNote note) {
     client.write(new Command.AddNote(group.key(), note.text()));
   }
 
   void stop(GroupReader group, String cause) {
-    client.write(new Command.AddNote(group.key(), group.notes().stopping(cause)));
+    client.write(new Command.AddNote(group.key(), group.notes().stopNote(cause)));
   }
 
   /**
@@ -50,7 +50,9 @@ final class GroupWriter {
                       indexes.stream()
                           .map(
                               index ->
-                                  group.plan().task(group.key(), index, group.after(node, index)))
+                                  group
+                                      .plan()
+                                      .task(group.key(), index, group.prerequisite(node, index)))
                           .toList());
       commands.add(
           new Command.AddTasks(
@@ -89,7 +91,7 @@ final class GroupWriter {
     client.forEachSlice(
         machines,
         (node, slice) -> slice.forEach(one -> group.task(node, one.index()).ifPresent(tasks::add)));
-    tasks.addAll(moved(group, machines));
+    tasks.addAll(replacementTasks(group, machines));
     List<Command> commands =
         tasks.stream().filter(isLegal).map(task -> command.apply(task.id().key())).toList();
     int changed = 0;
@@ -104,7 +106,7 @@ final class GroupWriter {
   }
 
   /** Returns the tasks that {@code swarm replace} has added in place of those of these machines. */
-  private List<TaskView> moved(GroupReader group, List<GroupMember> machines) {
+  private List<TaskView> replacementTasks(GroupReader group, List<GroupMember> machines) {
     List<Bytes> salts =
         client.query(
             node ->

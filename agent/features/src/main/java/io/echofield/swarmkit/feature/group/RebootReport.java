@@ -33,7 +33,7 @@ import java.util.Optional;
  */
 final class RebootReport implements ExecutionHook {
   /** Begins the note of a machine that is back. Released nodes compare it. */
-  private static final String BACK = "back after the reboot, attempt ";
+  private static final String CONFIRMATION_PREFIX = "back after the reboot, attempt ";
 
   private static final int FILE_BYTES_MAX = 256;
 
@@ -43,19 +43,19 @@ final class RebootReport implements ExecutionHook {
     this.context = context;
   }
 
-  static boolean isWanted(ActionName action, Map<String, String> parameters) {
-    return action.text().equals(Orders.REBOOT) && isWanted(parameters);
+  static boolean isRequested(ActionName action, Map<String, String> parameters) {
+    return action.text().equals(Orders.REBOOT) && isRequested(parameters);
   }
 
-  private static boolean isWanted(Map<String, String> parameters) {
+  private static boolean isRequested(Map<String, String> parameters) {
     return "true".equals(parameters.get(Orders.CONFIRM));
   }
 
   /** Returns the note by which a task's machine reported that it is back. */
-  static Optional<Entry> back(TaskView task) {
+  static Optional<Entry> confirmation(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> task.target().equals(Optional.of(remark.author())))
-        .filter(remark -> remark.body().equals(new Body.Note(BACK + task.term())))
+        .filter(remark -> remark.body().equals(new Body.Note(CONFIRMATION_PREFIX + task.term())))
         .findFirst();
   }
 
@@ -65,19 +65,19 @@ final class RebootReport implements ExecutionHook {
       return handler;
     }
     return (parameters, dryRun, deadlineNanos) -> {
-      if (!dryRun && isWanted(parameters)) {
-        remember(action.name());
+      if (!dryRun && isRequested(parameters)) {
+        savePendingReboot(action.name());
       }
       return handler.run(parameters, dryRun, deadlineNanos);
     };
   }
 
-  private void remember(ActionName action) throws RemedyException {
+  private void savePendingReboot(ActionName action) throws RemedyException {
     NodeClient client = context.client();
     client.repeatUntilDone(node -> node.ledger().index().advanceRecent());
     TaskView task =
         client
-            .query(node -> running(node, action))
+            .query(node -> runningTask(node, action))
             .orElseThrow(() -> RemedyException.untried("its task was cancelled"));
     try {
       PrivateText.write(file(), task.id().key() + " " + task.term() + " " + ProcessTable.boot());
@@ -86,7 +86,7 @@ final class RebootReport implements ExecutionHook {
     }
   }
 
-  private static Optional<TaskView> running(SwarmNode node, ActionName action) {
+  private static Optional<TaskView> runningTask(SwarmNode node, ActionName action) {
     TaskFilter own = TaskFilter.of(action).withStatus(TaskStatus.RUNNING).withNode(node.self());
     return node.ledger().index().page(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
@@ -118,7 +118,7 @@ final class RebootReport implements ExecutionHook {
                   task.status() != TaskStatus.FAILED
                       || FailureText.read(task.reason()).is(FailureText.Kind.INTERRUPTED))
           .isPresent()) {
-        context.client().write(new Command.AddNote(key, BACK + words[1]));
+        context.client().write(new Command.AddNote(key, CONFIRMATION_PREFIX + words[1]));
       }
     }
     Files.delete(file());

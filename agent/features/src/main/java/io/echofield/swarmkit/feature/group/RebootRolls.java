@@ -16,7 +16,7 @@ final class RebootRolls implements GroupHook {
 
   @Override
   public boolean handles(ActionName action, Map<String, String> parameters, boolean isRoll) {
-    return isRoll && RebootReport.isWanted(action, parameters);
+    return isRoll && RebootReport.isRequested(action, parameters);
   }
 
   @Override
@@ -26,7 +26,7 @@ final class RebootRolls implements GroupHook {
 
   @Override
   public Optional<Entry> report(TaskView task) {
-    return RebootReport.back(task);
+    return RebootReport.confirmation(task);
   }
 
   @Override

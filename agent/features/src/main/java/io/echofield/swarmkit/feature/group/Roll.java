@@ -14,30 +14,32 @@ import java.util.stream.Stream;
  *
  * @param batch the batch size; with 0, all machines get their tasks immediately and nothing stops
  *     the group
- * @param present how many of the first machines were reachable when the group was added
+ * @param reachableCount how many of the first machines were reachable when the group was added
  * @param skipped the indexes of the machines that a user has told the roll to skip
  */
-record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skipped) {
-  List<GroupMember> in(State... states) {
-    return members.stream().filter(one -> List.of(states).contains(one.state())).toList();
+record Roll(int batch, int reachableCount, List<GroupMember> members, Set<Integer> skipped) {
+  List<GroupMember> membersIn(State... states) {
+    return members.stream().filter(member -> List.of(states).contains(member.state())).toList();
   }
 
-  List<GroupMember> open() {
-    return members.stream().filter(one -> one.state().isOpen()).toList();
+  List<GroupMember> openMembers() {
+    return members.stream().filter(member -> member.state().isOpen()).toList();
   }
 
   /**
    * Returns the machine that stops the roll: the first whose task has ended without being done, or
    * else the first whose turn did not come in time.
    */
-  Optional<GroupMember> failure() {
+  Optional<GroupMember> firstFailure() {
     return members.stream()
-        .filter(one -> batch > 0 && one.hasEndedUndone())
-        .filter(one -> one.state() == State.FAILED || !isSkipped(one))
+        .filter(member -> batch > 0 && member.hasEndedUnsuccessfully())
+        .filter(member -> member.state() == State.FAILED || !isSkipped(member))
         .findFirst()
         .or(
             () ->
-                in(State.EXPIRED).stream().filter(one -> batch > 0 && !one.hasTask()).findFirst());
+                membersIn(State.EXPIRED).stream()
+                    .filter(member -> batch > 0 && !member.hasTask())
+                    .findFirst());
   }
 
   /**
@@ -47,70 +49,72 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
    * <p>An order can also cut off a machine that has not run it yet. But once the roll waits only
    * for machines that were absent, which may take weeks, the others are free to leave.
    */
-  List<GroupMember> missing() {
+  List<GroupMember> missingMembers() {
     boolean waitsOnlyForAbsent =
         members.stream()
-            .limit(present)
-            .filter(one -> one.state() != State.RECEIVING || one.isReachable())
-            .noneMatch(one -> one.state().isOpen() && !isSkipped(one));
+            .limit(reachableCount)
+            .filter(member -> member.state() != State.RECEIVING || member.isReachable())
+            .noneMatch(member -> member.state().isOpen() && !isSkipped(member));
     return members.stream()
-        .filter(one -> batch > 0 && !isSkipped(one))
-        .filter(one -> one.contact() == Contact.AWAY || one.state() == State.UNCONFIRMED)
+        .filter(member -> batch > 0 && !isSkipped(member))
+        .filter(member -> member.contact() == Contact.AWAY || member.state() == State.UNCONFIRMED)
         .filter(
-            one ->
-                one.isUnderWay()
+            member ->
+                member.isInProgress()
                     || (!waitsOnlyForAbsent
-                        && one.index() < present
-                        && (one.isDue() || one.state() == State.DONE)))
-        .filter(one -> one.contact() != Contact.INDIRECT)
+                        && member.index() < reachableCount
+                        && (member.isDue() || member.state() == State.DONE)))
+        .filter(member -> member.contact() != Contact.INDIRECT)
         .toList();
   }
 
   /** Returns the machines that get their tasks now. */
-  List<GroupMember> next() {
+  List<GroupMember> nextBatch() {
     List<GroupMember> due = members.stream().filter(GroupMember::isDue).toList();
     if (batch == 0) {
       return due;
-    } else if (failure().isPresent() || !missing().isEmpty() || isHeld()) {
+    } else if (firstFailure().isPresent() || !missingMembers().isEmpty() || isBatchInProgress()) {
       return List.of();
     }
     List<GroupMember> reachable =
         members.stream()
-            .filter(one -> one.isReachable() && (one.isDue() || keepsTurn(one)))
+            .filter(member -> member.isReachable() && (member.isDue() || awaitsPackages(member)))
             .limit(batch)
             .toList();
     if (reachable.isEmpty()) {
-      return due.stream().filter(one -> one.contact() == Contact.INDIRECT).toList();
+      return due.stream().filter(member -> member.contact() == Contact.INDIRECT).toList();
     }
     return reachable.stream().allMatch(GroupMember::isDue) ? reachable : List.of();
   }
 
   /** Whether a batch waits for a machine's input. Else the leader, which has it, came first. */
-  private boolean keepsTurn(GroupMember one) {
-    return one.state() == State.RECEIVING && one.index() < present;
+  private boolean awaitsPackages(GroupMember member) {
+    return member.state() == State.RECEIVING && member.index() < reachableCount;
   }
 
   /** Whether a machine is receiving its input now. */
-  boolean receives() {
-    return in(State.RECEIVING).stream().anyMatch(GroupMember::isReachable);
+  boolean isReceivingPackages() {
+    return membersIn(State.RECEIVING).stream().anyMatch(GroupMember::isReachable);
   }
 
   /** Whether the next batch waits for a machine's task. */
-  boolean isHeld() {
+  boolean isBatchInProgress() {
     return members.stream()
-        .filter(one -> one.isUnderWay() && one.isReachable())
-        .anyMatch(one -> !(isSkipped(one) && one.state() == State.UNCONFIRMED));
+        .filter(member -> member.isInProgress() && member.isReachable())
+        .anyMatch(member -> !(isSkipped(member) && member.state() == State.UNCONFIRMED));
   }
 
   /** Returns the machines that {@code task retry} skips because it cannot rerun their tasks. */
-  List<Integer> toSkip() {
+  List<Integer> indexesToSkip() {
     Stream<GroupMember> ended =
-        members.stream().filter(one -> one.hasEndedUndone() && one.state() != State.FAILED);
+        members.stream()
+            .filter(member -> member.hasEndedUnsuccessfully() && member.state() != State.FAILED);
     Stream<GroupMember> silent =
-        members.stream().filter(one -> one.index() < present && one.contact() == Contact.AWAY);
-    return Stream.of(ended, silent, missing().stream())
+        members.stream()
+            .filter(member -> member.index() < reachableCount && member.contact() == Contact.AWAY);
+    return Stream.of(ended, silent, missingMembers().stream())
         .flatMap(Function.identity())
-        .filter(one -> !isSkipped(one))
+        .filter(member -> !isSkipped(member))
         .map(GroupMember::index)
         .distinct()
         .toList();
@@ -121,20 +125,23 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
     return batch == 0
         ? members.stream()
             .noneMatch(
-                one -> !one.hasTask() && (one.state().isOpen() || one.state() == State.BLOCKED))
-        : failure().isEmpty()
+                member ->
+                    !member.hasTask()
+                        && (member.state().isOpen() || member.state() == State.BLOCKED))
+        : firstFailure().isEmpty()
             && members.stream()
                 .noneMatch(
-                    one ->
-                        one.state().isOpen() || (!one.hasTask() && one.state() == State.BLOCKED));
+                    member ->
+                        member.state().isOpen()
+                            || (!member.hasTask() && member.state() == State.BLOCKED));
   }
 
-  private boolean isSkipped(GroupMember one) {
-    return skipped.contains(one.index());
+  private boolean isSkipped(GroupMember member) {
+    return skipped.contains(member.index());
   }
 
   /** Whether the task has succeeded on every machine, which makes any stop irrelevant. */
   boolean isDone() {
-    return members.stream().allMatch(one -> one.state() == State.DONE);
+    return members.stream().allMatch(member -> member.state() == State.DONE);
   }
 }

@@ -34,17 +34,17 @@ final class RollTexts implements ExecutionHook {
   }
 
   /** Returns why the next batch must not begin; empty if it may. */
-  Optional<String> untried(GroupReader group, List<GroupMember> next) {
-    return of(group, next).entrySet().stream()
-        .filter(its -> !its.getValue().isEmpty())
-        .filter(its -> its.getValue().stream().noneMatch(group.notes()::accepts))
+  Optional<String> checkNextBatch(GroupReader group, List<GroupMember> next) {
+    return textsByMachine(group, next).entrySet().stream()
+        .filter(entry -> !entry.getValue().isEmpty())
+        .filter(entry -> entry.getValue().stream().noneMatch(group.notes()::accepts))
         .findFirst()
-        .map(its -> context.client().query(node -> node.nameOf(its.getKey())))
+        .map(entry -> context.client().query(node -> node.nameOf(entry.getKey())))
         .map(RollStop.Cause.UNTRIED::of);
   }
 
   /** Returns the note that pins the script versions of the first batch. */
-  GroupNote first(GroupReader group, List<GroupMember> batch) {
+  GroupNote initialNote(GroupReader group, List<GroupMember> batch) {
     return GroupNote.Scripts.of(texts(group, batch));
   }
 
@@ -52,22 +52,25 @@ final class RollTexts implements ExecutionHook {
    * Returns the note that pins the script versions for a retry. It accepts the versions of the
    * failed machines, and other new versions only if the stop reason told the operator about them.
    */
-  GroupNote retried(GroupReader group, Roll roll) {
-    boolean wasTold = group.notes().stop().filter(RollStop.Cause.UNTRIED::matches).isPresent();
+  GroupNote retryNote(GroupReader group, Roll roll) {
+    boolean operatorInformed =
+        group.notes().stopReason().filter(RollStop.Cause.UNTRIED::matches).isPresent();
     return GroupNote.Scripts.of(
         Stream.concat(
-            texts(group, roll.in(GroupMember.State.FAILED)),
-            texts(group, roll.open()).filter(text -> wasTold || group.notes().accepts(text))));
+            texts(group, roll.membersIn(GroupMember.State.FAILED)),
+            texts(group, roll.openMembers())
+                .filter(text -> operatorInformed || group.notes().accepts(text))));
   }
 
   private Stream<String> texts(GroupReader group, List<GroupMember> machines) {
-    return of(group, machines).values().stream().flatMap(Set::stream).distinct();
+    return textsByMachine(group, machines).values().stream().flatMap(Set::stream).distinct();
   }
 
-  private Map<Author, Set<String>> of(GroupReader group, List<GroupMember> machines) {
+  private Map<Author, Set<String>> textsByMachine(GroupReader group, List<GroupMember> machines) {
     return machines.isEmpty() || !group.plan().isRoll()
         ? Map.of()
-        : scripts.of(group.plan().action(), machines.stream().map(GroupMember::machine).toList());
+        : scripts.textsByMachine(
+            group.plan().action(), machines.stream().map(GroupMember::machine).toList());
   }
 
   @Override

@@ -25,12 +25,12 @@ final class StoredGroups implements Groups {
   }
 
   /** Returns the tasks that retention must keep for unfinished groups. */
-  static Set<TaskKey> needed(NodeClient client) {
+  static Set<TaskKey> tasksToKeep(NodeClient client) {
     Set<TaskKey> needed = new HashSet<>();
-    for (GroupReader group : readers(client).filter(one -> !one.isOver()).toList()) {
+    for (GroupReader group : readers(client).filter(one -> !one.isFinished()).toList()) {
       needed.addAll(group.tasks());
       group.plan().after().ifPresent(earlier -> needed.add(earlier.key()));
-      group.earlier().ifPresent(earlier -> needed.addAll(earlier.tasks()));
+      group.predecessor().ifPresent(earlier -> needed.addAll(earlier.tasks()));
     }
     return needed;
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class CopyReport {
   /** Transfer size of one day of summaries with about 30 readings; see HistorySliceTest. */
-  static final long DAY_BYTES = 37_000;
+  static final long BYTES_PER_DAY = 37_000;
 
   /** Minimum length of a gap that is reported. The latest minute is nearly always missing. */
   private static final long MISSING_MILLIS_MIN = TimeUnit.MINUTES.toMillis(1);
@@ -34,9 +34,10 @@ public final class CopyReport {
    * Adds to a document whether anything of a period is {@code known}, and the lists {@code away}
    * and {@code missing}, newest first.
    *
-   * @param why the reason why history that the peer still has was not fetched
+   * @param gapReason the reason why history that the peer still has was not fetched
    */
-  public void add(long spanMillis, long nowMillis, HistoryGap why, Map<String, Object> document)
+  public void add(
+      long spanMillis, long nowMillis, HistoryGap gapReason, Map<String, Object> document)
       throws IOException {
     Window period = new Window(nowMillis - spanMillis, nowMillis);
     Optional<Long> first = copy.firstMillis();
@@ -45,7 +46,7 @@ public final class CopyReport {
     copy.absences().stream().filter(period::overlaps).forEach(each -> away.add(0, row(each)));
     document.put("away", away);
 
-    long keptFrom = Math.max(period.from(), nowMillis - HistoryExchange.KEPT_MILLIS);
+    long keptFrom = Math.max(period.from(), nowMillis - HistoryExchange.RETENTION_MILLIS);
     List<Window> lacking = copy.missing(new Window(keptFrom, nowMillis));
     // As far as the peer has answered, it has no history before its first summary.
     long emptyUntil =
@@ -54,24 +55,24 @@ public final class CopyReport {
     gone.addAll(copy.missing(new Window(Math.max(period.from(), emptyUntil), keptFrom)));
     List<Object> rows = new ArrayList<>();
     add(rows, gone, HistoryGap.NOT_KEPT);
-    add(rows, lacking, why);
+    add(rows, lacking, gapReason);
     document.put("missing", rows);
   }
 
-  private void add(List<Object> rows, List<Window> missing, HistoryGap why) {
-    long bytes = missing.stream().mapToLong(CopyReport::bytes).sum();
+  private void add(List<Object> rows, List<Window> missing, HistoryGap gapReason) {
+    long bytes = missing.stream().mapToLong(CopyReport::estimateBytes).sum();
     for (Window window : missing) {
       if (window.until() - window.from() >= MISSING_MILLIS_MIN) {
         Map<String, Object> row = row(window);
-        row.put("code", why.word());
-        row.put("why", why.sentence(name));
-        if (why == HistoryGap.METERED) {
+        row.put("code", gapReason.word());
+        row.put("why", gapReason.sentence(name));
+        if (gapReason == HistoryGap.METERED) {
           String cost =
               Texts.format(
                   " Each day costs up to about 37 kB; --since asks for fewer. To fetch up to %d kB:",
                   bytes / 1_000);
-          row.put("why", why.sentence(name) + cost);
-          row.put("bytes", bytes(window));
+          row.put("why", gapReason.sentence(name) + cost);
+          row.put("bytes", estimateBytes(window));
           row.put("command", command);
         }
         rows.add(0, row);
@@ -83,9 +84,9 @@ public final class CopyReport {
    * Estimates the transfer size of a gap. A request begins up to 75 minutes before the missing
    * time.
    */
-  private static long bytes(Window missing) {
+  private static long estimateBytes(Window missing) {
     long minutes = TimeUnit.MILLISECONDS.toMinutes(missing.until() - missing.from()) + 75;
-    return DAY_BYTES * minutes / TimeUnit.DAYS.toMinutes(1);
+    return BYTES_PER_DAY * minutes / TimeUnit.DAYS.toMinutes(1);
   }
 
   private static Map<String, Object> row(Window window) {

@@ -7,53 +7,53 @@ import java.util.Optional;
 
 /** Merges fine-grained samples into buckets aligned to the clock, such as hours. */
 final class Downsampler {
-  private static final int WAITING_MAX = 1_000;
+  private static final int UNWRITTEN_MAX = 1_000;
 
-  private final long millis;
+  private final long bucketMillis;
 
   /** Completed buckets that are not on disk yet, oldest first. */
-  private final Deque<Sample> whole = new ArrayDeque<>();
+  private final Deque<Sample> completed = new ArrayDeque<>();
 
-  private Optional<Sample> begun = Optional.empty();
+  private Optional<Sample> current = Optional.empty();
 
-  Downsampler(long millis) {
-    this.millis = millis;
+  Downsampler(long bucketMillis) {
+    this.bucketMillis = bucketMillis;
   }
 
   /** Adds a sample. Returns the previous bucket if the sample starts a new one. */
   Optional<Sample> add(Sample next) {
-    if (begun.isEmpty()) {
-      begun = Optional.of(next);
+    if (current.isEmpty()) {
+      current = Optional.of(next);
       return Optional.empty();
     }
-    Sample before = begun.get();
-    if (place(before) == place(next) && before.run() == next.run()) {
-      begun = Optional.of(before.and(next));
+    Sample before = current.get();
+    if (bucketOf(before) == bucketOf(next) && before.run() == next.run()) {
+      current = Optional.of(before.merge(next));
       return Optional.empty();
     }
-    begun = Optional.of(next);
-    whole.add(before);
-    if (whole.size() > WAITING_MAX) {
-      whole.remove();
+    current = Optional.of(next);
+    completed.add(before);
+    if (completed.size() > UNWRITTEN_MAX) {
+      completed.remove();
     }
     return Optional.of(before);
   }
 
-  private long place(Sample sample) {
-    return Math.floorDiv(sample.fromMillis(), millis);
+  private long bucketOf(Sample sample) {
+    return Math.floorDiv(sample.fromMillis(), bucketMillis);
   }
 
-  Optional<Sample> begun() {
-    return begun;
+  Optional<Sample> current() {
+    return current;
   }
 
-  List<Sample> whole() {
-    return List.copyOf(whole);
+  List<Sample> completed() {
+    return List.copyOf(completed);
   }
 
-  void written(int count) {
+  void markWritten(int count) {
     for (int i = 0; i < count; i++) {
-      whole.remove();
+      completed.remove();
     }
   }
 }

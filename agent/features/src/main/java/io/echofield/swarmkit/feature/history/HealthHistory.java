@@ -35,53 +35,53 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthHistory.class);
 
   /** Interval at which buffered cycles are written. A crash loses this much history. */
-  static final long WRITE_MILLIS = TimeUnit.MINUTES.toMillis(5);
+  static final long WRITE_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
   /**
    * Write interval after a reading became critical, or recovered: the last cycles may show why a
    * machine crashed.
    */
-  static final long WRITE_CHANGE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+  static final long URGENT_WRITE_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   /** Number of buffered cycles that triggers a write. */
-  static final int WRITE_CYCLES = 200;
+  static final int CYCLES_PER_WRITE = 200;
 
   /** Maximum number of cycles buffered while the disk refuses writes; older ones are dropped. */
-  static final int WAITING_CYCLES_MAX = 1_000;
+  static final int BUFFERED_CYCLES_MAX = 1_000;
 
   /** Summaries are written in groups of this size. */
-  private static final int WRITE_SUMMARIES = 6;
+  private static final int SUMMARIES_PER_WRITE = 6;
 
   /** Number of files of a finer ring that are read to rebuild unwritten summaries. */
   private static final int RECENT_FILES = 2;
 
-  private static final long CLOSE_MILLIS = 2_000;
-  private static final long READ_SECONDS = 20;
+  private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
+  private static final long READ_TIMEOUT_SECONDS = 20;
   private static final int TASKS_MAX = 1_000;
 
   private final Ring cycles;
   private final Ring minutes;
   private final Ring hours;
-  private final ThreadPoolExecutor thread;
+  private final ThreadPoolExecutor executor;
 
   // Confined to the executor's thread.
-  private final List<Sample> waiting = new ArrayList<>();
-  private final Downsampler tens = new Downsampler(TimeUnit.MINUTES.toMillis(10));
-  private final Downsampler sixties = new Downsampler(TimeUnit.HOURS.toMillis(1));
+  private final List<Sample> bufferedCycles = new ArrayList<>();
+  private final Downsampler tenMinuteSampler = new Downsampler(TimeUnit.MINUTES.toMillis(10));
+  private final Downsampler hourSampler = new Downsampler(TimeUnit.HOURS.toMillis(1));
   private boolean loaded;
-  private boolean failing;
-  private long last;
+  private boolean writeFailing;
+  private long lastCycle;
   private long run;
-  private long triedMono;
-  private Set<String> critical = Set.of();
-  private boolean changed;
+  private long lastWriteAttemptMono;
+  private Set<String> criticalReadings = Set.of();
+  private boolean criticalChanged;
 
   /** Creates a history without accessing the folder yet. */
   public HealthHistory(Path folder) {
     this.cycles = new Ring(folder, "cycles", 3 << 19);
     this.minutes = new Ring(folder, "minutes", 1 << 19);
     this.hours = new Ring(folder, "hours", 1 << 20);
-    this.thread =
+    this.executor =
         new ThreadPoolExecutor(
             0,
             1,
@@ -93,60 +93,62 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   }
 
   /** Records the result of a health cycle. Returns immediately. */
-  public void add(long wallMillis, long monoMillis, Findings found) {
-    thread.execute(() -> take(wallMillis, monoMillis, found));
+  public void add(long wallMillis, long monoMillis, Findings findings) {
+    executor.execute(() -> recordCycle(wallMillis, monoMillis, findings));
   }
 
-  private void take(long wallMillis, long monoMillis, Findings found) {
+  private void recordCycle(long wallMillis, long monoMillis, Findings findings) {
     load();
     if (run == 0) {
-      run = last + 1;
-      triedMono = monoMillis;
+      run = lastCycle + 1;
+      lastWriteAttemptMono = monoMillis;
     }
-    last++;
-    Sample sample = Sample.of(last, run, wallMillis, monoMillis, found);
-    waiting.add(sample);
-    tens.add(sample).ifPresent(sixties::add);
-    if (waiting.size() > WAITING_CYCLES_MAX) {
-      waiting.remove(0);
+    lastCycle++;
+    Sample sample = Sample.of(lastCycle, run, wallMillis, monoMillis, findings);
+    bufferedCycles.add(sample);
+    tenMinuteSampler.add(sample).ifPresent(hourSampler::add);
+    if (bufferedCycles.size() > BUFFERED_CYCLES_MAX) {
+      bufferedCycles.remove(0);
     }
     Set<String> nowCritical =
-        found.readings().stream()
+        findings.readings().stream()
             .filter(reading -> reading.state() == HealthState.CRITICAL)
             .map(Reading::name)
             .collect(Collectors.toSet());
-    changed |= !nowCritical.equals(critical);
-    critical = nowCritical;
-    boolean many = waiting.size() >= WRITE_CYCLES && !failing;
-    if (many || monoMillis - triedMono >= (changed ? WRITE_CHANGE_MILLIS : WRITE_MILLIS)) {
-      triedMono = monoMillis;
-      changed = false;
+    criticalChanged |= !nowCritical.equals(criticalReadings);
+    criticalReadings = nowCritical;
+    boolean many = bufferedCycles.size() >= CYCLES_PER_WRITE && !writeFailing;
+    if (many
+        || monoMillis - lastWriteAttemptMono
+            >= (criticalChanged ? URGENT_WRITE_INTERVAL_MILLIS : WRITE_INTERVAL_MILLIS)) {
+      lastWriteAttemptMono = monoMillis;
+      criticalChanged = false;
       write();
     }
   }
 
   private void write() {
     try {
-      if (!waiting.isEmpty()) {
-        cycles.append(waiting);
-        waiting.clear();
+      if (!bufferedCycles.isEmpty()) {
+        cycles.append(bufferedCycles);
+        bufferedCycles.clear();
       }
-      write(minutes, tens);
-      write(hours, sixties);
-      failing = false;
+      write(minutes, tenMinuteSampler);
+      write(hours, hourSampler);
+      writeFailing = false;
     } catch (IOException e) {
-      if (!failing) {
+      if (!writeFailing) {
         LOG.info("health-history=paused reason=\"{}\"", e.toString());
       }
-      failing = true;
+      writeFailing = true;
     }
   }
 
-  private static void write(Ring ring, Downsampler gatherer) throws IOException {
-    List<Sample> whole = gatherer.whole();
-    if (whole.size() >= WRITE_SUMMARIES) {
-      ring.append(whole);
-      gatherer.written(whole.size());
+  private static void write(Ring ring, Downsampler sampler) throws IOException {
+    List<Sample> completed = sampler.completed();
+    if (completed.size() >= SUMMARIES_PER_WRITE) {
+      ring.append(completed);
+      sampler.markWritten(completed.size());
     }
   }
 
@@ -157,37 +159,40 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     }
     loaded = true;
     try {
-      long hour = newest(hours);
-      long ten = newest(minutes);
-      last = Math.max(newest(cycles), Math.max(hour, ten));
-      minutes.read(RECENT_FILES, samples -> after(samples, hour, sixties::add));
+      long hour = newestCycle(hours);
+      long ten = newestCycle(minutes);
+      lastCycle = Math.max(newestCycle(cycles), Math.max(hour, ten));
+      minutes.read(RECENT_FILES, samples -> forEachAfter(samples, hour, hourSampler::add));
       cycles.read(
-          RECENT_FILES, samples -> after(samples, ten, s -> tens.add(s).ifPresent(sixties::add)));
+          RECENT_FILES,
+          samples ->
+              forEachAfter(samples, ten, s -> tenMinuteSampler.add(s).ifPresent(hourSampler::add)));
     } catch (IOException e) {
       LOG.info("health-history=not-read reason=\"{}\"", e.toString());
     }
   }
 
-  private static void after(List<Sample> samples, long number, Consumer<Sample> use) {
-    samples.stream().filter(sample -> sample.number() > number).forEach(use);
+  private static void forEachAfter(List<Sample> samples, long number, Consumer<Sample> consumer) {
+    samples.stream().filter(sample -> sample.lastCycle() > number).forEach(consumer);
   }
 
-  private static long newest(Ring ring) throws IOException {
+  private static long newestCycle(Ring ring) throws IOException {
     long[] newest = {0};
     ring.read(
-        RECENT_FILES, samples -> samples.forEach(s -> newest[0] = Math.max(newest[0], s.number())));
+        RECENT_FILES,
+        samples -> samples.forEach(s -> newest[0] = Math.max(newest[0], s.lastCycle())));
     return newest[0];
   }
 
   /** Calls a reader on the thread that uses the files. */
   @Override
   public <T> T read(Callable<T> reader) throws IOException {
-    if (thread.isShutdown()) {
+    if (executor.isShutdown()) {
       throw new IOException("the node is stopping");
     }
-    Future<T> answer = thread.submit(reader);
+    Future<T> answer = executor.submit(reader);
     try {
-      return answer.get(READ_SECONDS, TimeUnit.SECONDS);
+      return answer.get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw new IOException("cannot read the health history: " + e.getCause().getMessage(), e);
     } catch (TimeoutException e) {
@@ -201,44 +206,44 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /**
    * Visits the ten-minute summaries, ending with the incomplete one. Call only from {@link #read}.
    */
-  void forEachSummary(Consumer<Sample> use) throws IOException {
+  void forEachSummary(Consumer<Sample> consumer) throws IOException {
     load();
-    each(minutes, tens.whole(), Long.MAX_VALUE, new long[1], use);
-    tens.begun().ifPresent(use);
+    forEachInRing(minutes, tenMinuteSampler.completed(), Long.MAX_VALUE, new long[1], consumer);
+    tenMinuteSampler.current().ifPresent(consumer);
   }
 
   /** Whether the current process recorded the sample. Call only from {@link #read}. */
-  boolean isOfThisProcess(Sample sample) {
+  boolean isFromThisProcess(Sample sample) {
     return sample.run() == run;
   }
 
   /** Visits the samples, using the finest resolution available for each period. */
   @Override
-  void forEach(Consumer<Sample> use) throws IOException {
+  void forEach(Consumer<Sample> consumer) throws IOException {
     load();
-    long firstCycle = first(cycles, waiting);
-    long firstTen = Math.min(first(minutes, tens.whole()), firstCycle);
-    long[] told = {0};
-    each(hours, sixties.whole(), firstTen, told, use);
-    each(minutes, tens.whole(), firstCycle, told, use);
-    each(cycles, waiting, Long.MAX_VALUE, told, use);
+    long firstCycle = firstCycle(cycles, bufferedCycles);
+    long firstTen = Math.min(firstCycle(minutes, tenMinuteSampler.completed()), firstCycle);
+    long[] lastVisited = {0};
+    forEachInRing(hours, hourSampler.completed(), firstTen, lastVisited, consumer);
+    forEachInRing(minutes, tenMinuteSampler.completed(), firstCycle, lastVisited, consumer);
+    forEachInRing(cycles, bufferedCycles, Long.MAX_VALUE, lastVisited, consumer);
   }
 
   /**
    * Visits the samples of one ring.
    *
    * @param before samples that begin with this cycle or later come from a finer ring
-   * @param told holds the number of the last cycle visited
+   * @param lastVisited holds the number of the last cycle visited
    */
-  private static void each(
-      Ring ring, List<Sample> unwritten, long before, long[] told, Consumer<Sample> use)
+  private static void forEachInRing(
+      Ring ring, List<Sample> unwritten, long before, long[] lastVisited, Consumer<Sample> consumer)
       throws IOException {
     Ring.Reader reader =
         samples -> {
           for (Sample sample : samples) {
-            if (sample.first() < before && sample.number() > told[0]) {
-              told[0] = sample.number();
-              use.accept(sample);
+            if (sample.firstCycle() < before && sample.lastCycle() > lastVisited[0]) {
+              lastVisited[0] = sample.lastCycle();
+              consumer.accept(sample);
             }
           }
         };
@@ -246,23 +251,23 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     reader.read(unwritten);
   }
 
-  private static long first(Ring ring, List<Sample> unwritten) throws IOException {
+  private static long firstCycle(Ring ring, List<Sample> unwritten) throws IOException {
     return ring.oldest()
         .or(() -> unwritten.stream().findFirst())
-        .map(Sample::first)
+        .map(Sample::firstCycle)
         .orElse(Long.MAX_VALUE);
   }
 
   /** Writes the buffered samples, waiting at most two seconds for the disk. */
   @Override
   public void close() {
-    thread.execute(
+    executor.execute(
         () -> {
           if (run > 0) {
             write();
           }
         });
-    thread.shutdown();
-    boolean unused = Daemons.awaitEnd(thread, CLOSE_MILLIS);
+    executor.shutdown();
+    boolean unused = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
   }
 }

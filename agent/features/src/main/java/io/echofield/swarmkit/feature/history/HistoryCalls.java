@@ -43,38 +43,41 @@ final class HistoryCalls {
   }
 
   /**
-   * Handles {@code health.history}. {@code paid} allows fetching a peer's history over metered
-   * links.
+   * Handles {@code health.history}. {@code allowMetered} allows fetching a peer's history over
+   * metered links.
    */
-  Map<String, Object> answer(Arguments arguments, boolean paid) throws IOException {
-    if (paid && arguments.optionalText("node").isEmpty()) {
+  Map<String, Object> answer(Arguments arguments, boolean allowMetered) throws IOException {
+    if (allowMetered && arguments.optionalText("node").isEmpty()) {
       throw new CallRefusal(
           Exit.USAGE, "--fetch applies only to the history of another machine", "add --on NODE");
     }
     Optional<PeerHistoryView> other =
         PeerHistoryView.find(node, exchange, arguments.optionalText("node"));
-    long usual = other.isPresent() ? HistoryExchange.KEPT_MILLIS : TimeUnit.DAYS.toMillis(1);
-    long seconds = arguments.number("since_s", usual / 1_000, 1, YEAR_SECONDS);
+    long defaultSpanMillis =
+        other.isPresent() ? HistoryExchange.RETENTION_MILLIS : TimeUnit.DAYS.toMillis(1);
+    long seconds = arguments.number("since_s", defaultSpanMillis / 1_000, 1, YEAR_SECONDS);
     Map<String, Object> document = Documents.of("health.history");
     document.put("node", other.map(PeerHistoryView::name).orElse(node.name().text()));
     document.put("since_s", seconds);
     long waitSeconds = arguments.number("wait_s", WAIT_SECONDS, 0, WAIT_SECONDS_MAX);
     HistoryReport report =
         report(
-            other.isPresent() ? other.get().fetch(seconds, paid, waitSeconds, document) : history);
+            other.isPresent()
+                ? other.get().fetch(seconds, allowMetered, waitSeconds, document)
+                : history);
     Optional<String> reading = arguments.optionalText("reading");
     if (reading.isEmpty()) {
-      report.periods(seconds * 1_000, document);
+      report.addPeriods(seconds * 1_000, document);
       return document;
     }
     int points = (int) arguments.number("points", POINTS_MAX, 1, POINTS_MAX);
     Optional<SortedSet<String>> others =
-        report.points(reading.get(), seconds * 1_000, points, document);
+        report.addPoints(reading.get(), seconds * 1_000, points, document);
     if (others.isPresent() && other.isEmpty()) {
-      throw unknown("this node has never had", reading.get(), "", others.get());
+      throw unknownReading("this node has never had", reading.get(), "", others.get());
     } else if (others.isPresent() && !others.get().isEmpty()) {
       String name = other.get().name();
-      throw unknown(name + " has not sent", reading.get(), " --on " + name, others.get());
+      throw unknownReading(name + " has not sent", reading.get(), " --on " + name, others.get());
     }
     return document;
   }
@@ -86,25 +89,25 @@ final class HistoryCalls {
   }
 
   /** Adds the time at which each reading became unhealthy to a {@code why.health} response. */
-  Optional<Record> withSince(HealthExplanation answer) {
+  Optional<Record> withStartTimes(HealthExplanation answer) {
     try {
-      return Optional.of(answer.since(report(history).lasting(TimeUnit.DAYS.toMillis(1))));
+      return Optional.of(answer.since(report(history).unhealthySince(TimeUnit.DAYS.toMillis(1))));
     } catch (IOException e) {
       return Optional.empty(); // The response is still useful without the times.
     }
   }
 
-  private static CallRefusal unknown(
-      String lacks, String name, String option, SortedSet<String> there) {
+  private static CallRefusal unknownReading(
+      String messagePrefix, String name, String option, SortedSet<String> knownReadings) {
     return new CallRefusal(
         Exit.FAILED,
-        there.isEmpty()
+        knownReadings.isEmpty()
             ? "there is no health history yet"
-            : lacks + " a reading " + Wording.shown(name),
-        there.isEmpty()
+            : messagePrefix + " a reading " + Wording.shown(name),
+        knownReadings.isEmpty()
             ? "start the node: echofield agent run"
-            : Wording.misspelt(name, there)
+            : Wording.misspelt(name, knownReadings)
                 .map(near -> "type: echofield health history " + near + option)
-                .orElse("available readings: " + String.join(", ", there)));
+                .orElse("available readings: " + String.join(", ", knownReadings)));
   }
 }

@@ -36,9 +36,9 @@ public final class HistoryCopy extends SampleStore {
   /** Maximum number of nodes whose history is stored. The least recently updated one is evicted. */
   static final int NODES_MAX = 100;
 
-  private static final String PART = "part";
-  private static final String AWAY = "away";
-  private static final String WANTED = "wanted";
+  private static final String PART_PREFIX = "part";
+  private static final String AWAY_PREFIX = "away";
+  private static final String PENDING_MARKER = "wanted";
   private static final Pattern NAME = Pattern.compile("([a-z]+)-([0-9]{1,16})-([0-9]{1,16})");
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{12}");
 
@@ -46,46 +46,46 @@ public final class HistoryCopy extends SampleStore {
   private final Object lock;
 
   /** Creates the copy for one node. All copies in {@code root} must share {@code lock}. */
-  HistoryCopy(Path root, Author of, Object lock) {
-    this.folder = root.resolve(of.bytes().hex());
+  HistoryCopy(Path root, Author peer, Object lock) {
+    this.folder = root.resolve(peer.bytes().hex());
     this.lock = lock;
   }
 
   /** Returns the nodes whose history is still to be fetched. */
-  static List<Author> wanted(Path root) {
+  static List<Author> pendingNodes(Path root) {
     return nodes(root)
-        .filter(node -> new File(node, WANTED).exists())
+        .filter(node -> new File(node, PENDING_MARKER).exists())
         .map(node -> new Author(Bytes.ofHex(node.getName())))
         .toList();
   }
 
   /** Notes that the node was out of contact, and that its history is to be fetched. */
-  void returned(Window away) throws IOException {
+  void recordAbsence(Window away) throws IOException {
     synchronized (lock) {
       create();
-      Files.write(folder.resolve(WANTED), new byte[0]);
-      Files.write(file(AWAY, away), new byte[0]);
-      List<Window> all = windows(AWAY);
+      Files.write(folder.resolve(PENDING_MARKER), new byte[0]);
+      Files.write(file(AWAY_PREFIX, away), new byte[0]);
+      List<Window> all = windows(AWAY_PREFIX);
       for (Window old : all.subList(0, Math.max(0, all.size() - ABSENCES_MAX))) {
-        Files.delete(file(AWAY, old));
+        Files.delete(file(AWAY_PREFIX, old));
       }
     }
   }
 
-  void notWanted() throws IOException {
-    Files.deleteIfExists(folder.resolve(WANTED));
+  void clearPending() throws IOException {
+    Files.deleteIfExists(folder.resolve(PENDING_MARKER));
   }
 
   /** Returns when the node was out of contact, oldest first. */
   List<Window> absences() {
-    return windows(AWAY);
+    return windows(AWAY_PREFIX);
   }
 
   /** Returns the parts of a period about which the node has sent nothing, oldest first. */
   List<Window> missing(Window period) {
     List<Window> missing = new ArrayList<>();
     long known = period.from();
-    for (Window part : windows(PART)) {
+    for (Window part : windows(PART_PREFIX)) {
       if (part.from() > known && part.from() < period.until()) {
         missing.add(new Window(known, part.from()));
       }
@@ -103,17 +103,17 @@ public final class HistoryCopy extends SampleStore {
       create();
       try (AtomicFile draft = new AtomicFile(folder.resolve("draft"))) {
         draft.out().write(excerpt.summaries().toArray());
-        draft.commitCache(file(PART, excerpt.window()));
+        draft.commitCache(file(PART_PREFIX, excerpt.window()));
       }
-      List<Window> parts = windows(PART);
+      List<Window> parts = windows(PART_PREFIX);
       long bytes = 0;
       int count = 0;
       for (int i = parts.size() - 1; i >= 0; i--) {
         Window part = parts.get(i);
         boolean replaced = excerpt.window().contains(part) && !part.equals(excerpt.window());
-        bytes += replaced ? 0 : Files.size(file(PART, part));
+        bytes += replaced ? 0 : Files.size(file(PART_PREFIX, part));
         if (replaced || ++count > PARTS_MAX || bytes > BYTES_MAX) {
-          Files.delete(file(PART, part));
+          Files.delete(file(PART_PREFIX, part));
         }
       }
     }
@@ -122,11 +122,11 @@ public final class HistoryCopy extends SampleStore {
   /**
    * Deletes all excerpts if one ends after this time: they were fetched while the clock was wrong.
    */
-  void forgetIfAfter(long millis) {
+  void clearIfAfter(long millis) {
     synchronized (lock) {
-      List<Window> parts = windows(PART);
+      List<Window> parts = windows(PART_PREFIX);
       if (parts.stream().anyMatch(part -> part.until() > millis)) {
-        parts.forEach(part -> file(PART, part).toFile().delete());
+        parts.forEach(part -> file(PART_PREFIX, part).toFile().delete());
       }
     }
   }
@@ -162,18 +162,18 @@ public final class HistoryCopy extends SampleStore {
    * end in an incomplete summary.
    */
   @Override
-  void forEach(Consumer<Sample> use) throws IOException {
-    List<Window> parts = windows(PART);
+  void forEach(Consumer<Sample> consumer) throws IOException {
+    List<Window> parts = windows(PART_PREFIX);
     for (int i = 0; i < parts.size(); i++) {
       long next = i + 1 < parts.size() ? parts.get(i + 1).from() : Long.MAX_VALUE;
-      samples(parts.get(i)).stream().filter(sample -> sample.fromMillis() < next).forEach(use);
+      samples(parts.get(i)).stream().filter(sample -> sample.fromMillis() < next).forEach(consumer);
     }
   }
 
   /** Returns when the oldest summary begins. */
   Optional<Long> firstMillis() throws IOException {
     synchronized (lock) {
-      for (Window part : windows(PART)) {
+      for (Window part : windows(PART_PREFIX)) {
         Optional<Long> first = samples(part).stream().findFirst().map(Sample::fromMillis);
         if (first.isPresent()) {
           return first;
@@ -185,7 +185,7 @@ public final class HistoryCopy extends SampleStore {
 
   /** Reads an excerpt's samples. Deletes a damaged file, so that its period is fetched again. */
   private List<Sample> samples(Window part) throws IOException {
-    Path file = file(PART, part);
+    Path file = file(PART_PREFIX, part);
     boolean small = Files.size(file) <= HistoryMessenger.SUMMARIES_BYTES_MAX;
     HistorySlice excerpt =
         new HistorySlice(part, small ? Bytes.copyOf(Files.readAllBytes(file)) : Bytes.EMPTY);
@@ -199,7 +199,7 @@ public final class HistoryCopy extends SampleStore {
 
   /** Returns at least an hour, because the peer may check its health less often than this node. */
   @Override
-  long pauseMillis(long ownMillis) {
+  long maxCycleGapMillis(long ownMillis) {
     return Math.max(ownMillis, TimeUnit.HOURS.toMillis(1));
   }
 

@@ -34,13 +34,13 @@ public final class HistoryExchange implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryExchange.class);
 
   /** How long nodes keep ten-minute summaries. */
-  public static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(14);
+  public static final long RETENTION_MILLIS = TimeUnit.DAYS.toMillis(14);
 
   /**
    * Length of silence, in multiples of {@code sync.max_age}, after which a node is considered to
    * have been away: an hour by default.
    */
-  private static final int AWAY_AGES = 4;
+  private static final int AWAY_MAX_AGE_FACTOR = 4;
 
   /** Time for which fetched history is fresh, so that viewing it again sends no request. */
   private static final long FRESH_MILLIS = 10_000;
@@ -56,18 +56,18 @@ public final class HistoryExchange implements AutoCloseable {
   private final Supplier<HistoryWire> wire;
   private final HealthHistory history;
   private final long maxAgeMillis;
-  private final SilenceTracker returns = new SilenceTracker();
+  private final SilenceTracker silenceTracker = new SilenceTracker();
   private final Semaphore inbox = new Semaphore(INBOX_BYTES_MAX);
   private final long startNanos = System.nanoTime();
-  private final ScheduledThreadPoolExecutor thread;
+  private final ScheduledThreadPoolExecutor executor;
 
   /** The nodes that returned, and whose history is still to be fetched. */
-  private final Set<Author> wanted = ConcurrentHashMap.newKeySet();
+  private final Set<Author> pendingPeers = ConcurrentHashMap.newKeySet();
 
   private volatile Optional<NodeDriver> driver = Optional.empty();
 
   // Confined to the executor's thread, and created on first use.
-  private HistoryMessenger post;
+  private HistoryMessenger messenger;
   private HistoryFetcher fetcher;
   private Optional<Future<?>> timer = Optional.empty();
 
@@ -83,62 +83,64 @@ public final class HistoryExchange implements AutoCloseable {
     this.wire = wire;
     this.history = history;
     this.maxAgeMillis = maxAgeMillis;
-    this.thread =
+    this.executor =
         new ScheduledThreadPoolExecutor(
             1, Daemons.named("health-exchange"), new ThreadPoolExecutor.DiscardPolicy());
-    thread.setKeepAliveTime(30, TimeUnit.SECONDS);
-    thread.allowCoreThreadTimeOut(true);
-    thread.setRemoveOnCancelPolicy(true);
+    executor.setKeepAliveTime(30, TimeUnit.SECONDS);
+    executor.allowCoreThreadTimeOut(true);
+    executor.setRemoveOnCancelPolicy(true);
   }
 
   /** Starts sending and answering requests. Until then, only the stored copies can be read. */
   public void start(NodeDriver running) {
     driver = Optional.of(running);
     if (folder.toFile().isDirectory()) {
-      wanted.addAll(HistoryCopy.wanted(folder));
+      pendingPeers.addAll(HistoryCopy.pendingNodes(folder));
     }
   }
 
   /** Returns the local copy of a peer's history. */
-  public HistoryCopy copy(Author of) {
-    return new HistoryCopy(folder, of, this);
+  public HistoryCopy copy(Author peer) {
+    return new HistoryCopy(folder, peer, this);
   }
 
   /** Checks for peers that have returned. Call on the driver thread; never blocks. */
-  public void attend(SwarmNode node, Now now) {
-    returns.look(node, now, this::heard);
+  public void checkForReturns(SwarmNode node, Now now) {
+    silenceTracker.poll(node, now, this::onPeerSeen);
   }
 
-  private void heard(Author peer, Window silence) {
+  private void onPeerSeen(Author peer, Window silence) {
     boolean returned =
-        silence.until() - silence.from() >= AWAY_AGES * maxAgeMillis
+        silence.until() - silence.from() >= AWAY_MAX_AGE_FACTOR * maxAgeMillis
             && WallTime.isPlausible(silence.from());
-    if (returned || wanted.contains(peer)) {
+    if (returned || pendingPeers.contains(peer)) {
       submit(
           () -> {
             if (returned) {
-              copy(peer).returned(silence);
-              wanted.add(peer);
+              copy(peer).recordAbsence(silence);
+              pendingPeers.add(peer);
             }
             // End the period slightly early, so that a reply to a node whose clock is a little
             // behind also satisfies this one.
             long now = System.currentTimeMillis();
-            long until = now - Math.min(maxAgeMillis, HistorySlice.CLOCK_MILLIS);
-            fetcher.afterReturn(peer, new Window(now - KEPT_MILLIS, until), mono());
+            long until = now - Math.min(maxAgeMillis, HistorySlice.CLOCK_SKEW_MILLIS_MAX);
+            fetcher.fetchAfterReturn(peer, new Window(now - RETENTION_MILLIS, until), monoMillis());
           });
     }
   }
 
   /** Handles an incoming frame if it carries health history. Never blocks. */
-  public void coming(LinkName link, Incoming incoming) {
+  public void onFrame(LinkName link, Incoming incoming) {
     if (FrameWire.hasHistory(incoming.payload()) && !incoming.retained()) {
       int bytes = incoming.payload().size() + FRAME_OVERHEAD_BYTES;
       if (inbox.tryAcquire(bytes)) {
         submit(
             () -> {
               inbox.release(bytes);
-              post.take(link, incoming.payload(), fetcher::wishes, mono())
-                  .ifPresent(reply -> fetcher.take(reply, System.currentTimeMillis(), mono()));
+              messenger
+                  .onFrame(link, incoming.payload(), fetcher::isFetching, monoMillis())
+                  .ifPresent(
+                      reply -> fetcher.onReply(reply, System.currentTimeMillis(), monoMillis()));
             });
       }
     }
@@ -147,31 +149,31 @@ public final class HistoryExchange implements AutoCloseable {
   /**
    * Fetches the missing parts of a peer's recent history.
    *
-   * @param paid whether a user has accepted the cost of metered links
+   * @param allowMetered whether a user has accepted the cost of metered links
    * @return completes with the reason why something may still be missing
    */
-  public CompletableFuture<HistoryGap> fetch(Author of, long spanMillis, boolean paid) {
+  public CompletableFuture<HistoryGap> fetch(Author peer, long spanMillis, boolean allowMetered) {
     long now = System.currentTimeMillis();
     if (driver.isEmpty() || !WallTime.isPlausible(now)) {
       return CompletableFuture.completedFuture(
           driver.isEmpty() ? HistoryGap.STOPPED : HistoryGap.NO_CLOCK);
     }
-    Window period = new Window(now - Math.min(spanMillis, KEPT_MILLIS), now - FRESH_MILLIS);
+    Window period = new Window(now - Math.min(spanMillis, RETENTION_MILLIS), now - FRESH_MILLIS);
     CompletableFuture<CompletableFuture<HistoryGap>> outcome = new CompletableFuture<>();
-    submit(() -> outcome.complete(fetcher.forPerson(of, period, paid, mono())));
-    return outcome.thenCompose(wish -> wish);
+    submit(() -> outcome.complete(fetcher.fetchForUser(peer, period, allowMetered, monoMillis())));
+    return outcome.thenCompose(result -> result);
   }
 
   private void submit(FileStep work) {
     if (driver.isPresent()) {
-      thread.execute(() -> run(work));
+      executor.execute(() -> run(work));
     }
   }
 
   private void run(FileStep work) {
-    if (post == null) {
-      post = new HistoryMessenger(self, wire.get(), driver.orElseThrow(), history);
-      fetcher = new HistoryFetcher(self, post, this::copy, this::settled);
+    if (messenger == null) {
+      messenger = new HistoryMessenger(self, wire.get(), driver.orElseThrow(), history);
+      fetcher = new HistoryFetcher(self, messenger, this::copy, this::onFetchFinished);
     }
     try {
       work.run();
@@ -179,31 +181,32 @@ public final class HistoryExchange implements AutoCloseable {
       LOG.debug("health-history=not-exchanged reason=\"{}\"", e.toString());
     }
     timer.ifPresent(pending -> pending.cancel(false));
-    long dueMono = fetcher.pump(System.currentTimeMillis(), mono());
+    long dueMono = fetcher.sendDueRequests(System.currentTimeMillis(), monoMillis());
     timer =
         dueMono == Long.MAX_VALUE
             ? Optional.empty()
             : Optional.of(
-                thread.schedule(() -> run(() -> {}), dueMono - mono(), TimeUnit.MILLISECONDS));
+                executor.schedule(
+                    () -> run(() -> {}), dueMono - monoMillis(), TimeUnit.MILLISECONDS));
   }
 
-  private void settled(Author peer) {
-    wanted.remove(peer);
+  private void onFetchFinished(Author peer) {
+    pendingPeers.remove(peer);
     try {
-      copy(peer).notWanted();
+      copy(peer).clearPending();
     } catch (IOException e) {
       // Harmless: the history is requested once more after the next start.
     }
   }
 
-  private long mono() {
+  private long monoMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
   }
 
   /** Stops the exchange, waiting at most two seconds for writes in progress. */
   @Override
   public void close() {
-    thread.shutdownNow();
-    boolean unused = Daemons.awaitEnd(thread, 2_000);
+    executor.shutdownNow();
+    boolean unused = Daemons.awaitEnd(executor, 2_000);
   }
 }

@@ -55,8 +55,8 @@ final class HistoryFeature implements Feature {
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
-    return answer instanceof HealthExplanation why ? calls.withSince(why) : Optional.empty();
+  public Optional<Record> extraFields(Record answer) {
+    return answer instanceof HealthExplanation why ? calls.withStartTimes(why) : Optional.empty();
   }
 
   @Override

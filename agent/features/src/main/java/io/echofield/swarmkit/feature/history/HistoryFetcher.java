@@ -31,191 +31,206 @@ final class HistoryFetcher {
    */
   private static final long RETRY_MILLIS = 2_000;
 
-  private static final long PAID_RETRY_MILLIS = 10_000;
+  private static final long METERED_RETRY_MILLIS = 10_000;
 
   /**
    * Maximum number of consecutive unanswered requests for a user (14 s in total). After a peer's
    * return, the limit is higher (17 minutes).
    */
-  private static final int TRIES = 3;
+  private static final int ATTEMPTS_MAX = 3;
 
-  private static final int TRIES_AFTER_RETURN = 9;
+  private static final int ATTEMPTS_AFTER_RETURN_MAX = 9;
 
   /**
    * Time within which all nodes notice a peer's return. Waiting for it lets them share the same
    * replies.
    */
-  private static final long NOTICE_MILLIS = 2 * SilenceTracker.LOOK_MILLIS;
+  private static final long RETURN_DETECTION_MILLIS = 2 * SilenceTracker.POLL_INTERVAL_MILLIS;
 
   private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   // Set at construction.
   private final Author self;
-  private final HistoryMessenger post;
+  private final HistoryMessenger messenger;
   private final Function<Author, HistoryCopy> copies;
-  private final Consumer<Author> settled;
+  private final Consumer<Author> onFinished;
 
-  private final Map<Author, Wish> wishes = new LinkedHashMap<>();
+  private final Map<Author, Fetch> fetchByPeer = new LinkedHashMap<>();
 
   /** A period that is being fetched. */
-  private static final class Wish {
-    final boolean paid;
+  private static final class Fetch {
+    final boolean allowMetered;
     final boolean afterReturn;
     Window period;
     long dueMono;
-    int tries;
+    int attempts;
     int answers;
 
     /** Completes with the reason why something is still missing; ASKING if nothing is. */
     CompletableFuture<HistoryGap> outcome = new CompletableFuture<>();
 
-    Wish(Window period, boolean paid, boolean afterReturn, long dueMono) {
+    Fetch(Window period, boolean allowMetered, boolean afterReturn, long dueMono) {
       this.period = period;
-      this.paid = paid;
+      this.allowMetered = allowMetered;
       this.afterReturn = afterReturn;
       this.dueMono = dueMono;
     }
   }
 
   /**
-   * Creates a fetcher. {@code settled} is called for each returned peer that need not be asked
+   * Creates a fetcher. {@code onFinished} is called for each returned peer that need not be asked
    * again.
    */
   HistoryFetcher(
       Author self,
-      HistoryMessenger post,
+      HistoryMessenger messenger,
       Function<Author, HistoryCopy> copies,
-      Consumer<Author> settled) {
+      Consumer<Author> onFinished) {
     this.self = self;
-    this.post = post;
+    this.messenger = messenger;
     this.copies = copies;
-    this.settled = settled;
+    this.onFinished = onFinished;
   }
 
-  boolean wishes(Author about) {
-    return wishes.containsKey(about);
+  boolean isFetching(Author peer) {
+    return fetchByPeer.containsKey(peer);
   }
 
   /** Schedules a fetch from a peer that has returned, unless one is already in progress. */
-  void afterReturn(Author about, Window period, long nowMono) {
-    long spread = NOTICE_MILLIS + 500L * wishes.size();
-    long dueMono = nowMono + NOTICE_MILLIS + ThreadLocalRandom.current().nextLong(spread);
-    wishes.putIfAbsent(about, new Wish(period, false, true, dueMono));
+  void fetchAfterReturn(Author peer, Window period, long nowMono) {
+    long spread = RETURN_DETECTION_MILLIS + 500L * fetchByPeer.size();
+    long dueMono = nowMono + RETURN_DETECTION_MILLIS + ThreadLocalRandom.current().nextLong(spread);
+    fetchByPeer.putIfAbsent(peer, new Fetch(period, false, true, dueMono));
   }
 
   /** Fetches a period for a waiting user. */
-  CompletableFuture<HistoryGap> forPerson(Author about, Window period, boolean paid, long nowMono) {
-    Wish wish = wishes.get(about);
-    if (wish == null || (paid && !wish.paid)) {
-      Optional.ofNullable(wish).ifPresent(before -> before.outcome.complete(HistoryGap.ASKING));
-      wish = new Wish(period, paid, false, nowMono);
-      wishes.put(about, wish);
+  CompletableFuture<HistoryGap> fetchForUser(
+      Author peer, Window period, boolean allowMetered, long nowMono) {
+    Fetch fetch = fetchByPeer.get(peer);
+    if (fetch == null || (allowMetered && !fetch.allowMetered)) {
+      Optional.ofNullable(fetch).ifPresent(before -> before.outcome.complete(HistoryGap.ASKING));
+      fetch = new Fetch(period, allowMetered, false, nowMono);
+      fetchByPeer.put(peer, fetch);
       // A request that does not allow metered links must not widen one that does.
-    } else if (paid == wish.paid) {
-      wish.period = new Window(Math.min(period.from(), wish.period.from()), period.until());
-      if (wish.outcome.isDone() || wish.answers + wish.tries == 0) {
-        wish.outcome = wish.outcome.isDone() ? new CompletableFuture<>() : wish.outcome;
-        wish.tries = 0;
-        wish.dueMono = nowMono;
+    } else if (allowMetered == fetch.allowMetered) {
+      fetch.period = new Window(Math.min(period.from(), fetch.period.from()), period.until());
+      if (fetch.outcome.isDone() || fetch.answers + fetch.attempts == 0) {
+        fetch.outcome = fetch.outcome.isDone() ? new CompletableFuture<>() : fetch.outcome;
+        fetch.attempts = 0;
+        fetch.dueMono = nowMono;
       }
     }
-    return wish.outcome;
+    return fetch.outcome;
   }
 
-  /** Handles a verified reply about a node for which {@link #wishes} returns true. */
-  void take(HistoryMessage reply, long nowMillis, long nowMono) {
-    Author about = reply.about();
-    Wish wish = wishes.get(about);
+  /** Handles a verified reply about a node for which {@link #fetchByPeer} returns true. */
+  void onReply(HistoryMessage reply, long nowMillis, long nowMono) {
+    Author peer = reply.about();
+    Fetch fetch = fetchByPeer.get(peer);
     boolean mine = reply.to().equals(self);
-    if (Math.abs(reply.clockMillis() - nowMillis) >= HistorySlice.CLOCK_MILLIS) {
+    if (Math.abs(reply.clockMillis() - nowMillis) >= HistorySlice.CLOCK_SKEW_MILLIS_MAX) {
       return; // The reply is stale, or its times refer to a different clock.
     } else if (reply.kind() != Kind.ANSWER) {
       if (mine) {
-        end(about, HistoryGap.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
+        finish(peer, HistoryGap.valueOf(reply.kind().name()), reply.kind() != Kind.UNREACHABLE);
       }
       return;
     }
-    HistoryCopy copy = copies.apply(about);
+    HistoryCopy copy = copies.apply(peer);
     HistorySlice excerpt =
         new HistorySlice(new Window(reply.fromMillis(), reply.untilMillis()), reply.summaries());
-    if (copy.missing(wish.period).stream().noneMatch(excerpt.window()::overlaps)
+    if (copy.missing(fetch.period).stream().noneMatch(excerpt.window()::overlaps)
         || !excerpt.isValid()) {
       return;
     }
     try {
       copy.add(excerpt);
     } catch (IOException e) {
-      LOG.info("health-history=not-kept of={} reason=\"{}\"", about, e.toString());
-      end(about, HistoryGap.DISK, true);
+      LOG.info("health-history=not-kept of={} reason=\"{}\"", peer, e.toString());
+      finish(peer, HistoryGap.DISK, true);
       return;
     }
-    wish.tries = 0;
-    boolean complete = copy.missing(wish.period).isEmpty();
+    fetch.attempts = 0;
+    boolean complete = copy.missing(fetch.period).isEmpty();
     long pause = RETRY_MILLIS + ThreadLocalRandom.current().nextLong(RETRY_MILLIS);
-    wish.dueMono = nowMono + (mine || complete ? 0 : pause);
-    if (++wish.answers > HistoryCopy.PARTS_MAX) {
-      end(about, HistoryGap.LIMIT, true);
+    fetch.dueMono = nowMono + (mine || complete ? 0 : pause);
+    if (++fetch.answers > HistoryCopy.PARTS_MAX) {
+      finish(peer, HistoryGap.LIMIT, true);
     }
   }
 
   /** Sends the requests that are due; returns when to call again. */
-  long pump(long nowMillis, long nowMono) {
-    for (Author about : List.copyOf(wishes.keySet())) {
-      if (wishes.get(about).dueMono <= nowMono) {
-        ask(about, wishes.get(about), nowMillis / 1_000 * 1_000, nowMono);
+  long sendDueRequests(long nowMillis, long nowMono) {
+    for (Author peer : List.copyOf(fetchByPeer.keySet())) {
+      if (fetchByPeer.get(peer).dueMono <= nowMono) {
+        sendRequest(peer, fetchByPeer.get(peer), nowMillis / 1_000 * 1_000, nowMono);
       }
     }
-    return wishes.values().stream().mapToLong(wish -> wish.dueMono).min().orElse(Long.MAX_VALUE);
+    return fetchByPeer.values().stream()
+        .mapToLong(fetch -> fetch.dueMono)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
-  private void ask(Author about, Wish wish, long nowMillis, long nowMono) {
-    HistoryCopy copy = copies.apply(about);
-    copy.forgetIfAfter(nowMillis + 2 * HistorySlice.CLOCK_MILLIS);
-    List<Window> missing = copy.missing(wish.period);
+  private void sendRequest(Author peer, Fetch fetch, long nowMillis, long nowMono) {
+    HistoryCopy copy = copies.apply(peer);
+    copy.clearIfAfter(nowMillis + 2 * HistorySlice.CLOCK_SKEW_MILLIS_MAX);
+    List<Window> missing = copy.missing(fetch.period);
     if (missing.isEmpty()) {
-      end(about, HistoryGap.ASKING, true);
+      finish(peer, HistoryGap.ASKING, true);
       return;
-    } else if (wish.tries >= (wish.afterReturn ? TRIES_AFTER_RETURN : TRIES)) {
-      end(about, HistoryGap.NO_ANSWER, true);
+    } else if (fetch.attempts >= (fetch.afterReturn ? ATTEMPTS_AFTER_RETURN_MAX : ATTEMPTS_MAX)) {
+      finish(peer, HistoryGap.NO_ANSWER, true);
       return;
-    } else if (wish.tries == TRIES - 1) {
-      wish.outcome.complete(HistoryGap.NO_ANSWER);
+    } else if (fetch.attempts == ATTEMPTS_MAX - 1) {
+      fetch.outcome.complete(HistoryGap.NO_ANSWER);
     }
     Window newest = missing.get(missing.size() - 1);
     // Refetch the last known summary, which has grown since. Start at a full hour, so that frequent
     // requests replace each other's files.
     long from =
-        Math.max(0, newest.from() - 3 * HistorySlice.CLOCK_MILLIS) / HOUR_MILLIS * HOUR_MILLIS;
-    long until = newest.until() == wish.period.until() ? nowMillis : newest.until();
-    wish.dueMono = nowMono + ((wish.paid ? PAID_RETRY_MILLIS : RETRY_MILLIS) << wish.tries++);
+        Math.max(0, newest.from() - 3 * HistorySlice.CLOCK_SKEW_MILLIS_MAX)
+            / HOUR_MILLIS
+            * HOUR_MILLIS;
+    long until = newest.until() == fetch.period.until() ? nowMillis : newest.until();
+    fetch.dueMono =
+        nowMono + ((fetch.allowMetered ? METERED_RETRY_MILLIS : RETRY_MILLIS) << fetch.attempts++);
     try {
-      if (post.isSlowToReach(about)) {
-        if (wish.afterReturn) {
+      if (messenger.isSlowToReach(peer)) {
+        if (fetch.afterReturn) {
           // The slow link is needed for the backlog of tasks.
-          end(about, HistoryGap.METERED, false);
+          finish(peer, HistoryGap.METERED, false);
           return;
         }
-        wish.dueMono += SlowLine.DELAY_MILLIS;
+        fetch.dueMono += SlowLine.DELAY_MILLIS;
       }
-      post.request(
+      messenger
+          .request(
               new HistoryMessage(
-                  Kind.REQUEST, about, about, wish.paid, nowMillis, from, until, Bytes.EMPTY),
+                  Kind.REQUEST,
+                  peer,
+                  peer,
+                  fetch.allowMetered,
+                  nowMillis,
+                  from,
+                  until,
+                  Bytes.EMPTY),
               nowMono)
-          .ifPresent(why -> end(about, HistoryGap.valueOf(why.name()), false));
+          .ifPresent(why -> finish(peer, HistoryGap.valueOf(why.name()), false));
     } catch (IOException e) {
       // The node is busy or stopping; treat the request as unanswered.
     }
   }
 
   /**
-   * Ends a fetch. Unless {@code forGood} is set, a returned peer is asked again when it is next
+   * Ends a fetch. Unless {@code permanently} is set, a returned peer is asked again when it is next
    * seen.
    */
-  private void end(Author about, HistoryGap why, boolean forGood) {
-    Wish wish = wishes.remove(about);
-    if (wish.afterReturn && forGood) {
-      settled.accept(about);
+  private void finish(Author peer, HistoryGap why, boolean permanently) {
+    Fetch fetch = fetchByPeer.remove(peer);
+    if (fetch.afterReturn && permanently) {
+      onFinished.accept(peer);
     }
-    wish.outcome.complete(why);
+    fetch.outcome.complete(why);
   }
 }

@@ -39,7 +39,7 @@ final class HistoryMessenger {
    */
   static final int METERED_BYTES_MAX = 1_000_000;
 
-  static final int FREE_BYTES_MAX = 4_000_000;
+  static final int UNMETERED_BYTES_MAX = 4_000_000;
 
   /** Target size of a reply. It is small, because one lost frame loses the whole reply. */
   private static final int ANSWER_BYTES = 16_384;
@@ -50,17 +50,17 @@ final class HistoryMessenger {
    * Bytes charged to the rate limit for each read of the history, so that empty replies are limited
    * too.
    */
-  private static final int READ_BYTES = 2_048;
+  private static final int READ_COST_BYTES = 2_048;
 
   /** Time for which a reply is assumed to be in transit to all requesters on its link. */
-  private static final long ANSWERED_MILLIS = 1_500;
+  private static final long IN_TRANSIT_MILLIS = 1_500;
 
   /**
    * Maximum number of partially received messages; the oldest one is dropped and requested again.
    */
   private static final int INCOMPLETE_MAX = 16;
 
-  private static final long QUERY_SECONDS = 5;
+  private static final long QUERY_TIMEOUT_SECONDS = 5;
 
   // Set at construction.
   private final Author self;
@@ -69,16 +69,17 @@ final class HistoryMessenger {
   private final HealthHistory history;
 
   // Rate limits for work that peers trigger.
-  private final TokenBucket checks = new TokenBucket(256, 16);
-  private final TokenBucket free = new TokenBucket(FREE_BYTES_MAX, FREE_BYTES_MAX / 3_600);
-  private final TokenBucket metered =
+  private final TokenBucket signatureBudget = new TokenBucket(256, 16);
+  private final TokenBucket unmeteredBudget =
+      new TokenBucket(UNMETERED_BYTES_MAX, UNMETERED_BYTES_MAX / 3_600);
+  private final TokenBucket meteredBudget =
       new TokenBucket(METERED_BYTES_MAX, METERED_BYTES_MAX / 86_400);
   private final TokenBucket refusalBudget = new TokenBucket(4_096, 1);
 
-  private final Map<Author, Bytes> incomplete = BoundedMap.fifo(INCOMPLETE_MAX);
-  private final Map<LinkName, Answered> answered = new LinkedHashMap<>();
+  private final Map<Author, Bytes> partialBySender = BoundedMap.fifo(INCOMPLETE_MAX);
+  private final Map<LinkName, SentReply> lastReplyByLink = new LinkedHashMap<>();
 
-  private record Answered(HistoryMessage answer, long atMono) {}
+  private record SentReply(HistoryMessage answer, long atMono) {}
 
   HistoryMessenger(Author self, HistoryWire wire, NodeDriver driver, HealthHistory history) {
     this.self = self;
@@ -90,14 +91,14 @@ final class HistoryMessenger {
   /**
    * Handles a frame, and answers or forwards the message that it completes.
    *
-   * @param wished tests whether this node is fetching a given node's history
+   * @param isFetching tests whether this node is fetching a given node's history
    * @return a verified reply about a node whose history is being fetched, even if another node
    *     requested it
    */
-  Optional<HistoryMessage> take(LinkName link, Bytes frame, Predicate<Author> wished, long nowMono)
-      throws IOException {
+  Optional<HistoryMessage> onFrame(
+      LinkName link, Bytes frame, Predicate<Author> isFetching, long nowMono) throws IOException {
     if (!(wire.part(frame) instanceof Decoded.Accepted<Part> part)
-        || !(join(part.value()).map(wire::decode).orElse(null)
+        || !(reassemble(part.value()).map(wire::decode).orElse(null)
             instanceof Decoded.Accepted<Signed> decoded)) {
       return Optional.empty();
     }
@@ -105,43 +106,44 @@ final class HistoryMessenger {
     HistoryMessage message = signed.message();
     boolean mine = part.value().next().equals(self);
     boolean request = message.kind() == Kind.REQUEST;
-    boolean news = !request && wished.test(message.about());
-    if (!(mine || news) || !isOfMember(signed, nowMono)) {
+    boolean wantedReply = !request && isFetching.test(message.about());
+    if (!(mine || wantedReply) || !isFromMember(signed, nowMono)) {
       return Optional.empty();
     }
     if (mine && request) {
-      Route back = query(node -> Route.back(signed.author(), link, part.value().sender(), node));
+      Route back =
+          query(node -> Route.forReply(signed.author(), link, part.value().sender(), node));
       Optional<Kind> refusal =
           message.to().equals(self)
               ? answer(message, signed.author(), back, nowMono)
-              : pass(signed, part.value().hops() + 1, nowMono);
+              : forward(signed, part.value().hops() + 1, nowMono);
       refusal.ifPresent(why -> refuse(message, signed.author(), back, why, nowMono));
     } else if (mine && !message.to().equals(self)) {
-      Optional<Kind> unused = pass(signed, part.value().hops() + 1, nowMono);
+      Optional<Kind> unused = forward(signed, part.value().hops() + 1, nowMono);
     }
-    return news ? Optional.of(message) : Optional.empty();
+    return wantedReply ? Optional.of(message) : Optional.empty();
   }
 
   /** Returns the message that a part completes. Parts must arrive in their order. */
-  private Optional<Bytes> join(Part part) {
+  private Optional<Bytes> reassemble(Part part) {
     Bytes before =
-        part.offset() == 0 ? Bytes.EMPTY : incomplete.getOrDefault(part.sender(), Bytes.EMPTY);
+        part.offset() == 0 ? Bytes.EMPTY : partialBySender.getOrDefault(part.sender(), Bytes.EMPTY);
     if (before.size() != part.offset()) {
       return Optional.empty();
     }
     Bytes all = before.concat(part.bytes());
-    incomplete.remove(part.sender());
+    partialBySender.remove(part.sender());
     if (all.size() == part.total()) {
       return Optional.of(all);
     }
-    incomplete.put(part.sender(), all);
+    partialBySender.put(part.sender(), all);
     return Optional.empty();
   }
 
-  private boolean isOfMember(Signed signed, long nowMono) throws IOException {
+  private boolean isFromMember(Signed signed, long nowMono) throws IOException {
     Author author = signed.author();
     return !author.equals(self)
-        && checks.tryAcquire(1, nowMono)
+        && signatureBudget.tryAcquire(1, nowMono)
         && wire.isValid(signed)
         && query(
             node ->
@@ -153,24 +155,25 @@ final class HistoryMessenger {
   }
 
   /** Forwards a message. Returns the reason if it cannot. */
-  private Optional<Kind> pass(Signed signed, int hops, long nowMono) throws IOException {
+  private Optional<Kind> forward(Signed signed, int hops, long nowMono) throws IOException {
     return hops > HistoryWire.HOPS_MAX
         ? Optional.of(Kind.UNREACHABLE)
         : send(signed.message(), signed.bytes(), hops, nowMono);
   }
 
   /** Answers a request. Returns the refusal to send to the requester, if any. */
-  private Optional<Kind> answer(HistoryMessage request, Author asker, Route route, long nowMono)
+  private Optional<Kind> answer(HistoryMessage request, Author requester, Route route, long nowMono)
       throws IOException {
     if (route.refusal(request.paid()).isPresent()) {
       return Optional.empty();
     }
     Hop hop = route.hop().orElseThrow();
-    answered.values().removeIf(last -> nowMono - last.atMono() > ANSWERED_MILLIS);
-    if (answered.containsKey(hop.link()) && serves(answered.get(hop.link()).answer(), request)) {
+    lastReplyByLink.values().removeIf(last -> nowMono - last.atMono() > IN_TRANSIT_MILLIS);
+    if (lastReplyByLink.containsKey(hop.link())
+        && satisfies(lastReplyByLink.get(hop.link()).answer(), request)) {
       return Optional.empty();
     }
-    if (free.tryAcquire(READ_BYTES, nowMono)) {
+    if (unmeteredBudget.tryAcquire(READ_COST_BYTES, nowMono)) {
       HistorySlice excerpt =
           HistorySlice.of(
               history,
@@ -179,9 +182,9 @@ final class HistoryMessenger {
               System.currentTimeMillis(),
               Math.min(ANSWER_BYTES, ANSWER_FRAMES * hop.frameBytesMax()));
       HistoryMessage answer =
-          request.reply(Kind.ANSWER, asker, excerpt.window().from(), excerpt.summaries());
+          request.reply(Kind.ANSWER, requester, excerpt.window().from(), excerpt.summaries());
       if (send(wire.sign(answer), hop, 0, budget(hop), nowMono)) {
-        answered.put(hop.link(), new Answered(answer, nowMono));
+        lastReplyByLink.put(hop.link(), new SentReply(answer, nowMono));
         return Optional.empty();
       }
     }
@@ -189,16 +192,18 @@ final class HistoryMessenger {
   }
 
   /** Whether an answer has the newest part of what a request asks for. */
-  private static boolean serves(HistoryMessage answer, HistoryMessage request) {
-    return Math.abs(answer.clockMillis() - request.clockMillis()) < HistorySlice.CLOCK_MILLIS
+  private static boolean satisfies(HistoryMessage answer, HistoryMessage request) {
+    return Math.abs(answer.clockMillis() - request.clockMillis())
+            < HistorySlice.CLOCK_SKEW_MILLIS_MAX
         && answer.fromMillis() < request.untilMillis()
-        && request.untilMillis() < answer.untilMillis() + HistorySlice.CLOCK_MILLIS;
+        && request.untilMillis() < answer.untilMillis() + HistorySlice.CLOCK_SKEW_MILLIS_MAX;
   }
 
-  private void refuse(HistoryMessage request, Author asker, Route route, Kind why, long nowMono) {
+  private void refuse(
+      HistoryMessage request, Author requester, Route route, Kind why, long nowMono) {
     if (route.refusal(request.paid()).isEmpty()) {
       Hop hop = route.hop().orElseThrow();
-      Bytes refusal = wire.sign(request.reply(why, asker, request.fromMillis(), Bytes.EMPTY));
+      Bytes refusal = wire.sign(request.reply(why, requester, request.fromMillis(), Bytes.EMPTY));
       boolean unused =
           send(refusal, hop, 0, why == Kind.LIMIT ? refusalBudget : budget(hop), nowMono);
     }
@@ -236,12 +241,12 @@ final class HistoryMessenger {
   }
 
   private TokenBucket budget(Hop hop) {
-    return hop.cost() == Hop.Cost.NONE ? free : metered;
+    return hop.cost() == Hop.Cost.NONE ? unmeteredBudget : meteredBudget;
   }
 
   private <T> T query(Function<SwarmNode, T> question) throws IOException {
     try {
-      return driver.query(question).get(QUERY_SECONDS, TimeUnit.SECONDS);
+      return driver.query(question).get(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("the node does not answer", e);
     } catch (InterruptedException e) {

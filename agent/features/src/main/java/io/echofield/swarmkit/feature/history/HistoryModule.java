@@ -55,12 +55,12 @@ public final class HistoryModule extends FeatureModule {
   }
 
   @ProvidesIntoSet
-  AfterCommitHook noticeReturns(HistoryExchange exchange) {
-    return AfterCommitHook.following(exchange::attend);
+  AfterCommitHook returnDetector(HistoryExchange exchange) {
+    return AfterCommitHook.following(exchange::checkForReturns);
   }
 
   @ProvidesIntoSet
-  FrameInterceptor takeFrames(HistoryExchange exchange) {
-    return exchange::coming;
+  FrameInterceptor frameInterceptor(HistoryExchange exchange) {
+    return exchange::onFrame;
   }
 }

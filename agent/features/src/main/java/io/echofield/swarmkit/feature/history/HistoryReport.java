@@ -32,37 +32,37 @@ public final class HistoryReport {
   }
 
   /** Adds the problems within a period to a document, newest first. */
-  public void periods(long spanMillis, Map<String, Object> document) throws IOException {
+  public void addPeriods(long spanMillis, Map<String, Object> document) throws IOException {
     List<Object> rows = new ArrayList<>();
     document.put("periods", rows);
     Periods periods =
         history.read(
             () -> {
               SampleTimes times = new SampleTimes();
-              history.forEach(times::learn);
+              history.forEach(times::observe);
               Periods found =
                   new Periods(
                       times,
                       nowMillis - spanMillis,
                       gapMillis,
-                      history.pauseMillis(gapMillis),
+                      history.maxCycleGapMillis(gapMillis),
                       PERIODS_MAX);
               history.forEach(found::add);
               return found;
             });
-    periods.all(live, nowMillis).forEach(period -> rows.add(period.document()));
-    if (periods.leftOut() > 0) {
-      document.put("left_out", periods.leftOut());
+    periods.all(live, nowMillis).forEach(period -> rows.add(period.toDocument()));
+    if (periods.omittedCount() > 0) {
+      document.put("left_out", periods.omittedCount());
     }
   }
 
   /**
    * Returns the RFC 3339 time at which each unhealthy reading became unhealthy, by reading name.
    */
-  public SortedMap<String, String> lasting(long spanMillis) throws IOException {
+  public SortedMap<String, String> unhealthySince(long spanMillis) throws IOException {
     SortedMap<String, String> since = new TreeMap<>();
     Map<String, Object> document = new LinkedHashMap<>();
-    periods(spanMillis, document);
+    addPeriods(spanMillis, document);
     for (Object each : (List<?>) document.get("periods")) {
       Map<?, ?> period = (Map<?, ?>) each;
       if (Boolean.TRUE.equals(period.get("lasting")) && period.get("from") != null) {
@@ -73,18 +73,18 @@ public final class HistoryReport {
   }
 
   /** Collects the reading names and sample times of a history. */
-  private static final class Known {
+  private static final class ReadingIndex {
     final SampleTimes times = new SampleTimes();
     final SortedSet<String> names = new TreeSet<>();
     long first = Long.MAX_VALUE;
 
-    void learnNames(Sample sample, String name, long sinceMillis) {
-      for (ReadingSummary span : sample.spans()) {
+    void collectNames(Sample sample, String name, long sinceMillis) {
+      for (ReadingSummary span : sample.summaries()) {
         names.add(span.name());
-        long from = times.from(sample);
+        long from = times.startMillis(sample);
         if (span.name().equals(name)
             && from != SampleTimes.UNKNOWN
-            && times.to(sample) >= sinceMillis) {
+            && times.endMillis(sample) >= sinceMillis) {
           first = Math.min(first, Math.max(from, sinceMillis));
         }
       }
@@ -96,22 +96,22 @@ public final class HistoryReport {
    *
    * @return the names of all readings, if this one is not among them
    */
-  public Optional<SortedSet<String>> points(
+  public Optional<SortedSet<String>> addPoints(
       String name, long spanMillis, int pointsMax, Map<String, Object> document)
       throws IOException {
-    Known known = new Known();
+    ReadingIndex index = new ReadingIndex();
     List<Map<String, Object>> rows =
         history.read(
             () -> {
-              history.forEach(known.times::learn);
-              history.forEach(sample -> known.learnNames(sample, name, nowMillis - spanMillis));
-              long from = Math.min(known.first, nowMillis);
-              Points points = new Points(known.times, name, from, nowMillis, pointsMax);
+              history.forEach(index.times::observe);
+              history.forEach(sample -> index.collectNames(sample, name, nowMillis - spanMillis));
+              long from = Math.min(index.first, nowMillis);
+              Points points = new Points(index.times, name, from, nowMillis, pointsMax);
               history.forEach(points::add);
               return points.documents();
             });
     document.put("reading", name);
     document.put("points", rows);
-    return known.names.contains(name) ? Optional.empty() : Optional.of(known.names);
+    return index.names.contains(name) ? Optional.empty() : Optional.of(index.names);
   }
 }

@@ -16,7 +16,7 @@ record HistorySlice(Window window, Bytes summaries) {
   /**
    * Tolerated clock skew. Smaller differences are ignored, because a request may take that long.
    */
-  static final long CLOCK_MILLIS = TimeUnit.MINUTES.toMillis(5);
+  static final long CLOCK_SKEW_MILLIS_MAX = TimeUnit.MINUTES.toMillis(5);
 
   /** Maximum size of a slice after decompression. */
   private static final int INFLATED_BYTES_MAX = 131_072;
@@ -34,17 +34,18 @@ record HistorySlice(Window window, Bytes summaries) {
    * @param bytesMax the size limit, which only a slice with a single summary may exceed
    */
   static HistorySlice of(
-      HealthHistory history, Window asked, long clockMillis, long nowMillis, int bytesMax)
+      HealthHistory history, Window requested, long clockMillis, long nowMillis, int bytesMax)
       throws IOException {
-    List<Sample> found = history.read(() -> newest(history, asked, clockMillis, nowMillis));
+    List<Sample> found = history.read(() -> newest(history, requested, clockMillis, nowMillis));
     int count = Math.min(found.size(), SUMMARIES_MAX);
     while (true) {
-      long from = count == found.size() ? asked.from() : cut(found, found.size() - count);
+      long from =
+          count == found.size() ? requested.from() : sliceStart(found, found.size() - count);
       // Keep the window at least one second long, so that each reply makes progress.
-      Window window = new Window(Math.min(from, asked.until() - 1_000), asked.until());
+      Window window = new Window(Math.min(from, requested.until() - 1_000), requested.until());
       List<Sample> part = found.subList(found.size() - count, found.size());
       part = part.stream().filter(sample -> window.has(sample.fromMillis())).toList();
-      HistorySlice excerpt = new HistorySlice(window, Bytes.copyOf(SampleCodec.encoded(part)));
+      HistorySlice excerpt = new HistorySlice(window, Bytes.copyOf(SampleCodec.encode(part)));
       int size = excerpt.summaries.size();
       if (count == 0 || ((size <= bytesMax || count == 1) && excerpt.isValid())) {
         return excerpt;
@@ -59,7 +60,7 @@ record HistorySlice(Window window, Bytes summaries) {
    * Returns the start time, in whole seconds, of a slice that begins with the summary at {@code
    * index}. The slice must not claim the time that the previous summary covers.
    */
-  private static long cut(List<Sample> found, int index) {
+  private static long sliceStart(List<Sample> found, int index) {
     long after = found.get(index - 1).fromMillis() + 1_000;
     long first = index < found.size() ? found.get(index).fromMillis() : after;
     return Math.max(after, first) / 1_000 * 1_000;
@@ -67,24 +68,25 @@ record HistorySlice(Window window, Bytes summaries) {
 
   /** Returns the newest summaries of a period, up to one more than fit into a slice. */
   private static List<Sample> newest(
-      HealthHistory history, Window asked, long clockMillis, long nowMillis) throws IOException {
+      HealthHistory history, Window requested, long clockMillis, long nowMillis)
+      throws IOException {
     long ahead = clockMillis - nowMillis;
     long shift =
-        Math.abs(ahead) < CLOCK_MILLIS
+        Math.abs(ahead) < CLOCK_SKEW_MILLIS_MAX
             ? 0
             : Math.round(ahead / (double) MINUTE_MILLIS) * MINUTE_MILLIS;
-    boolean set = WallTime.isPlausible(nowMillis);
+    boolean clockSet = WallTime.isPlausible(nowMillis);
     SampleTimes times = new SampleTimes();
-    history.forEachSummary(times::learn);
+    history.forEachSummary(times::observe);
     List<Sample> found = new ArrayList<>();
     history.forEachSummary(
         sample -> {
           // A clock that is not set says nothing about the times of earlier processes.
-          boolean unset = !set && history.isOfThisProcess(sample);
-          long from = unset ? sample.fromMillis() : times.from(sample);
-          long moved = from + (set || unset ? shift : 0);
-          if (from != SampleTimes.UNKNOWN && asked.has(moved) && isValid(sample)) {
-            found.add(sample.at(moved));
+          boolean unset = !clockSet && history.isFromThisProcess(sample);
+          long from = unset ? sample.fromMillis() : times.startMillis(sample);
+          long moved = from + (clockSet || unset ? shift : 0);
+          if (from != SampleTimes.UNKNOWN && requested.has(moved) && isValid(sample)) {
+            found.add(sample.startingAt(moved));
             found.sort(Comparator.comparingLong(Sample::fromMillis));
             found.subList(0, Math.max(0, found.size() - SUMMARIES_MAX - 1)).clear();
           }
@@ -98,7 +100,7 @@ record HistorySlice(Window window, Bytes summaries) {
    * @throws IOException if the summaries exceed a limit or are malformed
    */
   List<Sample> samples() throws IOException {
-    List<Sample> samples = SampleCodec.decoded(summaries.toArray(), INFLATED_BYTES_MAX);
+    List<Sample> samples = SampleCodec.decode(summaries.toArray(), INFLATED_BYTES_MAX);
     long before = window.from();
     for (Sample sample : samples) {
       if (sample.fromMillis() < before || !window.has(sample.fromMillis()) || !isValid(sample)) {
@@ -119,22 +121,22 @@ record HistorySlice(Window window, Bytes summaries) {
   }
 
   private static boolean isValid(Sample sample) {
-    return isShort(sample.toMillis() - sample.fromMillis())
-        && sample.spans().size() <= Sample.SPANS_MAX
-        && sample.spans().stream().allMatch(HistorySlice::isValid)
+    return isWithinAnHour(sample.toMillis() - sample.fromMillis())
+        && sample.summaries().size() <= Sample.READINGS_MAX
+        && sample.summaries().stream().allMatch(HistorySlice::isValid)
         && sample.reasons().values().stream()
             .allMatch(reason -> reason.length() <= Sample.REASON_CHARACTERS_MAX);
   }
 
   private static boolean isValid(ReadingSummary span) {
     return Reading.isLegalName(span.name())
-        && span.looks() > 0
-        && isShort(span.badFromMillis())
-        && isShort(span.badToMillis());
+        && span.cycleCount() > 0
+        && isWithinAnHour(span.badFromMillis())
+        && isWithinAnHour(span.badToMillis());
   }
 
   /** Whether a duration is within an hour of zero. It is negative if the clock was set back. */
-  private static boolean isShort(long millis) {
+  private static boolean isWithinAnHour(long millis) {
     return -HOUR_MILLIS <= millis && millis <= HOUR_MILLIS;
   }
 }

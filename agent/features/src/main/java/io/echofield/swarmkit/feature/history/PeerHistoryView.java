@@ -22,13 +22,13 @@ final class PeerHistoryView {
   private final HistoryExchange exchange;
   private final Author author;
   private final String name;
-  private final boolean heard;
+  private final boolean everReachable;
 
-  PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean heard) {
+  PeerHistoryView(HistoryExchange exchange, Author author, String name, boolean everReachable) {
     this.exchange = exchange;
     this.author = author;
     this.name = name;
-    this.heard = heard;
+    this.everReachable = everReachable;
   }
 
   String name() {
@@ -41,10 +41,11 @@ final class PeerHistoryView {
    * @throws IllegalArgumentException if there is no such node
    */
   static Optional<PeerHistoryView> find(
-      FeatureContext own, HistoryExchange exchange, Optional<String> typed) throws IOException {
+      FeatureContext context, HistoryExchange exchange, Optional<String> nameOrKey)
+      throws IOException {
     try {
-      return typed.flatMap(
-          name -> own.driver().query(node -> find(own, exchange, node, name)).join());
+      return nameOrKey.flatMap(
+          name -> context.driver().query(node -> find(context, exchange, node, name)).join());
     } catch (CompletionException e) {
       if (e.getCause() instanceof IllegalArgumentException unknown) {
         throw unknown;
@@ -54,39 +55,41 @@ final class PeerHistoryView {
   }
 
   private static Optional<PeerHistoryView> find(
-      FeatureContext own, HistoryExchange exchange, SwarmNode node, String typed) {
-    Author author = new Lookup(node).node(typed, own.name());
+      FeatureContext context, HistoryExchange exchange, SwarmNode node, String nameOrKey) {
+    Author author = new Lookup(node).node(nameOrKey, context.name());
     // Validate the name: it comes from another machine, and goes into a command that users copy.
     String name = NodeId.isLegal(node.nameOf(author)) ? node.nameOf(author) : author.toString();
-    boolean heard = node.board().peer(author).isPresent();
+    boolean everReachable = node.board().peer(author).isPresent();
     return author.equals(node.self())
         ? Optional.empty()
-        : Optional.of(new PeerHistoryView(exchange, author, name, heard));
+        : Optional.of(new PeerHistoryView(exchange, author, name, everReachable));
   }
 
   /** Fetches the missing parts of a period, and adds the remaining gaps to the document. */
-  HistoryCopy fetch(long seconds, boolean paid, long waitSeconds, Map<String, Object> document)
+  HistoryCopy fetch(
+      long seconds, boolean allowMetered, long waitSeconds, Map<String, Object> document)
       throws IOException {
     long spanMillis = seconds * 1_000;
     long waitMillis = Math.max(WAIT_MILLIS_MIN, waitSeconds * 1_000);
     HistoryGap why =
         exchange
-            .fetch(author, spanMillis, paid)
+            .fetch(author, spanMillis, allowMetered)
             .completeOnTimeout(HistoryGap.ASKING, waitMillis, TimeUnit.MILLISECONDS)
             .join();
-    String since = spanMillis < HistoryExchange.KEPT_MILLIS ? " --since " + span(seconds) : "";
+    String since =
+        spanMillis < HistoryExchange.RETENTION_MILLIS ? " --since " + formatDuration(seconds) : "";
     HistoryCopy copy = exchange.copy(author);
     new CopyReport(copy, name, "echofield health history --on " + name + since + " --fetch")
         .add(
             spanMillis,
             System.currentTimeMillis(),
-            why == HistoryGap.UNREACHABLE && !heard ? HistoryGap.NEVER_REACHABLE : why,
+            why == HistoryGap.UNREACHABLE && !everReachable ? HistoryGap.NEVER_REACHABLE : why,
             document);
     return copy;
   }
 
   /** Formats a duration as a command-line argument, rounded up to hours. */
-  private static String span(long seconds) {
+  private static String formatDuration(long seconds) {
     long hours = (seconds + 3_599) / 3_600;
     return hours % 24 == 0 ? hours / 24 + "d" : hours + "h";
   }

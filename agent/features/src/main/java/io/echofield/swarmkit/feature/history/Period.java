@@ -19,9 +19,9 @@ final class Period {
   private final long from;
   private long to;
   private HealthState state = HealthState.OK;
-  private long milli;
+  private long valueMilli;
   private String why = "";
-  private boolean lasting;
+  private boolean ongoing;
 
   Period(String name, long from, long to) {
     this.name = name;
@@ -30,11 +30,11 @@ final class Period {
   }
 
   /** Extends the period: the reading was still not ok at this time. */
-  void grow(ReadingSummary span, String reason, long until) {
+  void extend(ReadingSummary span, String reason, long until) {
     to = until;
     if (span.state().compareTo(state) > 0) {
       state = span.state();
-      milli = span.mean();
+      valueMilli = span.mean();
       why = reason;
     } else if (why.isEmpty()) {
       why = reason;
@@ -46,30 +46,30 @@ final class Period {
     to = until;
   }
 
-  void last() {
-    lasting = true;
+  void markOngoing() {
+    ongoing = true;
   }
 
   boolean endsBefore(long millis) {
-    return !lasting && to != SampleTimes.UNKNOWN && to < millis;
+    return !ongoing && to != SampleTimes.UNKNOWN && to < millis;
   }
 
-  Map<String, Object> document() {
+  Map<String, Object> toDocument() {
     Row document = new Row();
     putTime(document, "from", from);
-    if (!lasting) {
+    if (!ongoing) {
       putTime(document, "to", to);
     }
     if (from != SampleTimes.UNKNOWN && to != SampleTimes.UNKNOWN) {
       document.put("seconds", Math.max(0, to - from) / 1_000);
     }
-    document.put("lasting", lasting);
+    document.put("lasting", ongoing);
     if (state == HealthState.OK) {
       document.put("state", ABSENT);
     } else {
       document.put("reading", name);
       document.put("state", state.word());
-      document.put("value", new BigDecimal(Reading.decimal(milli)));
+      document.put("value", new BigDecimal(Reading.decimal(valueMilli)));
     }
     return document.withNonEmpty("why", why);
   }

@@ -13,47 +13,49 @@ final class Periods {
   private final SampleTimes times;
   private final long sinceMillis;
   private final long gapMillis;
-  private final long pauseMillis;
+  private final long sameProcessGapMillis;
   private final int max;
 
   /** Finished and ongoing periods, ordered by start. If there are too many, the newest are kept. */
-  private final Deque<Period> found = new ArrayDeque<>();
+  private final Deque<Period> periods = new ArrayDeque<>();
 
-  private final SortedMap<String, Period> open = new TreeMap<>();
-  private long leftOut;
-  private Optional<Sample> before = Optional.empty();
+  private final SortedMap<String, Period> openByReading = new TreeMap<>();
+  private long omittedCount;
+  private Optional<Sample> previous = Optional.empty();
 
   /**
    * Creates an empty collector.
    *
    * @param sinceMillis periods that ended before this time are omitted
    * @param gapMillis the gap between samples above which the node is considered absent
-   * @param pauseMillis the absence threshold between two samples of the same process
+   * @param sameProcessGapMillis the absence threshold between two samples of the same process
    */
-  Periods(SampleTimes times, long sinceMillis, long gapMillis, long pauseMillis, int max) {
+  Periods(SampleTimes times, long sinceMillis, long gapMillis, long sameProcessGapMillis, int max) {
     this.times = times;
     this.sinceMillis = sinceMillis;
     this.gapMillis = gapMillis;
-    this.pauseMillis = pauseMillis;
+    this.sameProcessGapMillis = sameProcessGapMillis;
     this.max = max;
   }
 
   void add(Sample sample) {
-    long from = times.from(sample);
-    long last = before.map(times::to).orElse(SampleTimes.UNKNOWN);
+    long from = times.startMillis(sample);
+    long last = previous.map(times::endMillis).orElse(SampleTimes.UNKNOWN);
     if (last != SampleTimes.UNKNOWN && from != SampleTimes.UNKNOWN) {
       // If cycles are missing in between, the node ran, and nothing is known of that time.
-      boolean follows = sample.first() <= before.get().number() + 1;
-      if (from - last > (follows && sample.run() == before.get().run() ? pauseMillis : gapMillis)) {
-        open.clear();
+      boolean follows = sample.firstCycle() <= previous.get().lastCycle() + 1;
+      if (from - last
+          > (follows && sample.run() == previous.get().run() ? sameProcessGapMillis : gapMillis)) {
+        openByReading.clear();
         if (follows) {
-          keep(new Period("", last, from));
+          addPeriod(new Period("", last, from));
         }
       }
     }
     Map<String, ReadingSummary> spans = new TreeMap<>();
-    sample.spans().forEach(span -> spans.put(span.name(), span));
-    for (Iterator<Map.Entry<String, Period>> each = open.entrySet().iterator(); each.hasNext(); ) {
+    sample.summaries().forEach(span -> spans.put(span.name(), span));
+    for (Iterator<Map.Entry<String, Period>> each = openByReading.entrySet().iterator();
+        each.hasNext(); ) {
       Map.Entry<String, Period> period = each.next();
       ReadingSummary span = spans.get(period.getKey());
       if (span == null) {
@@ -64,33 +66,33 @@ final class Periods {
       }
     }
     spans.values().stream().filter(ReadingSummary::isBad).forEach(span -> add(sample, span, from));
-    before = Optional.of(sample);
+    previous = Optional.of(sample);
   }
 
   private void add(Sample sample, ReadingSummary span, long from) {
     boolean known = from != SampleTimes.UNKNOWN;
     long badFrom = known ? from + span.badFromMillis() : from;
     long badTo = known ? from + span.badToMillis() : from;
-    Period period = open.get(span.name());
+    Period period = openByReading.get(span.name());
     if (period == null) {
       period = new Period(span.name(), badFrom, badTo);
-      open.put(span.name(), period);
-      keep(period);
+      openByReading.put(span.name(), period);
+      addPeriod(period);
     }
-    period.grow(span, sample.reasons().getOrDefault(span.name(), ""), badTo);
+    period.extend(span, sample.reasons().getOrDefault(span.name(), ""), badTo);
     if (span.badToMillis() != sample.toMillis() - sample.fromMillis()) {
-      open.remove(span.name());
+      openByReading.remove(span.name());
     }
   }
 
-  private void keep(Period period) {
-    found.removeIf(each -> each.endsBefore(sinceMillis) && !open.containsValue(each));
-    found.add(period);
-    Iterator<Period> each = found.iterator();
-    while (found.size() > max && each.hasNext()) {
-      if (!open.containsValue(each.next())) {
+  private void addPeriod(Period period) {
+    periods.removeIf(each -> each.endsBefore(sinceMillis) && !openByReading.containsValue(each));
+    periods.add(period);
+    Iterator<Period> each = periods.iterator();
+    while (periods.size() > max && each.hasNext()) {
+      if (!openByReading.containsValue(each.next())) {
         each.remove();
-        leftOut++;
+        omittedCount++;
       }
     }
   }
@@ -101,16 +103,16 @@ final class Periods {
    * @param nowMillis open periods last until now, if the newest sample is recent
    */
   Deque<Period> all(boolean live, long nowMillis) {
-    long last = before.map(times::to).orElse(SampleTimes.UNKNOWN);
+    long last = previous.map(times::endMillis).orElse(SampleTimes.UNKNOWN);
     if (live && (last == SampleTimes.UNKNOWN || nowMillis - last <= gapMillis)) {
-      open.values().forEach(Period::last);
+      openByReading.values().forEach(Period::markOngoing);
     }
     Deque<Period> newest = new ArrayDeque<>();
-    found.stream().filter(period -> !period.endsBefore(sinceMillis)).forEach(newest::addFirst);
+    periods.stream().filter(period -> !period.endsBefore(sinceMillis)).forEach(newest::addFirst);
     return newest;
   }
 
-  long leftOut() {
-    return leftOut;
+  long omittedCount() {
+    return omittedCount;
   }
 }

@@ -15,7 +15,7 @@ final class Points {
   private final int max;
   private final List<Point> points = new ArrayList<>();
 
-  private record Point(long place, long from, long to, ReadingSummary span) {}
+  private record Point(long bucket, long from, long to, ReadingSummary summary) {}
 
   Points(SampleTimes times, String name, long fromMillis, long toMillis, int max) {
     this.times = times;
@@ -26,23 +26,24 @@ final class Points {
   }
 
   void add(Sample sample) {
-    long to = times.to(sample);
+    long to = times.endMillis(sample);
     if (to != SampleTimes.UNKNOWN && to < fromMillis) {
       return;
     }
-    sample.spans().stream()
-        .filter(span -> span.name().equals(name))
-        .forEach(span -> add(span, times.from(sample), to));
+    sample.summaries().stream()
+        .filter(summary -> summary.name().equals(name))
+        .forEach(summary -> add(summary, times.startMillis(sample), to));
   }
 
-  private void add(ReadingSummary span, long from, long to) {
-    long place = to == SampleTimes.UNKNOWN ? to : Math.floorDiv(to - fromMillis, stepMillis);
+  private void add(ReadingSummary summary, long from, long to) {
+    long bucket = to == SampleTimes.UNKNOWN ? to : Math.floorDiv(to - fromMillis, stepMillis);
     Point last = points.isEmpty() ? null : points.get(points.size() - 1);
     // A clock that was set back starts new steps, but only a limited number.
-    if (last == null || (last.place != place && points.size() < 2 * max)) {
-      points.add(new Point(place, from, to, span));
+    if (last == null || (last.bucket != bucket && points.size() < 2 * max)) {
+      points.add(new Point(bucket, from, to, summary));
     } else {
-      points.set(points.size() - 1, new Point(last.place, last.from, to, last.span.and(span, 0)));
+      points.set(
+          points.size() - 1, new Point(last.bucket, last.from, to, last.summary.merge(summary, 0)));
     }
   }
 
@@ -52,11 +53,11 @@ final class Points {
       Map<String, Object> document = new LinkedHashMap<>();
       Period.putTime(document, "from", point.from);
       Period.putTime(document, "to", point.to);
-      document.put("low", Reading.number(point.span.low()));
-      document.put("mean", Reading.number(point.span.mean()));
-      document.put("high", Reading.number(point.span.high()));
-      document.put("state", point.span.state().word());
-      document.put("looks", point.span.looks());
+      document.put("low", Reading.number(point.summary.low()));
+      document.put("mean", Reading.number(point.summary.mean()));
+      document.put("high", Reading.number(point.summary.high()));
+      document.put("state", point.summary.state().word());
+      document.put("looks", point.summary.cycleCount());
       documents.add(document);
     }
     return documents;

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.health.Reading;
  * One reading during a {@link Sample}.
  *
  * @param low the minimum value, in thousandths like {@code mean} and {@code high}
- * @param looks the number of cycles, at least 1
+ * @param cycleCount the number of cycles, at least 1
  * @param state the worst state
  * @param badFromMillis when the reading was first unhealthy, relative to the start of the sample; 0
  *     if it never was
@@ -18,7 +18,7 @@ record ReadingSummary(
     long low,
     long mean,
     long high,
-    int looks,
+    int cycleCount,
     HealthState state,
     long badFromMillis,
     long badToMillis) {
@@ -35,14 +35,14 @@ record ReadingSummary(
   /**
    * Joins this reading with that of a later sample.
    *
-   * @param laterMillis how much later the other one's sample begins
+   * @param offsetMillis how much later the other one's sample begins
    */
-  ReadingSummary and(ReadingSummary other, long laterMillis) {
-    int all = looks + other.looks;
+  ReadingSummary merge(ReadingSummary other, long offsetMillis) {
+    int all = cycleCount + other.cycleCount;
     // Update the mean incrementally, because a sum of large values may overflow.
-    long middle = mean + Math.round((other.mean - (double) mean) * other.looks / all);
-    long badFrom = isBad() ? badFromMillis : other.badFromMillis + laterMillis;
-    long badTo = other.isBad() ? other.badToMillis + laterMillis : badToMillis;
+    long middle = mean + Math.round((other.mean - (double) mean) * other.cycleCount / all);
+    long badFrom = isBad() ? badFromMillis : other.badFromMillis + offsetMillis;
+    long badTo = other.isBad() ? other.badToMillis + offsetMillis : badToMillis;
     boolean bad = isBad() || other.isBad();
     return new ReadingSummary(
         name,

@@ -18,11 +18,11 @@ public final class RecordedJobs implements Jobs {
   }
 
   @Override
-  public void start(Job job, Consumer<Function<Now, Event>> ended) {
-    jobs.start(job, event -> ended.accept(now -> recorded(event.apply(now))));
+  public void start(Job job, Consumer<Function<Now, Event>> onEnd) {
+    jobs.start(job, event -> onEnd.accept(now -> recordIfHealthCycle(event.apply(now))));
   }
 
-  private Event recorded(Event event) {
+  private Event recordIfHealthCycle(Event event) {
     if (event instanceof Event.CheckFinished checked) {
       history.add(checked.now().wallMillis(), checked.now().monoMillis(), checked.findings());
     }

@@ -38,7 +38,7 @@ final class Ring {
 
   private final Path folder;
   private final String name;
-  private final Pattern form;
+  private final Pattern namePattern;
   private final long fileBytes;
   private final long bytesMax;
 
@@ -46,12 +46,12 @@ final class Ring {
    * Whether the newest file can be appended to; false until this process has started or checked
    * one.
    */
-  private boolean open;
+  private boolean appendable;
 
   Ring(Path folder, String name, long bytesMax) {
     this.folder = folder;
     this.name = name;
-    this.form = Pattern.compile(Pattern.quote(name) + "-([0-9]{1,9})");
+    this.namePattern = Pattern.compile(Pattern.quote(name) + "-([0-9]{1,9})");
     this.bytesMax = bytesMax;
     this.fileBytes = bytesMax / 8;
   }
@@ -104,7 +104,7 @@ final class Ring {
         return false;
       }
       try {
-        reader.read(SampleCodec.decoded(block));
+        reader.read(SampleCodec.decode(block));
       } catch (IOException e) {
         return false;
       }
@@ -118,24 +118,25 @@ final class Ring {
    * @throws IOException if the disk refuses them; then none of them is stored
    */
   void append(List<Sample> samples) throws IOException {
-    byte[] block = SampleCodec.encoded(samples);
+    byte[] block = SampleCodec.encode(samples);
     Files.createDirectories(folder);
     SortedMap<Integer, Path> files = files();
     Path newest = files.isEmpty() ? null : files.get(files.lastKey());
-    if (newest != null && !open) {
-      open = isIntact(newest);
+    if (newest != null && !appendable) {
+      appendable = isIntact(newest);
     }
-    boolean begin = newest == null || !open || Files.size(newest) + block.length > fileBytes;
+    boolean startNewFile =
+        newest == null || !appendable || Files.size(newest) + block.length > fileBytes;
     ByteBuffer bytes = ByteBuffer.allocate(3 * Integer.BYTES + block.length);
-    if (begin) {
+    if (startNewFile) {
       newest = folder.resolve(name + "-" + (files.isEmpty() ? 1 : files.lastKey() + 1));
       shrink(List.copyOf(files.values()), block.length);
       bytes.putInt(MAGIC + SampleCodec.VERSION);
     }
     bytes.putInt(block.length).putInt(checksum(block)).put(block).flip();
-    open = false;
+    appendable = false;
     try (FileChannel channel =
-        begin
+        startNewFile
             ? FileChannel.open(newest, CREATE_NEW, WRITE)
             : FileChannel.open(newest, APPEND, WRITE)) {
       long before = channel.size();
@@ -143,14 +144,14 @@ final class Ring {
         while (bytes.hasRemaining()) {
           channel.write(bytes);
         }
-        open = true;
+        appendable = true;
       } finally {
-        if (!open && !begin) {
+        if (!appendable && !startNewFile) {
           channel.truncate(before);
         }
       }
     } finally {
-      if (!open && begin) {
+      if (!appendable && startNewFile) {
         Files.deleteIfExists(newest);
       }
     }
@@ -181,7 +182,7 @@ final class Ring {
   private SortedMap<Integer, Path> files() throws IOException {
     SortedMap<Integer, Path> found = new TreeMap<>();
     for (Path file : FolderListing.orEmpty(folder)) {
-      Matcher matcher = form.matcher(file.getFileName().toString());
+      Matcher matcher = namePattern.matcher(file.getFileName().toString());
       if (matcher.matches()) {
         found.put(Integer.valueOf(matcher.group(1)), file);
       }

@@ -15,25 +15,25 @@ record Route(Optional<Hop> hop) {
    * thread.
    */
   static Route to(Author target, SwarmNode node) {
-    return new Route(Hops.first(target, node, member -> node.hopTo(member, any -> true)));
+    return new Route(Hops.firstHop(target, node, member -> node.hopTo(member, any -> true)));
   }
 
   /**
    * Finds the route for a reply. Falls back to the route of the request if none is known, as after
    * a return or on a quiet metered link. Call on the driver thread.
    */
-  static Route back(Author asker, LinkName link, Author sender, SwarmNode node) {
-    return new Route(to(asker, node).hop().or(() -> node.hopTo(link, sender)));
+  static Route forReply(Author requester, LinkName link, Author sender, SwarmNode node) {
+    return new Route(to(requester, node).hop().or(() -> node.hopTo(link, sender)));
   }
 
   /** Returns why history may not be sent over this route; empty if it may. */
-  Optional<Kind> refusal(boolean paid) {
+  Optional<Kind> refusal(boolean allowMetered) {
     if (hop.isEmpty()) {
       return Optional.of(Kind.UNREACHABLE);
     }
     return switch (hop.get().cost()) {
       case NONE, TIME -> Optional.empty();
-      case MONEY -> paid ? Optional.empty() : Optional.of(Kind.METERED);
+      case MONEY -> allowMetered ? Optional.empty() : Optional.of(Kind.METERED);
       case AIRTIME -> Optional.of(Kind.RADIO);
     };
   }

@@ -26,7 +26,7 @@ final class SampleCodec {
   /** Version of this format; any change needs a new one. */
   static final int VERSION = 1;
 
-  private static final int FLAT = 4;
+  private static final int SINGLE_VALUE_FLAG = 4;
 
   /** States in the order of their numbers on disk. */
   private static final List<HealthState> STATES =
@@ -42,30 +42,30 @@ final class SampleCodec {
 
   private SampleCodec() {}
 
-  static byte[] encoded(List<Sample> samples) throws IOException {
+  static byte[] encode(List<Sample> samples) throws IOException {
     Map<String, Integer> texts = new LinkedHashMap<>();
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(body);
     SortedMap<String, Long> means = new TreeMap<>();
-    Sample before = NONE;
+    Sample previous = NONE;
     for (Sample sample : samples) {
-      writeSigned(out, sample.first() - before.number());
-      writeSigned(out, sample.number() - sample.first());
-      writeSigned(out, sample.run() - before.run());
-      writeSigned(out, sample.fromMillis() - before.fromMillis());
+      writeSigned(out, sample.firstCycle() - previous.lastCycle());
+      writeSigned(out, sample.lastCycle() - sample.firstCycle());
+      writeSigned(out, sample.run() - previous.run());
+      writeSigned(out, sample.fromMillis() - previous.fromMillis());
       writeSigned(out, sample.toMillis() - sample.fromMillis());
-      writeSigned(out, sample.monoMillis() - before.monoMillis());
-      writeVarint(out, sample.spans().size());
-      for (ReadingSummary span : sample.spans()) {
-        writeSummary(out, span, index(texts, span.name()), means.getOrDefault(span.name(), 0L));
+      writeSigned(out, sample.monoMillis() - previous.monoMillis());
+      writeVarint(out, sample.summaries().size());
+      for (ReadingSummary span : sample.summaries()) {
+        writeSummary(out, span, intern(texts, span.name()), means.getOrDefault(span.name(), 0L));
         means.put(span.name(), span.mean());
       }
       writeVarint(out, sample.reasons().size());
       for (Map.Entry<String, String> reason : sample.reasons().entrySet()) {
-        writeVarint(out, index(texts, reason.getKey()));
-        writeVarint(out, index(texts, reason.getValue()));
+        writeVarint(out, intern(texts, reason.getKey()));
+        writeVarint(out, intern(texts, reason.getValue()));
       }
-      before = sample;
+      previous = sample;
     }
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
@@ -82,16 +82,16 @@ final class SampleCodec {
     return all.toByteArray();
   }
 
-  private static void writeSummary(DataOutputStream out, ReadingSummary span, int name, long before)
-      throws IOException {
-    boolean flat = span.low() == span.high() && span.looks() == 1;
+  private static void writeSummary(
+      DataOutputStream out, ReadingSummary span, int name, long previous) throws IOException {
+    boolean flat = span.low() == span.high() && span.cycleCount() == 1;
     writeVarint(out, name);
-    out.writeByte(STATES.indexOf(span.state()) | (flat ? FLAT : 0));
-    writeSigned(out, span.mean() - before);
+    out.writeByte(STATES.indexOf(span.state()) | (flat ? SINGLE_VALUE_FLAG : 0));
+    writeSigned(out, span.mean() - previous);
     if (!flat) {
       writeSigned(out, span.mean() - span.low());
       writeSigned(out, span.high() - span.mean());
-      writeVarint(out, span.looks());
+      writeVarint(out, span.cycleCount());
       if (span.isBad()) {
         writeSigned(out, span.badFromMillis());
         writeSigned(out, span.badToMillis());
@@ -100,31 +100,31 @@ final class SampleCodec {
   }
 
   /**
-   * Reads the result of {@link #encoded}.
+   * Reads the result of {@link #encode}.
    *
    * @throws IOException if the data is malformed
    */
-  static List<Sample> decoded(byte[] bytes) throws IOException {
-    return decoded(bytes, INFLATED_BYTES_MAX);
+  static List<Sample> decode(byte[] bytes) throws IOException {
+    return decode(bytes, INFLATED_BYTES_MAX);
   }
 
   /** Decodes samples whose decompressed size is at most {@code inflatedBytesMax}. */
-  static List<Sample> decoded(byte[] bytes, int inflatedBytesMax) throws IOException {
+  static List<Sample> decode(byte[] bytes, int inflatedBytesMax) throws IOException {
     Inflater inflater = new Inflater(true);
     try (InputStream packed = new InflaterInputStream(new ByteArrayInputStream(bytes), inflater)) {
       DataInputStream in =
           new DataInputStream(new ByteArrayInputStream(packed.readNBytes(inflatedBytesMax)));
-      String[] texts = new String[count(in)];
+      String[] texts = new String[readCount(in)];
       for (int i = 0; i < texts.length; i++) {
         texts[i] = in.readUTF();
       }
-      int count = count(in);
+      int count = readCount(in);
       List<Sample> samples = new ArrayList<>();
       SortedMap<String, Long> means = new TreeMap<>();
-      Sample before = NONE;
+      Sample previous = NONE;
       for (int i = 0; i < count; i++) {
-        before = sample(in, texts, means, before);
-        samples.add(before);
+        previous = readSample(in, texts, means, previous);
+        samples.add(previous);
       }
       return samples;
     } catch (IndexOutOfBoundsException e) {
@@ -134,48 +134,48 @@ final class SampleCodec {
     }
   }
 
-  private static Sample sample(
-      DataInputStream in, String[] texts, SortedMap<String, Long> means, Sample before)
+  private static Sample readSample(
+      DataInputStream in, String[] texts, SortedMap<String, Long> means, Sample previous)
       throws IOException {
-    long first = before.number() + readSigned(in);
+    long first = previous.lastCycle() + readSigned(in);
     long number = first + readSigned(in);
-    long run = before.run() + readSigned(in);
-    long from = before.fromMillis() + readSigned(in);
+    long run = previous.run() + readSigned(in);
+    long from = previous.fromMillis() + readSigned(in);
     long to = from + readSigned(in);
-    long mono = before.monoMillis() + readSigned(in);
-    int count = count(in);
+    long mono = previous.monoMillis() + readSigned(in);
+    int count = readCount(in);
     List<ReadingSummary> spans = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      String name = texts[count(in)];
+      String name = texts[readCount(in)];
       ReadingSummary span = readSummary(in, name, means.getOrDefault(name, 0L));
       means.put(name, span.mean());
       spans.add(span);
     }
     SortedMap<String, String> reasons = new TreeMap<>();
-    int reasonCount = count(in);
+    int reasonCount = readCount(in);
     for (int i = 0; i < reasonCount; i++) {
-      reasons.put(texts[count(in)], texts[count(in)]);
+      reasons.put(texts[readCount(in)], texts[readCount(in)]);
     }
     return new Sample(first, number, run, from, to, mono, spans, reasons);
   }
 
-  private static ReadingSummary readSummary(DataInputStream in, String name, long before)
+  private static ReadingSummary readSummary(DataInputStream in, String name, long previous)
       throws IOException {
     int flags = in.readUnsignedByte();
     HealthState state = STATES.get(flags & 3);
-    long mean = before + readSigned(in);
-    if ((flags & FLAT) != 0) {
+    long mean = previous + readSigned(in);
+    if ((flags & SINGLE_VALUE_FLAG) != 0) {
       return new ReadingSummary(name, mean, mean, mean, 1, state, 0, 0);
     }
     long low = mean - readSigned(in);
     long high = mean + readSigned(in);
-    int looks = count(in);
+    int looks = readCount(in);
     boolean bad = state != HealthState.OK;
     return new ReadingSummary(
         name, low, mean, high, looks, state, bad ? readSigned(in) : 0, bad ? readSigned(in) : 0);
   }
 
-  private static int index(Map<String, Integer> texts, String text) {
+  private static int intern(Map<String, Integer> texts, String text) {
     Integer known = texts.putIfAbsent(text, texts.size());
     return known == null ? texts.size() - 1 : known;
   }
@@ -210,7 +210,7 @@ final class SampleCodec {
     throw new IOException("unterminated varint");
   }
 
-  private static int count(DataInputStream in) throws IOException {
+  private static int readCount(DataInputStream in) throws IOException {
     long value = readVarint(in);
     if (value < 0 || value > COUNT_MAX) {
       throw new IOException("invalid count: " + value);

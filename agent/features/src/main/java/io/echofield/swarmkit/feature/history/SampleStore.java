@@ -16,13 +16,13 @@ public abstract class SampleStore {
   abstract <T> T read(Callable<T> reader) throws IOException;
 
   /** Visits all samples in time order. Call only from {@link #read}. */
-  abstract void forEach(Consumer<Sample> use) throws IOException;
+  abstract void forEach(Consumer<Sample> consumer) throws IOException;
 
   /**
    * Returns the longest expected interval between two cycles of one process, given the value for
    * the local node.
    */
-  long pauseMillis(long ownMillis) {
+  long maxCycleGapMillis(long ownMillis) {
     return ownMillis;
   }
 }

@@ -12,28 +12,28 @@ final class SampleTimes {
   /** The time of a sample whose process ended before its clock was set. */
   static final long UNKNOWN = Long.MIN_VALUE;
 
-  private final SortedMap<Long, Long> starts = new TreeMap<>();
+  private final SortedMap<Long, Long> clockOffsetByRun = new TreeMap<>();
 
   /** Records a sample's clock offset. Call for all samples before the first query. */
-  void learn(Sample sample) {
+  void observe(Sample sample) {
     if (WallTime.isPlausible(sample.toMillis())) {
-      starts.putIfAbsent(sample.run(), sample.toMillis() - sample.monoMillis());
+      clockOffsetByRun.putIfAbsent(sample.run(), sample.toMillis() - sample.monoMillis());
     }
   }
 
-  long to(Sample sample) {
+  long endMillis(Sample sample) {
     if (WallTime.isPlausible(sample.toMillis())) {
       return sample.toMillis();
     }
-    Long start = starts.get(sample.run());
+    Long start = clockOffsetByRun.get(sample.run());
     return start == null ? UNKNOWN : start + sample.monoMillis();
   }
 
-  long from(Sample sample) {
+  long startMillis(Sample sample) {
     if (WallTime.isPlausible(sample.fromMillis())) {
       return sample.fromMillis();
     }
-    long to = to(sample);
+    long to = endMillis(sample);
     return to == UNKNOWN || WallTime.isPlausible(sample.toMillis())
         ? to
         : to - (sample.toMillis() - sample.fromMillis());

@@ -15,20 +15,20 @@ import java.util.function.BiConsumer;
  * and on all nodes of an open swarm. It never wakes the node. Confined to the driver thread.
  */
 final class SilenceTracker {
-  static final long LOOK_MILLIS = 2_000;
+  static final long POLL_INTERVAL_MILLIS = 2_000;
 
-  private final SortedMap<Author, Long> heard = new TreeMap<>();
-  private long nextMono = Long.MIN_VALUE;
+  private final SortedMap<Author, Long> lastSeenByPeer = new TreeMap<>();
+  private long nextPollMono = Long.MIN_VALUE;
 
   /**
    * Reports each peer seen since the last poll. The first call records the stored times, so a
    * restart of this node hides no absence.
    */
-  void look(SwarmNode node, Now now, BiConsumer<Author, Window> silence) {
-    if (now.monoMillis() < nextMono) {
+  void poll(SwarmNode node, Now now, BiConsumer<Author, Window> onSilenceEnded) {
+    if (now.monoMillis() < nextPollMono) {
       return;
     }
-    nextMono = now.monoMillis() + LOOK_MILLIS;
+    nextPollMono = now.monoMillis() + POLL_INTERVAL_MILLIS;
     boolean operator =
         node.roster()
             .member(node.self())
@@ -36,13 +36,13 @@ final class SilenceTracker {
             .isPresent();
     if (operator || node.roster().isOpen()) {
       List<Peer> peers = node.board().peers();
-      if (heard.size() > peers.size()) {
-        heard.keySet().removeIf(author -> node.board().peer(author).isEmpty());
+      if (lastSeenByPeer.size() > peers.size()) {
+        lastSeenByPeer.keySet().removeIf(author -> node.board().peer(author).isEmpty());
       }
       for (Peer peer : peers) {
-        Long last = heard.put(peer.author(), peer.lastSeenWallMillis());
+        Long last = lastSeenByPeer.put(peer.author(), peer.lastSeenWallMillis());
         if (last != null && peer.lastSeenWallMillis() > last && !peer.isShutDown()) {
-          silence.accept(peer.author(), new Window(last, peer.lastSeenWallMillis()));
+          onSilenceEnded.accept(peer.author(), new Window(last, peer.lastSeenWallMillis()));
         }
       }
     }

@@ -31,9 +31,9 @@ final class DeviceText {
   static final String SERIAL_NUMBER = "serial_number";
   static final String PLATFORM = "platform";
 
-  private static final String VALUE = "value_template";
+  private static final String VALUE_TEMPLATE = "value_template";
   private static final String DEVICE_CLASS = "device_class";
-  private static final String AVAILABLE =
+  private static final String AVAILABILITY_TEMPLATE =
       "{{ 'offline' if value_json.state == 'offline' else 'online' }}";
 
   private DeviceText() {}
@@ -57,7 +57,7 @@ final class DeviceText {
       long expireSeconds) {}
 
   static Bytes of(Device device) {
-    Row about =
+    Row deviceInfo =
         new Row()
             .with("identifiers", List.of(device.id()))
             .with("name", device.node())
@@ -66,15 +66,16 @@ final class DeviceText {
             .with(SERIAL_NUMBER, device.member().key())
             .with(
                 "configuration_url",
-                Optional.of(device.member().page()).filter(DeviceText::isAddress))
+                Optional.of(device.member().page()).filter(DeviceText::hasHost))
             .withNonEmpty("sw_version", device.version());
-    return of(about, device.healthTopic(), components(device));
+    return of(deviceInfo, device.healthTopic(), components(device));
   }
 
   /** Returns the discovery message of any device whose components read one topic. */
-  static Bytes of(Map<String, Object> about, String stateTopic, Map<String, Object> components) {
+  static Bytes of(
+      Map<String, Object> deviceInfo, String stateTopic, Map<String, Object> components) {
     Map<String, Object> document = new LinkedHashMap<>();
-    document.put(DEVICE, about);
+    document.put(DEVICE, deviceInfo);
     document.put("origin", Map.of("name", "EchoField SwarmKit"));
     document.put("state_topic", stateTopic);
     document.put(COMPONENTS, components);
@@ -90,7 +91,7 @@ final class DeviceText {
   }
 
   /** Whether a URL has a host. Home Assistant rejects a device whose URL has none. */
-  private static boolean isAddress(String page) {
+  private static boolean hasHost(String page) {
     try {
       return new URI(page).getHost() != null;
     } catch (URISyntaxException e) {
@@ -100,30 +101,31 @@ final class DeviceText {
 
   private static Map<String, Object> components(Device device) {
     Map<String, Object> components = new LinkedHashMap<>();
-    Map<String, Object> connected = binary("Connected", "connectivity");
-    connected.put(VALUE, "{{ 'OFF' if value_json.state == 'offline' else 'ON' }}");
+    Map<String, Object> connected = binarySensor("Connected", "connectivity");
+    connected.put(VALUE_TEMPLATE, "{{ 'OFF' if value_json.state == 'offline' else 'ON' }}");
     add(components, CONNECTED, connected, device);
-    Map<String, Object> problem = binary("Problem", "problem");
-    problem.put(VALUE, "{{ 'ON' if value_json.state in ['degraded', 'critical'] else 'OFF' }}");
-    add(components, PROBLEM, expiring(problem, device), device);
+    Map<String, Object> problem = binarySensor("Problem", "problem");
+    problem.put(
+        VALUE_TEMPLATE, "{{ 'ON' if value_json.state in ['degraded', 'critical'] else 'OFF' }}");
+    add(components, PROBLEM, withExpiry(problem, device), device);
     Row state = new Row().with(PLATFORM, "sensor").with("name", "State").with(DEVICE_CLASS, "enum");
     state.put("options", List.of("ok", "degraded", "critical", "offline"));
-    state.put(VALUE, "{{ value_json.state }}");
-    add(components, STATE, expiring(state, device), device);
+    state.put(VALUE_TEMPLATE, "{{ value_json.state }}");
+    add(components, STATE, withExpiry(state, device), device);
     Row score = new Row().with(PLATFORM, "sensor").with("name", "Score");
     score.put("state_class", "measurement");
-    score.put(VALUE, "{{ value_json.score }}");
-    add(components, SCORE, expiring(score, device), device);
+    score.put(VALUE_TEMPLATE, "{{ value_json.score }}");
+    add(components, SCORE, withExpiry(score, device), device);
     device
         .readings()
         .forEach(
-            (name, there) -> {
+            (name, reported) -> {
               Map<String, Object> sensor = ReadingSensor.of(name);
-              if (there) {
+              if (reported) {
                 // An offline node sends no readings.
                 sensor.put("availability_topic", device.healthTopic());
-                sensor.put("availability_template", AVAILABLE);
-                add(components, name, expiring(sensor, device), device);
+                sensor.put("availability_template", AVAILABILITY_TEMPLATE);
+                add(components, name, withExpiry(sensor, device), device);
               } else {
                 // Home Assistant removes a component that has only a platform field.
                 components.put(name, Map.of(PLATFORM, sensor.get(PLATFORM)));
@@ -132,14 +134,14 @@ final class DeviceText {
     return components;
   }
 
-  private static Map<String, Object> binary(String name, String deviceClass) {
+  private static Map<String, Object> binarySensor(String name, String deviceClass) {
     return new Row()
         .with(PLATFORM, "binary_sensor")
         .with("name", name)
         .with(DEVICE_CLASS, deviceClass);
   }
 
-  private static Map<String, Object> expiring(Map<String, Object> sensor, Device device) {
+  private static Map<String, Object> withExpiry(Map<String, Object> sensor, Device device) {
     sensor.put("expire_after", device.expireSeconds());
     return sensor;
   }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * ones that are not the swarm's. It does not publish to the brokers of other nodes.
  */
 final class HomeAssistant implements AutoCloseable {
-  private static final int EXPIRE_AGES = 9;
+  private static final int EXPIRY_MAX_AGE_FACTOR = 9;
   private static final Logger LOG = LoggerFactory.getLogger(HomeAssistant.class);
 
   /**
@@ -44,12 +44,12 @@ final class HomeAssistant implements AutoCloseable {
    */
   private static final String ACCOUNT = "-home-assistant";
 
-  private static final String PURPOSE = "-home";
+  private static final String CLIENT_ID_SUFFIX = "-home";
 
   /** The topic on which Home Assistant announces its start, regardless of its discovery prefix. */
-  private static final String USUAL_STATUS = "homeassistant/status";
+  private static final String DEFAULT_STATUS_TOPIC = "homeassistant/status";
 
-  private static final String STARTED = "online";
+  private static final String ONLINE_PAYLOAD = "online";
   private static final int SECRET_BYTES = 16;
 
   // Set at construction.
@@ -69,15 +69,15 @@ final class HomeAssistant implements AutoCloseable {
   HomeAssistant(FeatureContext context, String prefix, Brokers brokers) {
     this.context = context;
     this.prefix = prefix;
-    this.clientId = context.name() + PURPOSE + "-" + context.signer().author();
+    this.clientId = context.name() + CLIENT_ID_SUFFIX + "-" + context.signer().author();
     byte[] secret = new byte[SECRET_BYTES];
     random.nextBytes(secret);
     this.password = Bytes.copyOf(secret).hex();
     for (Brokers.External broker : brokers.external()) {
-      String id = broker.clientId().map(given -> given + PURPOSE).orElse(clientId);
+      String id = broker.clientId().map(given -> given + CLIENT_ID_SUFFIX).orElse(clientId);
       connect(broker.settings(), id, broker.topicRoot());
     }
-    brokers.admit(new LocalClient(account(), this::ownBroker));
+    brokers.admit(new LocalClient(account(), this::connectToOwnBroker));
   }
 
   /** Returns this feature's account in the node's own broker, valid while this process runs. */
@@ -85,14 +85,16 @@ final class HomeAssistant implements AutoCloseable {
     byte[] hash = SwarmHash.sha256().digest(password.getBytes(StandardCharsets.US_ASCII));
     HomeDevices devices = devices(context.topicRoot());
     List<String> read =
-        Stream.concat(status().stream(), Stream.of(devices.healthFilter(), devices.deviceFilter()))
+        Stream.concat(
+                statusTopics().stream(), Stream.of(devices.healthFilter(), devices.deviceFilter()))
             .toList();
-    List<String> write = List.of(devices.deviceFilter(), problems(context.topicRoot()).topic());
+    List<String> write =
+        List.of(devices.deviceFilter(), problemSensor(context.topicRoot()).topic());
     return new ToolAccount(ACCOUNT, Bytes.copyOf(hash), read, write);
   }
 
   /** Connects to the node's own broker, once it is listening. */
-  private void ownBroker(String host, int port) {
+  private void connectToOwnBroker(String host, int port) {
     connect(
         MqttLinkSettings.of(OwnLinks.LOCAL, host, port, context.topicRoot())
             .withUser(ACCOUNT, password::toCharArray),
@@ -102,23 +104,24 @@ final class HomeAssistant implements AutoCloseable {
 
   private void connect(MqttLinkSettings broker, String id, String root) {
     connections.add(
-        SideConnection.start(broker, id, new Talk(devices(root), problems(root)), random));
+        SideConnection.start(
+            broker, id, new BrokerSession(devices(root), problemSensor(root)), random));
   }
 
   private HomeDevices devices(String root) {
     // On a metered link a node republishes its values after twice sync.max_age, or later if it has
     // a data budget.
-    long expireMillis = EXPIRE_AGES * context.maxAgeMillis();
+    long expireMillis = EXPIRY_MAX_AGE_FACTOR * context.maxAgeMillis();
     return new HomeDevices(prefix, root, TimeUnit.MILLISECONDS.toSeconds(expireMillis));
   }
 
-  private ProblemSensor problems(String root) {
+  private ProblemSensor problemSensor(String root) {
     return new ProblemSensor(
         prefix, root, context.name().text(), () -> context.api().overview(false));
   }
 
-  private List<String> status() {
-    return Stream.of(USUAL_STATUS, prefix + "/status").distinct().toList();
+  private List<String> statusTopics() {
+    return Stream.of(DEFAULT_STATUS_TOPIC, prefix + "/status").distinct().toList();
   }
 
   @Override
@@ -127,11 +130,11 @@ final class HomeAssistant implements AutoCloseable {
   }
 
   /** Handles the connection to one broker. */
-  private final class Talk implements SideConnection.Talk {
+  private final class BrokerSession implements SideConnection.Talk {
     private final HomeDevices devices;
     private final ProblemSensor problems;
 
-    Talk(HomeDevices devices, ProblemSensor problems) {
+    BrokerSession(HomeDevices devices, ProblemSensor problems) {
       this.devices = devices;
       this.problems = problems;
     }
@@ -139,65 +142,66 @@ final class HomeAssistant implements AutoCloseable {
     @Override
     public List<String> filters() {
       return Stream.concat(
-              Stream.of(devices.healthFilter(), devices.deviceFilter()), status().stream())
+              Stream.of(devices.healthFilter(), devices.deviceFilter()), statusTopics().stream())
           .toList();
     }
 
     @Override
     public void connected() {
-      devices.connected(monoMillis());
-      problems.again();
+      devices.onConnected(monoMillis());
+      problems.reset();
     }
 
     @Override
     public void arrived(String topic, Bytes payload) {
-      if (status().contains(topic)) {
-        if (new String(payload.toArray(), StandardCharsets.UTF_8).equals(STARTED)) {
-          devices.born();
-          problems.again();
+      if (statusTopics().contains(topic)) {
+        if (new String(payload.toArray(), StandardCharsets.UTF_8).equals(ONLINE_PAYLOAD)) {
+          devices.onHomeAssistantStarted();
+          problems.reset();
         }
       } else {
-        devices.arrived(topic, payload, monoMillis());
+        devices.onMessage(topic, payload, monoMillis());
       }
     }
 
     @Override
     public List<Retained> look() {
-      List<Retained> news = new ArrayList<>();
+      List<Retained> messages = new ArrayList<>();
       try {
         Swarm swarm = NodeAnswers.await(context.driver().query(this::swarm));
-        news.addAll(devices.look(swarm.known(), swarm.gone()::contains, monoMillis()));
+        messages.addAll(
+            devices.poll(swarm.memberByName(), swarm.removedKeys()::contains, monoMillis()));
         // Publish the problems last, because a broker that rejects their topic may close the
         // connection.
         if (devices.isSettled(monoMillis())) {
-          news.addAll(problems.look(monoMillis()));
+          messages.addAll(problems.poll(monoMillis()));
         }
       } catch (RuntimeException e) {
         // The store is down or the node is stopping: there is nothing new to publish.
         LOG.debug("home-assistant=waits reason=\"{}\"", e.getMessage());
       }
-      return news;
+      return messages;
     }
 
     private Swarm swarm(SwarmNode node) {
-      Map<String, Member> known = new TreeMap<>();
+      Map<String, Member> memberByName = new TreeMap<>();
       for (Peer peer : node.board().peers()) {
-        known.putIfAbsent(node.nameOf(peer.author()), member(node, peer.author()));
+        memberByName.putIfAbsent(node.nameOf(peer.author()), member(node, peer.author()));
       }
-      known.put(context.name().text(), member(node, node.self()));
-      Set<String> gone = new TreeSet<>(devices.keys());
-      gone.removeIf(key -> !isGone(node, key));
-      return new Swarm(known, gone);
+      memberByName.put(context.name().text(), member(node, node.self()));
+      Set<String> removedKeys = new TreeSet<>(devices.keys());
+      removedKeys.removeIf(key -> !isGone(node, key));
+      return new Swarm(memberByName, removedKeys);
     }
   }
 
   /**
    * What the node knows about other nodes.
    *
-   * @param known the known nodes, by name
-   * @param gone key IDs of nodes that were forgotten or removed
+   * @param memberByName the known nodes, by name
+   * @param removedKeys key IDs of nodes that were forgotten or removed
    */
-  private record Swarm(Map<String, Member> known, Set<String> gone) {}
+  private record Swarm(Map<String, Member> memberByName, Set<String> removedKeys) {}
 
   private static Member member(SwarmNode node, Author author) {
     return new Member(

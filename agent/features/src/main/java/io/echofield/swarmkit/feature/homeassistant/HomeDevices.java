@@ -35,13 +35,13 @@ public final class HomeDevices {
   static final int READINGS_MAX = 64;
 
   /** A reading that a present node has not sent for this time is removed. */
-  static final long READING_MILLIS = 86_400_000;
+  static final long READING_EXPIRY_MILLIS = 86_400_000;
 
   /** Time to receive the retained messages first, so that existing devices keep their parts. */
   static final long SETTLE_MILLIS = 2_000;
 
   /** Numbers in the health document that get no sensor. */
-  private static final Set<String> NO_READINGS =
+  private static final Set<String> IGNORED_FIELDS =
       Set.of(
           DueRepairs.READING,
           HealthReport.UNPLANNED_STOP,
@@ -54,27 +54,27 @@ public final class HomeDevices {
           "session");
 
   // Set at construction.
-  private final String deviceBeginning;
-  private final String idBeginning;
-  private final String healthBeginning;
+  private final String deviceTopicPrefix;
+  private final String idPrefix;
+  private final String healthTopicPrefix;
   private final long expireSeconds;
 
   // The broker's state, as received on the current connection.
-  private final SortedMap<String, Health> health = new TreeMap<>();
-  private final SortedMap<String, Standing> standing = new TreeMap<>();
-  private final SortedSet<String> cleared = new TreeSet<>();
+  private final SortedMap<String, Health> healthByNode = new TreeMap<>();
+  private final SortedMap<String, RetainedDevice> retainedById = new TreeMap<>();
+  private final SortedSet<String> clearedNodes = new TreeSet<>();
   private long connectedMillis;
 
   // State that this process has recorded.
-  private final Map<String, SortedMap<String, Long>> told = new HashMap<>();
-  private final Map<String, DeviceText.Device> sent = new HashMap<>();
-  private boolean again;
+  private final Map<String, SortedMap<String, Long>> readingTimesByNode = new HashMap<>();
+  private final Map<String, DeviceText.Device> publishedByNode = new HashMap<>();
+  private boolean republishAll;
 
   /** What the newest health document says about the node itself. */
   private record Health(String version) {}
 
   /** A device that the broker retains, and the key of its node. */
-  private record Standing(Bytes payload, String key) {}
+  private record RetainedDevice(Bytes payload, String key) {}
 
   /**
    * A node of the swarm.
@@ -92,36 +92,36 @@ public final class HomeDevices {
    * @param expireSeconds the age at which a node's health is too old to show
    */
   public HomeDevices(String prefix, String root, long expireSeconds) {
-    this.deviceBeginning = prefix + "/device/";
-    this.idBeginning = "echofield_" + root.replaceAll("[^a-zA-Z0-9-]", "-") + "_";
-    this.healthBeginning = root + "/health/";
+    this.deviceTopicPrefix = prefix + "/device/";
+    this.idPrefix = "echofield_" + root.replaceAll("[^a-zA-Z0-9-]", "-") + "_";
+    this.healthTopicPrefix = root + "/health/";
     this.expireSeconds = expireSeconds;
   }
 
   /** Topic filter of the health documents. */
   public String healthFilter() {
-    return healthBeginning + "+";
+    return healthTopicPrefix + "+";
   }
 
   /** Topic filter of the devices. */
   public String deviceFilter() {
-    return deviceBeginning + "+/config";
+    return deviceTopicPrefix + "+/config";
   }
 
   private String id(String node) {
-    return idBeginning + node;
+    return idPrefix + node;
   }
 
   private String topic(String id) {
-    return deviceBeginning + id + "/config";
+    return deviceTopicPrefix + id + "/config";
   }
 
   /** Resets the state for a new connection, on which the broker resends all retained messages. */
-  public void connected(long monoMillis) {
-    health.clear();
-    standing.clear();
-    cleared.clear();
-    sent.clear();
+  public void onConnected(long monoMillis) {
+    healthByNode.clear();
+    retainedById.clear();
+    clearedNodes.clear();
+    publishedByNode.clear();
     connectedMillis = monoMillis;
   }
 
@@ -132,50 +132,51 @@ public final class HomeDevices {
 
   /** Returns the key IDs of the nodes that have a device at the broker. */
   public Set<String> keys() {
-    return standing.values().stream().map(Standing::key).collect(Collectors.toSet());
+    return retainedById.values().stream().map(RetainedDevice::key).collect(Collectors.toSet());
   }
 
   /** Schedules all devices to be published again, because Home Assistant has started. */
-  public void born() {
-    again = true;
+  public void onHomeAssistantStarted() {
+    republishAll = true;
   }
 
   /** Handles a message from one of the two topic filters. */
-  public void arrived(String topic, Bytes payload, long monoMillis) {
-    if (topic.startsWith(healthBeginning)) {
-      health(topic.substring(healthBeginning.length()), payload, monoMillis);
-    } else if (topic.startsWith(deviceBeginning + idBeginning)) {
+  public void onMessage(String topic, Bytes payload, long monoMillis) {
+    if (topic.startsWith(healthTopicPrefix)) {
+      onHealthMessage(topic.substring(healthTopicPrefix.length()), payload, monoMillis);
+    } else if (topic.startsWith(deviceTopicPrefix + idPrefix)) {
       device(
-          topic.substring(deviceBeginning.length(), topic.lastIndexOf('/')), payload, monoMillis);
+          topic.substring(deviceTopicPrefix.length(), topic.lastIndexOf('/')), payload, monoMillis);
     }
   }
 
-  private void health(String node, Bytes payload, long monoMillis) {
+  private void onHealthMessage(String node, Bytes payload, long monoMillis) {
     if (payload.size() == 0) { // A user has cleared the retained message.
-      health.remove(node);
-      cleared.add(node);
+      healthByNode.remove(node);
+      clearedNodes.add(node);
       return;
     }
     Map<String, Object> document = read(payload);
     if (!node.equals(document.get("node"))
-        || (!health.containsKey(node) && health.size() >= NODES_MAX)) {
+        || (!healthByNode.containsKey(node) && healthByNode.size() >= NODES_MAX)) {
       return;
     }
     Object version = document.getOrDefault("version", "");
-    String before = health.containsKey(node) ? health.get(node).version() : "";
+    String before = healthByNode.containsKey(node) ? healthByNode.get(node).version() : "";
     // A last will, which the broker publishes, has no version.
-    health.put(node, new Health(version.equals("") ? before : String.valueOf(version)));
-    cleared.remove(node);
+    healthByNode.put(node, new Health(version.equals("") ? before : String.valueOf(version)));
+    clearedNodes.remove(node);
     document.forEach(
         (name, value) -> {
-          if (value instanceof Number && !NO_READINGS.contains(name)) {
-            reading(node, name, monoMillis);
+          if (value instanceof Number && !IGNORED_FIELDS.contains(name)) {
+            recordReading(node, name, monoMillis);
           }
         });
   }
 
-  private void reading(String node, String name, long monoMillis) {
-    SortedMap<String, Long> readings = told.computeIfAbsent(node, any -> new TreeMap<>());
+  private void recordReading(String node, String name, long monoMillis) {
+    SortedMap<String, Long> readings =
+        readingTimesByNode.computeIfAbsent(node, any -> new TreeMap<>());
     if (Reading.isLegalName(name)
         && (readings.containsKey(name) || readings.size() < READINGS_MAX)) {
       readings.put(name, monoMillis);
@@ -185,23 +186,25 @@ public final class HomeDevices {
   private void device(String id, Bytes payload, long monoMillis) {
     Map<String, Object> document = read(payload);
     if (!(document.get(DeviceText.DEVICE) instanceof Map<?, ?> about)) {
-      standing.remove(id);
+      retainedById.remove(id);
       return;
     }
-    if (!standing.containsKey(id) && standing.size() >= NODES_MAX) {
+    if (!retainedById.containsKey(id) && retainedById.size() >= NODES_MAX) {
       return;
     }
-    standing.put(id, new Standing(payload, String.valueOf(about.get(DeviceText.SERIAL_NUMBER))));
+    retainedById.put(
+        id, new RetainedDevice(payload, String.valueOf(about.get(DeviceText.SERIAL_NUMBER))));
     if (document.get(DeviceText.COMPONENTS) instanceof Map<?, ?> components) {
-      String node = id.substring(idBeginning.length());
+      String node = id.substring(idPrefix.length());
       components.forEach(
           (name, component) -> {
-            boolean whole = component instanceof Map<?, ?> fields && fields.size() > 1;
-            SortedMap<String, Long> readings = told.getOrDefault(node, new TreeMap<>());
-            if (whole
+            boolean hasConfig = component instanceof Map<?, ?> fields && fields.size() > 1;
+            SortedMap<String, Long> readings =
+                readingTimesByNode.getOrDefault(node, new TreeMap<>());
+            if (hasConfig
                 && DeviceText.isReading(String.valueOf(name))
                 && !readings.containsKey(String.valueOf(name))) {
-              reading(node, String.valueOf(name), monoMillis);
+              recordReading(node, String.valueOf(name), monoMillis);
             }
           });
     }
@@ -211,28 +214,29 @@ public final class HomeDevices {
    * Returns the messages to publish now.
    *
    * @param known nodes of the swarm by name, as this node knows them
-   * @param gone returns whether the node with a key ID was forgotten or removed
+   * @param isRemoved returns whether the node with a key ID was forgotten or removed
    */
-  public List<Retained> look(Map<String, Member> known, Predicate<String> gone, long monoMillis) {
+  public List<Retained> poll(
+      Map<String, Member> known, Predicate<String> isRemoved, long monoMillis) {
     List<Retained> announcements = new ArrayList<>();
     if (!isSettled(monoMillis)) {
       return announcements;
     }
-    health.forEach(
+    healthByNode.forEach(
         (node, newest) -> {
           if (known.containsKey(node)) {
             announce(device(node, known.get(node), newest, monoMillis), announcements);
           }
         });
-    again = false;
-    for (Map.Entry<String, Standing> entry : new TreeMap<>(standing).entrySet()) {
-      String node = entry.getKey().substring(idBeginning.length());
-      boolean left = !known.containsKey(node) && gone.test(entry.getValue().key());
-      if (left || cleared.contains(node)) {
+    republishAll = false;
+    for (Map.Entry<String, RetainedDevice> entry : new TreeMap<>(retainedById).entrySet()) {
+      String node = entry.getKey().substring(idPrefix.length());
+      boolean left = !known.containsKey(node) && isRemoved.test(entry.getValue().key());
+      if (left || clearedNodes.contains(node)) {
         announcements.add(new Retained(topic(entry.getKey()), Bytes.EMPTY));
-        standing.remove(entry.getKey());
-        sent.remove(node);
-        told.remove(node);
+        retainedById.remove(entry.getKey());
+        publishedByNode.remove(node);
+        readingTimesByNode.remove(node);
       }
     }
     return announcements;
@@ -240,23 +244,29 @@ public final class HomeDevices {
 
   private DeviceText.Device device(String node, Member member, Health newest, long monoMillis) {
     SortedMap<String, Boolean> readings = new TreeMap<>();
-    SortedMap<String, Long> times = told.getOrDefault(node, new TreeMap<>());
+    SortedMap<String, Long> times = readingTimesByNode.getOrDefault(node, new TreeMap<>());
     long last = times.values().stream().mapToLong(Long::longValue).max().orElse(monoMillis);
-    times.forEach((name, when) -> readings.put(name, last - when < READING_MILLIS));
+    times.forEach((name, when) -> readings.put(name, last - when < READING_EXPIRY_MILLIS));
     return new DeviceText.Device(
-        id(node), node, member, newest.version(), healthBeginning + node, readings, expireSeconds);
+        id(node),
+        node,
+        member,
+        newest.version(),
+        healthTopicPrefix + node,
+        readings,
+        expireSeconds);
   }
 
-  private void announce(DeviceText.Device device, List<Retained> to) {
-    if (!again && device.equals(sent.get(device.node()))) {
+  private void announce(DeviceText.Device device, List<Retained> messages) {
+    if (!republishAll && device.equals(publishedByNode.get(device.node()))) {
       return;
     }
     Bytes payload = DeviceText.of(device);
-    Standing there = standing.get(device.id());
-    if (again || there == null || !there.payload().equals(payload)) {
-      to.add(new Retained(topic(device.id()), payload));
+    RetainedDevice retained = retainedById.get(device.id());
+    if (republishAll || retained == null || !retained.payload().equals(payload)) {
+      messages.add(new Retained(topic(device.id()), payload));
     }
-    sent.put(device.node(), device);
+    publishedByNode.put(device.node(), device);
   }
 
   /**

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * those that need a user, and whose attributes are the list. Not thread-safe.
  */
 public final class ProblemSensor {
-  static final long LOOK_MILLIS = 10_000;
+  static final long POLL_INTERVAL_MILLIS = 10_000;
 
   /** Interval at which an unchanged list is republished. The list expires after three intervals. */
   static final long REPEAT_MILLIS = 120_000;
@@ -27,14 +27,14 @@ public final class ProblemSensor {
 
   private final String node;
   private final String id;
-  private final String beginning;
+  private final String topicPrefix;
   private final Supplier<Optional<Overview>> overview;
 
   /** The last published state; empty until the device has been announced on this connection. */
-  private Bytes sent = Bytes.EMPTY;
+  private Bytes lastPublished = Bytes.EMPTY;
 
-  private long sentMillis;
-  private long lookedMillis;
+  private long lastPublishedMillis;
+  private long lastPollMillis;
 
   /**
    * Creates a sensor that has not been announced yet.
@@ -46,41 +46,41 @@ public final class ProblemSensor {
       String prefix, String root, String node, Supplier<Optional<Overview>> overview) {
     this.node = node;
     this.id = "echofield-problems_" + root.replaceAll("[^a-zA-Z0-9-]", "-") + "_" + node;
-    this.beginning = prefix + "/device/" + id;
+    this.topicPrefix = prefix + "/device/" + id;
     this.overview = overview;
   }
 
   /** The topic of the list. */
   public String topic() {
-    return beginning + "/problems";
+    return topicPrefix + "/problems";
   }
 
   /**
    * Makes the next poll announce the sensor again. Call after connecting and when Home Assistant
    * starts.
    */
-  public void again() {
-    sent = Bytes.EMPTY;
+  public void reset() {
+    lastPublished = Bytes.EMPTY;
   }
 
   /** Returns the messages to publish now. */
-  public List<Retained> look(long monoMillis) {
+  public List<Retained> poll(long monoMillis) {
     List<Retained> messages = new ArrayList<>();
-    if (!sent.isEmpty() && monoMillis - lookedMillis < LOOK_MILLIS) {
+    if (!lastPublished.isEmpty() && monoMillis - lastPollMillis < POLL_INTERVAL_MILLIS) {
       return messages;
     }
     Optional<Overview> answer = overview.get();
-    lookedMillis = monoMillis;
+    lastPollMillis = monoMillis;
     if (answer.isEmpty()) {
       return messages;
-    } else if (sent.isEmpty()) {
-      messages.add(new Retained(beginning + "/config", device()));
+    } else if (lastPublished.isEmpty()) {
+      messages.add(new Retained(topicPrefix + "/config", device()));
     }
     Bytes state = state(answer.get());
-    if (!state.equals(sent) || monoMillis - sentMillis >= REPEAT_MILLIS) {
+    if (!state.equals(lastPublished) || monoMillis - lastPublishedMillis >= REPEAT_MILLIS) {
       messages.add(new Retained(topic(), state));
-      sent = state;
-      sentMillis = monoMillis;
+      lastPublished = state;
+      lastPublishedMillis = monoMillis;
     }
     return messages;
   }

@@ -9,7 +9,7 @@ import java.util.Map;
  * Has no side effects.
  */
 final class ReadingSensor {
-  private static final String UP = "_up";
+  private static final String UP_SUFFIX = "_up";
 
   /**
    * The reading that counts the links that are up. All other readings that end in {@code _up} are
@@ -21,7 +21,7 @@ final class ReadingSensor {
   private static final String DEVICE_CLASS = "device_class";
   private static final String PERCENT = "%";
 
-  private static final Map<String, String> NAMES =
+  private static final Map<String, String> DISPLAY_NAMES =
       Map.of(
           "disk_pct", "Disk used",
           "disk_free_pct", "Disk free",
@@ -34,7 +34,7 @@ final class ReadingSensor {
           "battery_pct", "Battery");
 
   /** A reading-name suffix with its unit and device class, which may be empty. */
-  private record Unit(String ending, String text, String deviceClass) {}
+  private record Unit(String suffix, String text, String deviceClass) {}
 
   private static final List<Unit> UNITS =
       List.of(
@@ -52,18 +52,18 @@ final class ReadingSensor {
   /** Returns the discovery component for a reading, without the fields common to all components. */
   static Map<String, Object> of(String reading) {
     Row sensor = new Row();
-    if (reading.endsWith(UP) && !reading.equals(LINKS_UP)) {
+    if (reading.endsWith(UP_SUFFIX) && !reading.equals(LINKS_UP)) {
       sensor.put("platform", "binary_sensor");
-      sensor.put("name", words(reading.substring(0, reading.length() - UP.length())));
+      sensor.put("name", displayName(reading.substring(0, reading.length() - UP_SUFFIX.length())));
       sensor.put(DEVICE_CLASS, "problem");
       sensor.put("payload_on", "0");
       sensor.put("payload_off", "1");
     } else {
       sensor.put("platform", "sensor");
-      sensor.put("name", NAMES.getOrDefault(reading, words(reading)));
+      sensor.put("name", DISPLAY_NAMES.getOrDefault(reading, displayName(reading)));
       sensor.put("state_class", "measurement");
       for (Unit unit : UNITS) {
-        if (reading.endsWith(unit.ending())) {
+        if (reading.endsWith(unit.suffix())) {
           sensor.with(UNIT, unit.text()).withNonEmpty(DEVICE_CLASS, unit.deviceClass());
           break;
         }
@@ -74,7 +74,7 @@ final class ReadingSensor {
     return sensor;
   }
 
-  private static String words(String name) {
+  private static String displayName(String name) {
     String words = name.replace('_', ' ');
     return Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }

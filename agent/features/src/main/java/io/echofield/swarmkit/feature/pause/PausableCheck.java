@@ -38,14 +38,14 @@ final class PausableCheck implements HealthCheck {
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
-    Optional<Pause> pause = pauses.of(name);
-    return pause.isPresent() ? found(pause.get()) : check.look(deadlineNanos);
+    Optional<Pause> pause = pauses.find(name);
+    return pause.isPresent() ? pausedFindings(pause.get()) : check.look(deadlineNanos);
   }
 
-  private Findings found(Pause pause) {
+  private Findings pausedFindings(Pause pause) {
     String reading = name.map(one -> one + "_").orElse("") + Maintenance.PAUSE;
     SortedMap<String, String> reasons = new TreeMap<>();
-    String words = pause.words(pauses.now());
+    String words = pause.details(pauses.now());
     if (!words.isEmpty()) {
       reasons.put(reading, words);
     }

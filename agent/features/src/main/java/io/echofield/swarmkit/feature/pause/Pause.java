@@ -19,8 +19,8 @@ import java.util.Optional;
  * @param reason a one-line reason; may be empty
  */
 public record Pause(Optional<Instant> until, String reason) {
-  private static final String UNTIL = "until ";
-  private static final String REASON = "reason ";
+  private static final String UNTIL_PREFIX = "until ";
+  private static final String REASON_PREFIX = "reason ";
 
   /**
    * Parses the output of {@link #text}. Any other content, even an empty file, is an indefinite
@@ -30,18 +30,18 @@ public record Pause(Optional<Instant> until, String reason) {
     Optional<Instant> until = Optional.empty();
     String reason = "";
     for (String line : text.lines().toList()) {
-      if (line.startsWith(UNTIL)) {
-        until = PointInTime.parseWithZone(line.substring(UNTIL.length()));
-      } else if (line.startsWith(REASON)) {
-        reason = line.substring(REASON.length());
+      if (line.startsWith(UNTIL_PREFIX)) {
+        until = PointInTime.parseWithZone(line.substring(UNTIL_PREFIX.length()));
+      } else if (line.startsWith(REASON_PREFIX)) {
+        reason = line.substring(REASON_PREFIX.length());
       }
     }
     return new Pause(until, reason);
   }
 
   String text() {
-    return until.map(time -> UNTIL + time + "\n").orElse("")
-        + (reason.isEmpty() ? "" : REASON + reason + "\n");
+    return until.map(time -> UNTIL_PREFIX + time + "\n").orElse("")
+        + (reason.isEmpty() ? "" : REASON_PREFIX + reason + "\n");
   }
 
   /** Returns this pause as a problem. {@code check} is empty for a pause of the whole node. */
@@ -50,7 +50,7 @@ public record Pause(Optional<Instant> until, String reason) {
   }
 
   /** Whether this pause has expired. */
-  public boolean isOver(Instant now) {
+  public boolean isExpired(Instant now) {
     return until.filter(end -> !now.isBefore(end)).isPresent();
   }
 
@@ -58,16 +58,16 @@ public record Pause(Optional<Instant> until, String reason) {
    * Returns a sentence such as {@code web is paused until 14:00: new pump}, omitting a missing time
    * or reason.
    */
-  public String said(String what, Instant now) {
-    return what + end(now) + Texts.afterColon(reason);
+  public String describe(String subject, Instant now) {
+    return subject + untilSuffix(now) + Texts.afterColon(reason);
   }
 
   /** Returns a phrase such as {@code until 14:00: new pump}, omitting a missing time or reason. */
-  String words(Instant now) {
-    return until.isEmpty() ? reason : said("", now).strip();
+  String details(Instant now) {
+    return until.isEmpty() ? reason : describe("", now).strip();
   }
 
-  private String end(Instant now) {
+  private String untilSuffix(Instant now) {
     return until
         .map(time -> " until " + ReturnTimeFormat.text(time, now, ZoneId.systemDefault()))
         .orElse("");

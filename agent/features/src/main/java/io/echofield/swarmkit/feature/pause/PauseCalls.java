@@ -41,21 +41,21 @@ final class PauseCalls {
   /**
    * Pauses or resumes the swarm by a signed roster entry, which reaches all members over any link.
    */
-  SwarmPaused ofSwarm(boolean paused, Arguments arguments) throws IOException {
+  SwarmPaused setSwarmPaused(boolean paused, Arguments arguments) throws IOException {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED,
           "the swarm of %s is open, so nobody can pause it for all nodes".formatted(node.name()),
           "type on each node: echofield " + (paused ? "agent pause" : "agent resume"));
     }
-    Pause pause = pause(arguments);
-    boolean before = isPaused();
+    Pause pause = parsePause(arguments);
+    boolean before = isSwarmPaused();
     if (before != paused) {
       targets.pauseSwarm(paused);
     }
-    pauses.endOfSwarm();
+    pauses.clearSwarmPause();
     if (paused && pause.until().isPresent()) {
-      pauses.beginOfSwarm(pause);
+      pauses.saveSwarmPause(pause);
     }
     if (paused) {
       announce(Announcement.State.PAUSED_SWARM, pause);
@@ -67,13 +67,13 @@ final class PauseCalls {
         Documents.unlessEmpty(pause.reason()));
   }
 
-  private static void put(Row document, Pause pause) {
+  private static void putPauseFields(Row document, Pause pause) {
     document
         .with("until", pause.until().map(Instant::toString))
         .withNonEmpty("reason", pause.reason());
   }
 
-  private Pause pause(Arguments arguments) {
+  private Pause parsePause(Arguments arguments) {
     Optional<Instant> until =
         arguments.optionalText("until").isPresent()
             ? Optional.of(arguments.time("until"))
@@ -85,7 +85,7 @@ final class PauseCalls {
     return new Pause(until, reason);
   }
 
-  private boolean isPaused() {
+  private boolean isSwarmPaused() {
     return node.driver().query(n -> n.roster().isPaused()).join();
   }
 
@@ -104,40 +104,41 @@ final class PauseCalls {
    * Pauses or resumes this node, or one check together with the rules that use its readings. The
    * pause is stored in a file, so it works without a running agent.
    */
-  Map<String, Object> ofNode(String call, boolean paused, Arguments arguments) throws IOException {
+  Map<String, Object> setNodePaused(String call, boolean paused, Arguments arguments)
+      throws IOException {
     Optional<String> service = arguments.optionalText("service");
     MachineChoice choice = MachineChoice.of(arguments);
     if (!choice.isEmpty()
         && !(choice.isSingleName() && choice.names().contains(node.name().text()))) {
-      Optional<Pause> pause = paused ? Optional.of(pause(arguments)) : Optional.empty();
+      Optional<Pause> pause = paused ? Optional.of(parsePause(arguments)) : Optional.empty();
       Row sent = Documents.of(call).with("paused", paused).with("service", service);
-      pause.ifPresent(given -> put(sent, given));
+      pause.ifPresent(given -> putPauseFields(sent, given));
       return sent.with("machines", new PauseSender(node).send(choice, service, pause));
     }
-    Optional<String> check = service.map(this::check);
+    Optional<String> check = service.map(this::resolveCheck);
     Row document =
         Documents.of(call)
             .with("node", node.name().text())
             .with("paused", paused)
             .with("service", check);
     if (paused) {
-      document.put("changed", pauses.of(check).isEmpty());
-      Pause pause = pause(arguments);
+      document.put("changed", pauses.find(check).isEmpty());
+      Pause pause = parsePause(arguments);
       pauses.begin(check, pause);
-      put(document, pause);
+      putPauseFields(document, pause);
       if (check.isEmpty()) {
         announce(Announcement.State.PAUSED, pause);
       }
     } else {
       boolean changed = pauses.end(check);
-      for (Optional<String> one : within(check)) {
+      for (Optional<String> one : checksResumedWith(check)) {
         changed |= pauses.end(one);
       }
       document.put("changed", changed);
     }
     Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
     // Report a swarm-wide pause, or the user would not know why a resumed node does nothing.
-    return document.with("swarm_paused", isPaused());
+    return document.with("swarm_paused", isSwarmPaused());
   }
 
   /**
@@ -146,8 +147,8 @@ final class PauseCalls {
    * @throws CallRefusal if the request names an unknown check, or the pause was started locally
    */
   void apply(PauseRequest request) throws IOException {
-    Optional<String> check = request.service().map(this::check);
-    Optional<Pause> pause = request.pause().filter(one -> !one.isOver(pauses.now()));
+    Optional<String> check = request.service().map(this::resolveCheck);
+    Optional<Pause> pause = request.pause().filter(one -> !one.isExpired(pauses.now()));
     if (pauses.isLocal(check)) {
       throw new CallRefusal(Exit.DENIED, "it was paused on the machine itself, and stays so", "");
     } else if (pause.isPresent()) {
@@ -157,7 +158,7 @@ final class PauseCalls {
       }
     } else {
       boolean unused = pauses.end(check);
-      for (Optional<String> one : within(check)) {
+      for (Optional<String> one : checksResumedWith(check)) {
         unused = request.pause().isEmpty() && !pauses.isLocal(one) && pauses.end(one);
       }
     }
@@ -165,26 +166,26 @@ final class PauseCalls {
   }
 
   /** Returns the paused checks that resume with the whole node; none for a single check. */
-  private List<Optional<String>> within(Optional<String> check) throws IOException {
+  private List<Optional<String>> checksResumedWith(Optional<String> check) throws IOException {
     return check.isPresent()
         ? List.of()
-        : pauses.ofChecks().keySet().stream().map(Optional::of).toList();
+        : pauses.checkPauses().keySet().stream().map(Optional::of).toList();
   }
 
   /** Returns the check with this name or of this service. */
-  private String check(String typed) {
+  private String resolveCheck(String name) {
     Collection<String> known = new TreeSet<>();
     for (NamedCheck check : targets.checks()) {
-      boolean isMeant =
-          check.subject() instanceof LocalService local && local.service().equals(typed);
-      if (check.name().equals(typed) || isMeant) {
+      boolean matchesService =
+          check.subject() instanceof LocalService local && local.service().equals(name);
+      if (check.name().equals(name) || matchesService) {
         return check.name();
       }
       known.add(check.name());
     }
     throw new CallRefusal(
         Exit.FAILED,
-        node.name() + " has no check of " + Wording.shown(typed),
+        node.name() + " has no check of " + Wording.shown(name),
         known.isEmpty()
             ? "pause the whole node: echofield agent pause"
             : "available checks: " + String.join(", ", known));

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Answers the calls that pause and resume, and ends a pause of the swarm when its time is over. */
 final class PauseFeature implements Feature {
   private static final Logger LOG = LoggerFactory.getLogger(PauseFeature.class);
-  private static final Duration POLL = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   private final FeatureContext node;
   private final PauseTargets targets;
@@ -37,7 +37,7 @@ final class PauseFeature implements Feature {
   @Override
   public void start() {
     if (node.swarmTitle().isPresent()) {
-      node.every("swarm-pause", POLL, POLL, this::endSwarmPause);
+      node.schedulePeriodic("swarm-pause", POLL_INTERVAL, POLL_INTERVAL, this::endSwarmPause);
     }
     if (node.isLive() && node.swarmTitle().isPresent()) {
       receiver.start();
@@ -55,19 +55,19 @@ final class PauseFeature implements Feature {
                 .forMachines()
                 .mutating("pause the node or check")
                 .forLogins(),
-            given -> calls.ofNode("agent.pause", true, given)),
+            given -> calls.setNodePaused("agent.pause", true, given)),
         Call.of(
             CallSignature.of("agent.resume", service)
                 .forMachines()
                 .mutating("resume the node or check")
                 .forLogins(),
-            given -> calls.ofNode("agent.resume", false, given)),
+            given -> calls.setNodePaused("agent.resume", false, given)),
         Call.ofRecord(
             CallSignature.of("swarm.pause", until, reason).mutating("pause the swarm"),
-            given -> calls.ofSwarm(true, given)),
+            given -> calls.setSwarmPaused(true, given)),
         Call.ofRecord(
             CallSignature.of("swarm.resume").mutating("resume the swarm").forLogins(),
-            given -> calls.ofSwarm(false, given)));
+            given -> calls.setSwarmPaused(false, given)));
   }
 
   @Override
@@ -90,14 +90,14 @@ final class PauseFeature implements Feature {
    * the pause continues.
    */
   private void endSwarmPause() {
-    if (pauses.ofSwarm().filter(pause -> pause.isOver(pauses.now())).isEmpty()) {
+    if (pauses.swarmPause().filter(pause -> pause.isExpired(pauses.now())).isEmpty()) {
       return;
     }
     try {
       if (node.driver().query(core -> core.roster().isPaused()).join()) {
         targets.pauseSwarm(false);
       }
-      pauses.endOfSwarm();
+      pauses.clearSwarmPause();
       LOG.info("swarm=resumed reason=\"the pause has expired\"");
     } catch (CallRefusal | IOException | CompletionException e) {
       LOG.warn("swarm=paused reason=\"cannot end the pause: {}\"", e.getMessage());

@@ -18,7 +18,7 @@ public final class PauseHook implements ExecutionHook {
   }
 
   @Override
-  public Optional<String> pause() {
-    return pauses.ofNode().map(pause -> pause.said("actions are paused here", pauses.now()));
+  public Optional<String> pauseReason() {
+    return pauses.nodePause().map(pause -> pause.describe("actions are paused here", pauses.now()));
   }
 }

@@ -23,14 +23,15 @@ import java.util.function.BinaryOperator;
  */
 final class PauseReceiver implements AutoCloseable {
   /** Entries that arrive within this time are read together. */
-  private static final long GATHER_MILLIS = 500;
+  private static final long DEBOUNCE_MILLIS = 500;
 
   private final FeatureContext node;
   private final PauseCalls calls;
-  private final OnDemandTimer timer = new OnDemandTimer("pause-requests", this::follow);
+  private final OnDemandTimer timer =
+      new OnDemandTimer("pause-requests", this::applyPendingRequests);
 
   /** The time of the latest applied request, by service. An older request may arrive later. */
-  private final Map<Optional<String>, HybridTime> newest = new HashMap<>();
+  private final Map<Optional<String>, HybridTime> latestTimeByService = new HashMap<>();
 
   PauseReceiver(FeatureContext node, PauseCalls calls) {
     this.node = node;
@@ -38,10 +39,10 @@ final class PauseReceiver implements AutoCloseable {
   }
 
   void start() {
-    node.driver().addHook(timer.onEntries(GATHER_MILLIS, () -> true));
+    node.driver().addHook(timer.onEntries(DEBOUNCE_MILLIS, () -> true));
   }
 
-  private void follow() throws IOException {
+  private void applyPendingRequests() throws IOException {
     NodeClient client = node.client();
     client.repeatUntilDone(core -> core.ledger().index().advanceRecent());
     List<StoredRecord<PauseRequest>> due = new ArrayList<>();
@@ -51,7 +52,7 @@ final class PauseReceiver implements AutoCloseable {
           Optional<StoredRecord<PauseRequest>> request =
               PauseRequest.TYPE
                   .read(core, task)
-                  .filter(one -> PauseRequest.awaited(core, one).contains(core.self()));
+                  .filter(one -> PauseRequest.pendingMachines(core, one).contains(core.self()));
           request.ifPresent(due::add);
           return request.isPresent();
         });
@@ -63,7 +64,7 @@ final class PauseReceiver implements AutoCloseable {
   }
 
   private MemberAnswer apply(PauseRequest request, HybridTime time) throws IOException {
-    if (newest
+    if (latestTimeByService
             .merge(request.service(), time, BinaryOperator.maxBy(Comparator.naturalOrder()))
             .compareTo(time)
         > 0) {

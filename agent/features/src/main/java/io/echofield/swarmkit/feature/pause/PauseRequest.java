@@ -39,12 +39,12 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
               RecordType.Writers.OPERATORS,
               (task, tasks) -> Optional.of(of(task)),
               PauseRequest::summary)
-          .withRetention(PauseRequest::unanswered);
+          .withRetention(PauseRequest::unansweredRequests);
 
   private static final int SERVICE_BYTES_MAX = 64;
   private static final int REASON_BYTES_MAX = 200;
 
-  Command.RecordTask record() {
+  Command.RecordTask toCommand() {
     SortedMap<String, String> facts = new TreeMap<>();
     facts.put("machines", AlertTasks.formatMachines(machines));
     facts.put("paused", pause.isPresent() ? "yes" : "no");
@@ -80,19 +80,19 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
         + facts.withPrefix(": ", "reason");
   }
 
-  private static List<TaskKey> unanswered(NodeClient client) {
+  private static List<TaskKey> unansweredRequests(NodeClient client) {
     List<TaskKey> open = new ArrayList<>();
     client.forEachTask(
         TYPE.action(),
         (node, task) ->
             TYPE.read(node, task)
-                .filter(request -> !awaited(node, request).isEmpty())
+                .filter(request -> !pendingMachines(node, request).isEmpty())
                 .ifPresent(request -> open.add(request.key())));
     return open;
   }
 
   /** Returns the members that have not answered a request. Call on the driver thread. */
-  static List<Author> awaited(SwarmNode node, StoredRecord<PauseRequest> request) {
+  static List<Author> pendingMachines(SwarmNode node, StoredRecord<PauseRequest> request) {
     Set<Author> answered = MemberAnswer.latestByMember(request.key(), node).keySet();
     return request.value().machines().stream()
         .filter(machine -> node.ledger().mayWrite(machine) && !answered.contains(machine))

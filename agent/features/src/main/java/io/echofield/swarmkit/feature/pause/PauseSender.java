@@ -45,7 +45,7 @@ final class PauseSender {
     List<Author> machines = client.query(choice::resolve).machines();
     Map<TaskKey, List<Author>> requests = new LinkedHashMap<>();
     for (List<Author> some : PartChain.slices(machines, PauseRequest.MACHINES_MAX)) {
-      requests.put(client.write(new PauseRequest(some, service, pause).record()).key(), some);
+      requests.put(client.write(new PauseRequest(some, service, pause).toCommand()).key(), some);
     }
     MemberAnswer.await(
         () ->

@@ -30,10 +30,10 @@ public final class Pauses {
   private static final int FILE_BYTES_MAX = 4 << 20;
 
   /** A line in the file of a pause that an operator has requested. */
-  private static final String REQUESTED = "requested\n";
+  private static final String REQUESTED_MARKER = "requested\n";
 
-  private final Path node;
-  private final Path swarm;
+  private final Path nodeFile;
+  private final Path swarmFile;
   private final InstantSource clock;
 
   public Pauses(Path dataFolder) {
@@ -41,31 +41,31 @@ public final class Pauses {
   }
 
   Pauses(Path dataFolder, InstantSource clock) {
-    this.node = dataFolder.resolve("STOP");
-    this.swarm = dataFolder.resolve("swarm-pause");
+    this.nodeFile = dataFolder.resolve("STOP");
+    this.swarmFile = dataFolder.resolve("swarm-pause");
     this.clock = clock;
   }
 
   private Path file(Optional<String> check) {
-    return node.resolveSibling(node.getFileName() + check.map("-"::concat).orElse(""));
+    return nodeFile.resolveSibling(nodeFile.getFileName() + check.map("-"::concat).orElse(""));
   }
 
   /** Returns the pause of the whole node. */
-  public Optional<Pause> ofNode() {
-    return read(node);
+  public Optional<Pause> nodePause() {
+    return read(nodeFile);
   }
 
   /** Returns the pause of a check, or of the node if {@code check} is empty. */
-  public Optional<Pause> of(Optional<String> check) {
+  public Optional<Pause> find(Optional<String> check) {
     return read(file(check));
   }
 
   /** Returns the pauses of single checks by their names. */
-  public SortedMap<String, Pause> ofChecks() throws IOException {
+  public SortedMap<String, Pause> checkPauses() throws IOException {
     SortedMap<String, Pause> pauses = new TreeMap<>();
-    String begin = node.getFileName() + "-";
-    for (Path file : FolderListing.of(node.getParent(), begin + "*")) {
-      String check = file.getFileName().toString().substring(begin.length());
+    String prefix = nodeFile.getFileName() + "-";
+    for (Path file : FolderListing.of(nodeFile.getParent(), prefix + "*")) {
+      String check = file.getFileName().toString().substring(prefix.length());
       read(file).ifPresent(pause -> pauses.put(check, pause));
     }
     return pauses;
@@ -75,16 +75,16 @@ public final class Pauses {
    * Returns the swarm pause that this node must end, even if it has expired. The roster decides
    * whether the swarm is paused.
    */
-  public Optional<Pause> ofSwarm() {
-    return parsed(swarm);
+  public Optional<Pause> swarmPause() {
+    return parse(swarmFile);
   }
 
   /** Returns the pauses of the node and of its checks as problems. */
   public List<Reason> problems() {
     List<Reason> problems = new ArrayList<>();
-    ofNode().ifPresent(pause -> problems.add(pause.problem("")));
+    nodePause().ifPresent(pause -> problems.add(pause.problem("")));
     try {
-      ofChecks().forEach((check, pause) -> problems.add(pause.problem(check)));
+      checkPauses().forEach((check, pause) -> problems.add(pause.problem(check)));
     } catch (IOException e) {
       problems.add(PauseProblem.PAUSES_UNREADABLE.reason().with("cause", e.toString()));
     }
@@ -93,8 +93,8 @@ public final class Pauses {
 
   /** Returns the pause in a file. Deletes the file if the pause has expired. */
   private Optional<Pause> read(Path file) {
-    Optional<Pause> pause = parsed(file);
-    if (pause.filter(one -> one.isOver(clock.instant())).isEmpty()) {
+    Optional<Pause> pause = parse(file);
+    if (pause.filter(one -> one.isExpired(clock.instant())).isEmpty()) {
       return pause;
     }
     try {
@@ -106,7 +106,7 @@ public final class Pauses {
     return Optional.empty();
   }
 
-  private static Optional<Pause> parsed(Path file) {
+  private static Optional<Pause> parse(Path file) {
     try {
       return Optional.of(Pause.parse(FileText.readLenient(file, FILE_BYTES_MAX)));
     } catch (NoSuchFileException e) {
@@ -123,18 +123,18 @@ public final class Pauses {
   }
 
   /** Records a swarm pause that this node must end. */
-  public void beginOfSwarm(Pause pause) throws IOException {
-    write(swarm, pause.text());
+  public void saveSwarmPause(Pause pause) throws IOException {
+    write(swarmFile, pause.text());
   }
 
   /** Forgets the pause of the swarm. */
-  public void endOfSwarm() throws IOException {
-    AtomicFile.delete(swarm);
+  public void clearSwarmPause() throws IOException {
+    AtomicFile.delete(swarmFile);
   }
 
   /** Begins the pause of a check, or of the node, for an operator on another machine. */
   void beginRequested(Optional<String> check, Pause pause) throws IOException {
-    write(file(check), REQUESTED + pause.text());
+    write(file(check), REQUESTED_MARKER + pause.text());
   }
 
   /**
@@ -144,7 +144,7 @@ public final class Pauses {
     Path file = file(check);
     return read(file).isPresent()
         && !(Files.isReadable(file)
-            && FileText.readLenient(file, FILE_BYTES_MAX).startsWith(REQUESTED));
+            && FileText.readLenient(file, FILE_BYTES_MAX).startsWith(REQUESTED_MARKER));
   }
 
   private static void write(Path file, String content) throws IOException {

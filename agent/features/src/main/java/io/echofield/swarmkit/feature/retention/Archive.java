@@ -20,8 +20,8 @@ public interface Archive {
     void close() throws IOException;
   }
 
-  Volume begin(long floorNumber) throws IOException;
+  Volume newVolume(long floorNumber) throws IOException;
 
   /** Returns the creation entries of those of the given tasks that are in the archive. */
-  List<Entry> creates(Set<TaskKey> tasks) throws IOException;
+  List<Entry> findCreateEntries(Set<TaskKey> tasks) throws IOException;
 }

@@ -48,8 +48,8 @@ import org.slf4j.LoggerFactory;
  * file of keys only costs time. Thread-safe; one writer.
  */
 public final class ArchiveFolder implements Archive {
-  private static final String BUNDLE = ".bundle";
-  private static final String KEYS = ".keys";
+  private static final String BUNDLE_SUFFIX = ".bundle";
+  private static final String KEYS_SUFFIX = ".keys";
   private static final String DRAFT = "draft.tmp";
   private static final Pattern NAME = Pattern.compile("[0-9]{6,10}-[0-9a-f]{8}\\.bundle");
   private static final int BUFFER_BYTES = 1 << 16;
@@ -59,13 +59,13 @@ public final class ArchiveFolder implements Archive {
   private final Signer signer;
 
   public ArchiveFolder(Path dataDir, SwarmId swarm, Signer signer) {
-    this.folder = in(dataDir);
+    this.folder = pathIn(dataDir);
     this.swarm = swarm;
     this.signer = signer;
   }
 
   /** Returns the archive's path in a data folder. */
-  public static Path in(Path dataDir) {
+  public static Path pathIn(Path dataDir) {
     return dataDir.resolve("archive");
   }
 
@@ -78,7 +78,7 @@ public final class ArchiveFolder implements Archive {
   }
 
   /** Returns the floor numbers up to {@code floorNumber} that have no volume in this archive. */
-  List<SeqRanges.Range> missing(long floorNumber) throws IOException {
+  List<SeqRanges.Range> missingVolumes(long floorNumber) throws IOException {
     List<Long> numbers =
         volumes().stream()
             .map(volume -> Long.parseLong(volume.getFileName().toString().split("-", 2)[0]))
@@ -90,7 +90,7 @@ public final class ArchiveFolder implements Archive {
   }
 
   /** Reads all volumes, and returns an error message for each that is unreadable or damaged. */
-  public List<String> faults(Progress progress) {
+  public List<String> verify(Progress progress) {
     List<String> faults = new ArrayList<>();
     List<Path> volumes = List.of();
     try {
@@ -145,18 +145,18 @@ public final class ArchiveFolder implements Archive {
 
   /**
    * Returns the entries of the wanted tasks, and of other tasks in the same volumes that have an
-   * entry matching {@code beside}.
+   * entry matching {@code alsoInclude}.
    */
-  List<Entry> entries(LongPredicate wanted, Predicate<Entry> beside) throws IOException {
+  List<Entry> entries(LongPredicate wanted, Predicate<Entry> alsoInclude) throws IOException {
     Set<Entry> found = new LinkedHashSet<>();
     List<Path> volumes = volumes();
     for (int i = volumes.size() - 1; i >= 0; i--) {
-      if (keys(volumes.get(i)).map(keys -> Arrays.stream(keys).anyMatch(wanted)).orElse(true)) {
+      if (readKeys(volumes.get(i)).map(keys -> Arrays.stream(keys).anyMatch(wanted)).orElse(true)) {
         read(
             volumes.get(i),
             task -> {
               if (task.get(0).key().filter(key -> wanted.test(key.bytes().longAt(0))).isPresent()
-                  || task.stream().anyMatch(beside)) {
+                  || task.stream().anyMatch(alsoInclude)) {
                 found.addAll(task);
               }
             });
@@ -170,7 +170,7 @@ public final class ArchiveFolder implements Archive {
    * affected entries.
    */
   @Override
-  public List<Entry> creates(Set<TaskKey> tasks) {
+  public List<Entry> findCreateEntries(Set<TaskKey> tasks) {
     long[] wanted = tasks.stream().mapToLong(key -> key.bytes().longAt(0)).sorted().toArray();
     try {
       return wanted.length == 0
@@ -186,14 +186,15 @@ public final class ArchiveFolder implements Archive {
   }
 
   private static Path keysFile(Path volume) {
-    return volume.resolveSibling(volume.getFileName().toString().replace(BUNDLE, KEYS));
+    return volume.resolveSibling(
+        volume.getFileName().toString().replace(BUNDLE_SUFFIX, KEYS_SUFFIX));
   }
 
   /**
    * Reads a volume's key file: the keys in ascending order as signed numbers, then their CRC-32C.
    * Empty if it is missing or damaged.
    */
-  private static Optional<long[]> keys(Path volume) {
+  private static Optional<long[]> readKeys(Path volume) {
     try {
       ByteBuffer all = ByteBuffer.wrap(Files.readAllBytes(keysFile(volume)));
       long[] keys = new long[all.remaining() / Long.BYTES];
@@ -213,20 +214,20 @@ public final class ArchiveFolder implements Archive {
   }
 
   @Override
-  public Volume begin(long floorNumber) throws IOException {
+  public Volume newVolume(long floorNumber) throws IOException {
     PrivateText.folder(folder);
-    return new Unfinished(floorNumber);
+    return new DraftVolume(floorNumber);
   }
 
   /** A volume under a temporary name. */
-  private final class Unfinished implements Volume {
+  private final class DraftVolume implements Volume {
     private final String number;
     private final AtomicFile draft = new AtomicFile(folder.resolve(DRAFT));
     private final OutputStream out = new BufferedOutputStream(draft.out(), BUFFER_BYTES);
     private final BundleWriter bundle;
     private final LongStream.Builder keys = LongStream.builder();
 
-    Unfinished(long floorNumber) throws IOException {
+    DraftVolume(long floorNumber) throws IOException {
       this.number = Texts.format("%06d-", floorNumber);
       HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
       this.bundle =
@@ -253,24 +254,25 @@ public final class ArchiveFolder implements Archive {
       long[] sorted = keys.build().sorted().distinct().toArray();
       byte[] index = encode(sorted);
       int checksum = ByteBuffer.wrap(index).getInt(index.length - Integer.BYTES);
-      Path volume = folder.resolve(number + Texts.format("%08x", checksum) + BUNDLE);
+      Path volume = folder.resolve(number + Texts.format("%08x", checksum) + BUNDLE_SUFFIX);
       Files.write(keysFile(volume), index);
       draft.commit(volume);
-      removeRepeated(volume, sorted);
+      removeSuperseded(volume, sorted);
     }
 
     /**
      * Deletes volumes of the same floor whose tasks are all in the new one. A crash before a floor
      * is signed leaves such a volume.
      */
-    private void removeRepeated(Path volume, long[] sorted) throws IOException {
+    private void removeSuperseded(Path volume, long[] sorted) throws IOException {
       for (Path other : volumes()) {
         if (!other.equals(volume)
             && other.getFileName().toString().startsWith(number)
-            && keys(other)
+            && readKeys(other)
                 .filter(
-                    its ->
-                        Arrays.stream(its).allMatch(key -> Arrays.binarySearch(sorted, key) >= 0))
+                    otherKeys ->
+                        Arrays.stream(otherKeys)
+                            .allMatch(key -> Arrays.binarySearch(sorted, key) >= 0))
                 .isPresent()) {
           Files.delete(other);
           Files.delete(keysFile(other));

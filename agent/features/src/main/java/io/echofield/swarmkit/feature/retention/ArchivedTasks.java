@@ -40,11 +40,11 @@ import java.util.stream.Collectors;
 /** Reads tasks from the archive. Must not be called on the driver thread. */
 final class ArchivedTasks implements Feature, TaskArchive {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{4,32}");
-  private static final Pattern PLACE = Pattern.compile("(.+\\.bundle):([0-9]{1,9})");
+  private static final Pattern CURSOR_PATTERN = Pattern.compile("(.+\\.bundle):([0-9]{1,9})");
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
 
   /** Maximum number of late entries that are read from the ledger for an archived task. */
-  private static final int LATE_MAX = 1_000;
+  private static final int LATE_ENTRIES_MAX = 1_000;
 
   /**
    * Maximum number of volumes read per call, which takes a few seconds. The next call continues
@@ -52,7 +52,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
    */
   private static final int VOLUMES_MAX = 4;
 
-  private record Listed(int index, TaskView task) {}
+  private record IndexedTask(int index, TaskView task) {}
 
   private final NodeClient client;
   private final ArchiveFolder archive;
@@ -73,13 +73,13 @@ final class ArchivedTasks implements Feature, TaskArchive {
 
   @Override
   public ListPage<TaskView> page(Predicate<TaskView> wanted, Optional<String> after, int limit) {
-    Optional<Matcher> place = after.map(PLACE::matcher);
-    if (place.isPresent() && !place.get().matches()) {
+    Optional<Matcher> cursor = after.map(CURSOR_PATTERN::matcher);
+    if (cursor.isPresent() && !cursor.get().matches()) {
       throw new IllegalArgumentException(
           "no page of archived tasks ended at \"" + after.get() + "\"");
     }
     try {
-      return list(wanted, place, limit);
+      return list(wanted, cursor, limit);
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -93,7 +93,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
         e);
   }
 
-  private static boolean creates(Entry entry, ActionName action) {
+  private static boolean isCreateOf(Entry entry, ActionName action) {
     return entry.body() instanceof Body.Create create && create.action().equals(action);
   }
 
@@ -102,7 +102,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
     Set<Long> keys = tasks.stream().map(key -> key.bytes().longAt(0)).collect(Collectors.toSet());
     try {
       return byTask(
-          archive.entries(keys::contains, entry -> creates(entry, InternalTasks.GROUP_PART)));
+          archive.entries(keys::contains, entry -> isCreateOf(entry, InternalTasks.GROUP_PART)));
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -141,18 +141,21 @@ final class ArchivedTasks implements Feature, TaskArchive {
     Map<TaskKey, List<StoredEntry>> tasks = new TreeMap<>();
     archived.stream()
         .collect(Collectors.groupingBy(entry -> entry.key().orElseThrow()))
-        .forEach((key, its) -> tasks.put(key, client.query(core -> withLate(core, key, its))));
+        .forEach(
+            (key, taskEntries) ->
+                tasks.put(key, client.query(core -> withLateEntries(core, key, taskEntries))));
     return tasks;
   }
 
-  private static List<StoredEntry> withLate(SwarmNode core, TaskKey key, List<Entry> archived) {
+  private static List<StoredEntry> withLateEntries(
+      SwarmNode core, TaskKey key, List<Entry> archived) {
     Set<Entry> all = new LinkedHashSet<>(archived);
-    core.ledger().reader().history(key, 0, LATE_MAX).stream()
+    core.ledger().reader().history(key, 0, LATE_ENTRIES_MAX).stream()
         .filter(
             late ->
                 !late.entry().body().requiresSignature() || core.ledger().hasValidSignature(late))
         .forEach(late -> all.add(late.entry()));
-    return stored(all);
+    return toStoredEntries(all);
   }
 
   private static boolean mayBeArchived(SwarmNode core, String prefix) {
@@ -162,7 +165,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
             .tasks(prefix).stream().allMatch(task -> core.ledger().floor().forgets(task.create()));
   }
 
-  private static List<StoredEntry> stored(Collection<Entry> entries) {
+  private static List<StoredEntry> toStoredEntries(Collection<Entry> entries) {
     List<StoredEntry> stored = new ArrayList<>();
     entries.forEach(entry -> stored.add(new StoredEntry(entry, stored.size() + 1L, true)));
     return stored;
@@ -181,12 +184,12 @@ final class ArchivedTasks implements Feature, TaskArchive {
           "this machine has no archive",
           "only the base has one, once the swarm has forgotten tasks: echofield swarm keep");
     }
-    List<Listed> found = new ArrayList<>();
+    List<IndexedTask> found = new ArrayList<>();
     Optional<String> next = Optional.empty();
     int read = 0;
     for (Path volume : volumes) {
       String name = volume.getFileName().toString();
-      int order = after.map(place -> name.compareTo(place.group(1))).orElse(-1);
+      int order = after.map(cursor -> name.compareTo(cursor.group(1))).orElse(-1);
       int before = 0;
       if (order < 0) {
         before = Integer.MAX_VALUE;
@@ -199,28 +202,28 @@ final class ArchivedTasks implements Feature, TaskArchive {
         next = Optional.of(name + ":" + 999_999_999);
         break;
       }
-      found.addAll(newest(volume, before, limit - found.size(), wanted));
+      found.addAll(newestTasks(volume, before, limit - found.size(), wanted));
       if (found.size() == limit) {
         next = Optional.of(name + ":" + found.get(limit - 1).index());
         break;
       }
     }
-    return new ListPage<>(found.stream().map(Listed::task).toList(), next);
+    return new ListPage<>(found.stream().map(IndexedTask::task).toList(), next);
   }
 
-  private List<Listed> newest(Path volume, int before, int max, Predicate<TaskView> wanted)
-      throws IOException {
-    Deque<Listed> newest = new ArrayDeque<>();
+  private List<IndexedTask> newestTasks(
+      Path volume, int before, int max, Predicate<TaskView> wanted) throws IOException {
+    Deque<IndexedTask> newest = new ArrayDeque<>();
     SortedMap<Integer, List<Entry>> slice = new TreeMap<>();
     Consumer<SwarmNode> fold =
         core -> {
           slice.forEach(
               (index, entries) ->
                   core.ledger()
-                      .taskOf(stored(entries))
+                      .taskOf(toStoredEntries(entries))
                       .filter(
                           task -> wanted.test(task) && core.ledger().floor().forgets(task.create()))
-                      .ifPresent(task -> newest.addFirst(new Listed(index, task))));
+                      .ifPresent(task -> newest.addFirst(new IndexedTask(index, task))));
           slice.clear();
           while (newest.size() > max) {
             newest.removeLast();

@@ -23,18 +23,18 @@ final class DeadTasks {
   /** Maximum number of tasks cancelled per retention floor. The rest follow with the next floor. */
   static final int TASKS_MAX = 16_384;
 
-  private final Map<TaskKey, String> reasons = new LinkedHashMap<>();
-  private final long surelyMillis;
+  private final Map<TaskKey, String> reasonByTask = new LinkedHashMap<>();
+  private final long confirmedNowMillis;
 
   DeadTasks(SwarmNode node) {
     long now = node.now().wallMillis();
     // The local clock may be far ahead, so another member's entry must confirm that the time has
     // passed.
-    this.surelyMillis =
-        node.roster().members().size() > 1 ? Math.min(now, othersMillis(node)) : now;
+    this.confirmedNowMillis =
+        node.roster().members().size() > 1 ? Math.min(now, latestPeerMillis(node)) : now;
   }
 
-  private static long othersMillis(SwarmNode node) {
+  private static long latestPeerMillis(SwarmNode node) {
     Ledger ledger = node.ledger();
     return ledger.logs().values().stream()
         .filter(log -> !log.log().author().equals(node.self()))
@@ -54,7 +54,7 @@ final class DeadTasks {
    * Checks whether an old task can never start; call in the order of arrival, so that whole chains
    * are found.
    */
-  void look(SwarmNode node, TaskView task) {
+  void inspect(SwarmNode node, TaskView task) {
     if (task.isSettled() || !task.accepted()) {
       return;
     }
@@ -62,32 +62,32 @@ final class DeadTasks {
       add(task.id().key(), CancelReason.REMOVED.text());
     } else if (task.isTaken()) {
       return;
-    } else if (task.spec().isExpired(surelyMillis)
+    } else if (task.spec().isExpired(confirmedNowMillis)
         && node.isExpired(task, node.now().wallMillis())) {
       add(task.id().key(), CancelReason.EXPIRED.text());
-    } else if (earlier(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
+    } else if (prerequisite(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
       add(task.id().key(), CancelReason.BLOCKED.text());
     }
   }
 
   private boolean blocks(TaskView earlier) {
-    return reasons.containsKey(earlier.id().key())
+    return reasonByTask.containsKey(earlier.id().key())
         || (earlier.isSettled() && earlier.status() != TaskStatus.DONE);
   }
 
   /** Returns the task that must be done before this one. */
-  static Optional<TaskKey> earlier(TaskView task) {
+  static Optional<TaskKey> prerequisite(TaskView task) {
     return task.prerequisite().map(TaskId::key);
   }
 
   void add(TaskKey task, String reason) {
-    if (reasons.size() < TASKS_MAX) {
-      reasons.put(task, reason);
+    if (reasonByTask.size() < TASKS_MAX) {
+      reasonByTask.put(task, reason);
     }
   }
 
-  List<Command> cancels() {
-    return reasons.entrySet().stream()
+  List<Command> cancelCommands() {
+    return reasonByTask.entrySet().stream()
         .<Command>map(dead -> new Command.CancelTask(dead.getKey(), dead.getValue()))
         .toList();
   }

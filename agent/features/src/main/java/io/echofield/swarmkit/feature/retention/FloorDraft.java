@@ -33,11 +33,11 @@ import java.util.TreeMap;
  * log. Each step returns the entries that must be archived. Confined to the driver thread.
  */
 final class FloorDraft {
-  private static final int STEP_TASKS = 64;
-  private static final int STEP_SEQS = 512;
+  private static final int TASKS_PER_STEP = 64;
+  private static final int SEQS_PER_STEP = 512;
 
   /** Builds a log's floor mark while the log is read. */
-  private static final class Growing {
+  private static final class MarkBuilder {
     final long end;
     final SortedMap<EntryId, Long> kept;
 
@@ -50,15 +50,15 @@ final class FloorDraft {
     IdSum sum;
     HybridTime time;
 
-    Growing(Floor.Mark from, long end, Optional<Bytes> endChain) {
+    MarkBuilder(Floor.Mark previous, long end, Optional<Bytes> endChain) {
       this.end = end;
       this.endChain = endChain;
-      this.kept = new TreeMap<>(from.kept());
-      this.seq = from.seq();
-      this.count = from.count();
-      this.chain = from.chain();
-      this.sum = from.sum();
-      this.time = from.time();
+      this.kept = new TreeMap<>(previous.kept());
+      this.seq = previous.seq();
+      this.count = previous.count();
+      this.chain = previous.chain();
+      this.sum = previous.sum();
+      this.time = previous.time();
     }
 
     void add(Entry entry, SwarmHash hash) {
@@ -78,95 +78,102 @@ final class FloorDraft {
   }
 
   // Set at construction.
-  private final Floor from;
+  private final Floor previous;
   private final long lastArrival;
-  private final Set<TaskKey> needed;
+  private final Set<TaskKey> tasksToKeep;
   private final Set<TaskKey> forgotten;
-  private final SortedMap<LogId, Growing> marks = new TreeMap<>();
+  private final SortedMap<LogId, MarkBuilder> marks = new TreeMap<>();
 
-  private final Set<TaskKey> old;
+  private final Set<TaskKey> candidates;
   private final Iterator<TaskKey> undecided;
-  private final Set<TaskKey> going = new HashSet<>();
+  private final Set<TaskKey> tasksToDelete = new HashSet<>();
   private final LogWalk walk;
-  private long goingTasks;
+  private long deletedTaskCount;
   private int keptEntries;
 
   /**
    * Begins a floor.
    *
-   * @param needed the finished tasks that must be kept
+   * @param tasksToKeep the finished tasks that must be kept
    * @param forgotten tasks whose creation entry an earlier floor deleted, so that their late
    *     entries may be deleted too
    */
-  FloorDraft(SwarmNode node, FloorSurvey survey, Set<TaskKey> needed, Set<TaskKey> forgotten) {
+  FloorDraft(SwarmNode node, FloorSurvey survey, Set<TaskKey> tasksToKeep, Set<TaskKey> forgotten) {
     Ledger ledger = node.ledger();
-    this.from = ledger.floor();
+    this.previous = ledger.floor();
     this.lastArrival = ledger.arrivals();
-    this.needed = new HashSet<>(needed);
+    this.tasksToKeep = new HashSet<>(tasksToKeep);
     this.forgotten = forgotten;
-    this.old = survey.keys.keySet();
-    this.undecided = old.iterator();
-    from.marks()
-        .forEach((log, mark) -> marks.put(log, new Growing(mark, mark.seq(), Optional.empty())));
-    survey.ends.forEach((log, end) -> raise(node, ledger.log(log), end));
+    this.candidates = survey.hasCreateByTask.keySet();
+    this.undecided = candidates.iterator();
+    previous
+        .marks()
+        .forEach(
+            (log, mark) -> marks.put(log, new MarkBuilder(mark, mark.seq(), Optional.empty())));
+    survey.lastSeqByLog.forEach((log, end) -> raiseMark(node, ledger.log(log), end));
     SortedMap<LogId, Long> ends = new TreeMap<>();
     marks.forEach((log, mark) -> ends.put(log, mark.end));
-    this.walk = new LogWalk(ledger.reader(), ends, STEP_SEQS);
+    this.walk = new LogWalk(ledger.reader(), ends, SEQS_PER_STEP);
   }
 
   /**
    * Raises a log's mark towards {@code wanted}. A mark covers only verified entries with no gap
    * before them.
    */
-  private void raise(SwarmNode node, LogState log, long wanted) {
-    Floor.Mark before = from.mark(log.log());
+  private void raiseMark(SwarmNode node, LogState log, long wanted) {
+    Floor.Mark before = previous.mark(log.log());
     long end = log.held().contiguousEndAfter(before.seq(), Math.min(wanted, log.verifiedSeq()));
     if (end > before.seq()) {
       Optional<Bytes> chain =
           log.isForked() ? node.verifiedChain(log.log(), end) : Optional.empty();
       if (chain.isPresent() || !log.isForked()) {
-        marks.put(log.log(), new Growing(before, end, chain));
+        marks.put(log.log(), new MarkBuilder(before, end, chain));
       }
     }
   }
 
-  boolean isOver() {
-    return walk.isFinished() || listsTooMany();
+  boolean isFinished() {
+    return walk.isFinished() || exceedsKeptLimit();
   }
 
-  boolean listsTooMany() {
+  boolean exceedsKeptLimit() {
     return keptEntries > Floor.KEPT_MAX;
   }
 
-  long goingTasks() {
-    return goingTasks;
+  long deletedTaskCount() {
+    return deletedTaskCount;
   }
 
   /** Whether a task is in the ledger and this floor would keep it. */
-  boolean keeps(SwarmNode node, TaskKey key) {
+  boolean wouldKeep(SwarmNode node, TaskKey key) {
     List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
     boolean isFree =
-        old.contains(key) && !needed.contains(key) && history.stream().allMatch(this::isCovered);
-    return node.ledger().taskOf(history).filter(task -> !isFree || !isOver(node, task)).isPresent();
+        candidates.contains(key)
+            && !tasksToKeep.contains(key)
+            && history.stream().allMatch(this::isCovered);
+    return node.ledger()
+        .taskOf(history)
+        .filter(task -> !isFree || !isFinished(node, task))
+        .isPresent();
   }
 
   /** Marks additional tasks to be kept. Call before the first step. */
   void keep(List<TaskKey> tasks) {
-    needed.addAll(tasks);
+    tasksToKeep.addAll(tasks);
   }
 
   /** Takes the next step; returns entries for the archive. */
   List<Entry> next(SwarmNode node) {
-    List<StoredEntry> gone = new ArrayList<>();
+    List<StoredEntry> toArchive = new ArrayList<>();
     if (undecided.hasNext()) {
-      for (int i = 0; i < STEP_TASKS && undecided.hasNext(); i++) {
-        decide(node, undecided.next(), gone);
+      for (int i = 0; i < TASKS_PER_STEP && undecided.hasNext(); i++) {
+        classifyTask(node, undecided.next(), toArchive);
       }
     } else {
-      walk.next().forEach(stored -> cover(node, stored, gone));
+      walk.next().forEach(stored -> addToMark(node, stored, toArchive));
     }
     // Omit unverified entries, because readers of the archive do not check signatures.
-    return gone.stream()
+    return toArchive.stream()
         .filter(
             stored ->
                 !stored.entry().body().requiresSignature()
@@ -175,23 +182,23 @@ final class FloorDraft {
         .toList();
   }
 
-  private void decide(SwarmNode node, TaskKey key, List<StoredEntry> gone) {
-    if (needed.contains(key)) {
+  private void classifyTask(SwarmNode node, TaskKey key, List<StoredEntry> toArchive) {
+    if (tasksToKeep.contains(key)) {
       return;
     }
     List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
     Optional<TaskView> task = node.ledger().taskOf(history);
     // Keep a task's final entry if it arrived before the creation entry, or the task would run
     // again.
-    boolean over = task.map(one -> isOver(node, one)).orElseGet(() -> forgotten.contains(key));
+    boolean over = task.map(one -> isFinished(node, one)).orElseGet(() -> forgotten.contains(key));
     if (over && history.stream().allMatch(this::isCovered)) {
-      going.add(key);
-      goingTasks += task.isPresent() ? 1 : 0;
-      gone.addAll(history);
+      tasksToDelete.add(key);
+      deletedTaskCount += task.isPresent() ? 1 : 0;
+      toArchive.addAll(history);
     }
   }
 
-  private static boolean isOver(SwarmNode node, TaskView task) {
+  private static boolean isFinished(SwarmNode node, TaskView task) {
     return !task.accepted()
         || (task.isSettled()
             && !Cancelling.isInProgress(task, node.roster(), node.now().wallMillis())
@@ -199,23 +206,23 @@ final class FloorDraft {
   }
 
   private boolean isCovered(StoredEntry stored) {
-    Growing mark = marks.get(stored.entry().log());
+    MarkBuilder mark = marks.get(stored.entry().log());
     return mark != null && stored.entry().seq() <= mark.end && stored.arrival() <= lastArrival;
   }
 
-  private void cover(SwarmNode node, StoredEntry stored, List<StoredEntry> gone) {
+  private void addToMark(SwarmNode node, StoredEntry stored, List<StoredEntry> toArchive) {
     Entry entry = stored.entry();
-    Growing mark = marks.get(entry.log());
-    if (entry.seq() > from.mark(entry.log()).seq()) {
+    MarkBuilder mark = marks.get(entry.log());
+    if (entry.seq() > previous.mark(entry.log()).seq()) {
       mark.add(entry, node.hash());
     }
-    boolean ofTask = isCovered(stored) && entry.key().filter(going::contains).isPresent();
+    boolean ofTask = isCovered(stored) && entry.key().filter(tasksToDelete::contains).isPresent();
     // Drop a removed author's rejected entries: below a floor, nodes can no longer tell which side
     // of a fork is accepted.
     boolean refused =
         node.roster().revoked().containsKey(entry.author()) && !node.ledger().isAccepted(entry);
     if (refused && !ofTask) {
-      gone.add(stored);
+      toArchive.add(stored);
     }
     // The notes of earlier floors are dropped too, because this floor supersedes them.
     if (ofTask || refused || (FloorNotes.isFloorNote(entry) && isCovered(stored))) {

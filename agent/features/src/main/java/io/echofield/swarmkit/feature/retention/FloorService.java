@@ -34,16 +34,16 @@ final class FloorService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FloorService.class);
 
   /** Entries that arrive within this time are read together. */
-  private static final long GATHER_MILLIS = 1_000;
+  private static final long DEBOUNCE_MILLIS = 1_000;
 
-  private static final long INDEX_MILLIS = 5_000;
-  private static final long FAILED_MILLIS = 60_000;
+  private static final long INDEX_WAIT_MILLIS = 5_000;
+  private static final long RETRY_DELAY_MILLIS = 60_000;
 
   /**
    * Time after which a member that does not follow the floor is reported. A returning member
    * receives a floor's head much sooner.
    */
-  private static final Duration IGNORED = Duration.ofMinutes(10);
+  private static final Duration FLOOR_GRACE_PERIOD = Duration.ofMinutes(10);
 
   // Set at construction.
   private final FeatureContext node;
@@ -55,13 +55,13 @@ final class FloorService implements AutoCloseable {
 
   // Confined to the timer thread.
   private Optional<FloorWriter> writer = Optional.empty();
-  private List<Object> answered = List.of();
+  private List<Object> lastPollInputs = List.of();
   private long pausedUntilNanos = System.nanoTime();
 
   private volatile Optional<Reason> problem = Optional.empty();
 
   /** The {@link System#nanoTime} since which each member has not reported following the floor. */
-  private final Map<Author, Long> withoutFloor = new ConcurrentSkipListMap<>();
+  private final Map<Author, Long> laggingSinceByMember = new ConcurrentSkipListMap<>();
 
   FloorService(
       FeatureContext node, NodeClient client, RetentionPort port, Groups groups, Archive archive) {
@@ -73,23 +73,24 @@ final class FloorService implements AutoCloseable {
   }
 
   void start() {
-    node.driver().addHook(timer.onEntries(GATHER_MILLIS, () -> true));
+    node.driver().addHook(timer.onEntries(DEBOUNCE_MILLIS, () -> true));
   }
 
   private void run() {
     client.repeatUntilDone(core -> core.ledger().index().advanceRecent());
     if (client.query(core -> core.ledger().index().unreadEntries() > 0)) {
-      timer.plan(INDEX_MILLIS); // The poll may be among the tasks that are not indexed yet.
+      timer.schedule(
+          INDEX_WAIT_MILLIS); // The poll may be among the tasks that are not indexed yet.
       return;
     } else if (!client.query(core -> KeepPoll.of(core).isAsked())) {
       return;
     }
-    answer();
+    answerPoll();
     watchMembers();
     writer =
         writer.or(() -> port.authority().map(key -> new FloorWriter(new Base(), key, archive)));
     if (System.nanoTime() - pausedUntilNanos < 0) {
-      timer.plan(FAILED_MILLIS);
+      timer.schedule(RETRY_DELAY_MILLIS);
     } else if (client.query(FloorService::reachesAnotherBase)) {
       problem = Optional.empty();
     } else {
@@ -114,15 +115,15 @@ final class FloorService implements AutoCloseable {
    * Answers the poll if necessary. Reads the members' answers only if the poll, log epoch or roster
    * has changed.
    */
-  private void answer() {
+  private void answerPoll() {
     List<Object> now =
         client.query(
             core -> List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().version()));
-    if (!now.equals(answered)) {
+    if (!now.equals(lastPollInputs)) {
       client
           .query(core -> KeepPoll.of(core).dueAnswer())
           .ifPresent(note -> client.command(note, "swarm.keep").orRefuse());
-      answered = now;
+      lastPollInputs = now;
     }
   }
 
@@ -140,13 +141,13 @@ final class FloorService implements AutoCloseable {
             "floor={} state=written",
             client.<Long>query(core -> core.ledger().floors().newestNumber()));
       } else if (result == FloorWriter.Result.UNFINISHED) {
-        timer.plan(GATHER_MILLIS);
+        timer.schedule(DEBOUNCE_MILLIS);
       }
     } catch (IOException e) {
       LOG.warn("archive=failed reason=\"{}\"", FileErrors.of(e));
       problem = Optional.of(RetentionProblem.ARCHIVE_FAILS.reason().with("text", FileErrors.of(e)));
-      pausedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAILED_MILLIS);
-      timer.plan(FAILED_MILLIS);
+      pausedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_DELAY_MILLIS);
+      timer.schedule(RETRY_DELAY_MILLIS);
     }
   }
 
@@ -155,18 +156,18 @@ final class FloorService implements AutoCloseable {
         client.query(
             core ->
                 core.ledger().floor().exists() ? core.membersWithoutFloor() : List.<Author>of());
-    withoutFloor.keySet().retainAll(now);
-    now.forEach(member -> withoutFloor.putIfAbsent(member, System.nanoTime()));
+    laggingSinceByMember.keySet().retainAll(now);
+    now.forEach(member -> laggingSinceByMember.putIfAbsent(member, System.nanoTime()));
   }
 
   List<Reason> problems() {
     List<Reason> problems = new ArrayList<>(problem.stream().toList());
-    if (!withoutFloor.isEmpty()) {
+    if (!laggingSinceByMember.isEmpty()) {
       watchMembers();
     }
-    withoutFloor.forEach(
+    laggingSinceByMember.forEach(
         (member, since) -> {
-          if (System.nanoTime() - since > IGNORED.toNanos()) {
+          if (System.nanoTime() - since > FLOOR_GRACE_PERIOD.toNanos()) {
             problems.add(
                 RetentionProblem.FLOOR_IGNORED
                     .reason()
@@ -183,7 +184,7 @@ final class FloorService implements AutoCloseable {
 
   private final class Base implements FloorWriter.Base {
     @Override
-    public <T> T ask(Function<SwarmNode, T> question) {
+    public <T> T query(Function<SwarmNode, T> question) {
       return client.query(question);
     }
 

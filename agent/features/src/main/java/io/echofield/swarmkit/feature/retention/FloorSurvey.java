@@ -32,22 +32,22 @@ final class FloorSurvey {
 
   // Set at construction.
   private final int tasksMax;
-  final DeadTasks dead;
+  final DeadTasks deadTasks;
 
   /** The highest sequence number of each log up to the cut-off. */
-  final SortedMap<LogId, Long> ends = new TreeMap<>();
+  final SortedMap<LogId, Long> lastSeqByLog = new TreeMap<>();
 
   /**
    * The task keys of all entries up to the cut-off, oldest first, and whether each task's creation
    * entry is among them.
    */
-  final Map<TaskKey, Boolean> keys = new LinkedHashMap<>();
+  final Map<TaskKey, Boolean> hasCreateByTask = new LinkedHashMap<>();
 
   /** The tasks that unfinished tasks depend on, or whose output they fetch. */
-  final Set<TaskKey> awaited = new HashSet<>();
+  final Set<TaskKey> prerequisites = new HashSet<>();
 
   /** Maps each waiting task to its prerequisite, if that is not in the ledger. */
-  final SortedMap<TaskKey, TaskKey> behindUnknown = new TreeMap<>();
+  final SortedMap<TaskKey, TaskKey> unknownPrerequisiteByTask = new TreeMap<>();
 
   /**
    * The arrival number of each finished task's last entry. A task can be deleted only once the
@@ -55,69 +55,69 @@ final class FloorSurvey {
    */
   private final Queue<Long> endArrivals = new PriorityQueue<>();
 
-  private long finishedLeft;
-  private long oldLeft;
-  private long readArrival;
-  private Optional<TaskKey> readUnsettled = Optional.empty();
+  private long finishedRemaining;
+  private long oldRemaining;
+  private long arrivalCursor;
+  private Optional<TaskKey> unsettledCursor = Optional.empty();
 
   /** Creates a survey whose cut-off passes at most {@code tasksMax} tasks. */
   FloorSurvey(SwarmNode node, long keep, int tasksMax) {
     this.tasksMax = tasksMax;
-    this.dead = new DeadTasks(node);
-    this.oldLeft = node.ledger().index().taskCount() - keep;
-    this.finishedLeft = oldLeft - node.ledger().index().openTasks();
+    this.deadTasks = new DeadTasks(node);
+    this.oldRemaining = node.ledger().index().taskCount() - keep;
+    this.finishedRemaining = oldRemaining - node.ledger().index().openTasks();
   }
 
   /** Whether there are more tasks to delete than fit into one floor. */
   boolean isPartial() {
-    return keys.size() >= tasksMax;
+    return hasCreateByTask.size() >= tasksMax;
   }
 
   /** Returns the tasks whose creation entry this node may lack. */
-  Set<TaskKey> unknown() {
-    Set<TaskKey> unknown = new HashSet<>(behindUnknown.values());
-    keys.entrySet().stream()
+  Set<TaskKey> unknownTasks() {
+    Set<TaskKey> unknown = new HashSet<>(unknownPrerequisiteByTask.values());
+    hasCreateByTask.entrySet().stream()
         .filter(key -> !key.getValue())
         .forEach(key -> unknown.add(key.getKey()));
     return unknown;
   }
 
   /** Reads the next page of old entries. Returns true when finished. */
-  boolean nextOld(SwarmNode node) {
-    List<StoredEntry> page = node.ledger().reader().arrivals(readArrival, PAGE_ENTRIES);
+  boolean scanOldEntries(SwarmNode node) {
+    List<StoredEntry> page = node.ledger().reader().arrivals(arrivalCursor, PAGE_ENTRIES);
     for (StoredEntry stored : page) {
-      if ((oldLeft <= 0 && finishedLeft <= 0) || isPartial()) {
+      if ((oldRemaining <= 0 && finishedRemaining <= 0) || isPartial()) {
         return true;
       }
-      readArrival = stored.arrival();
-      take(node, stored.entry());
+      arrivalCursor = stored.arrival();
+      visit(node, stored.entry());
     }
     return page.size() < PAGE_ENTRIES;
   }
 
-  private void take(SwarmNode node, Entry entry) {
+  private void visit(SwarmNode node, Entry entry) {
     boolean isCreate = entry.body() instanceof Body.Create;
-    if (finishedLeft > 0 && !node.roster().isAuthority(entry.author())) {
-      ends.merge(entry.log(), entry.seq(), Math::max);
+    if (finishedRemaining > 0 && !node.roster().isAuthority(entry.author())) {
+      lastSeqByLog.merge(entry.log(), entry.seq(), Math::max);
       entry
           .key()
           .filter(key -> !key.equals(TaskKey.ROSTER) && !FloorNotes.isFloorNote(entry))
-          .ifPresent(key -> keys.merge(key, isCreate, Boolean::logicalOr));
+          .ifPresent(key -> hasCreateByTask.merge(key, isCreate, Boolean::logicalOr));
     }
     if (isCreate) {
-      created(node, TaskKey.of(entry.id()));
+      visitCreate(node, TaskKey.of(entry.id()));
     }
-    for (; !endArrivals.isEmpty() && endArrivals.element() <= readArrival; finishedLeft--) {
+    for (; !endArrivals.isEmpty() && endArrivals.element() <= arrivalCursor; finishedRemaining--) {
       endArrivals.remove();
     }
   }
 
-  private void created(SwarmNode node, TaskKey key) {
+  private void visitCreate(SwarmNode node, TaskKey key) {
     TaskView task = node.ledger().task(key).orElseThrow();
-    if (oldLeft-- > 0) {
-      dead.look(node, task);
+    if (oldRemaining-- > 0) {
+      deadTasks.inspect(node, task);
     }
-    if (finishedLeft > 0 && (task.isSettled() || !task.accepted())) {
+    if (finishedRemaining > 0 && (task.isSettled() || !task.accepted())) {
       endArrivals.add(
           node.ledger().reader().live(key).stream()
               .mapToLong(StoredEntry::arrival)
@@ -127,18 +127,18 @@ final class FloorSurvey {
   }
 
   /** Reads the next page of unsettled tasks. Returns true when finished. */
-  boolean nextUnsettled(SwarmNode node) {
+  boolean scanUnsettled(SwarmNode node) {
     Ledger ledger = node.ledger();
-    List<TaskKey> page = ledger.index().unsettledCandidates(readUnsettled, PAGE_TASKS);
+    List<TaskKey> page = ledger.index().unsettledCandidates(unsettledCursor, PAGE_TASKS);
     for (TaskKey key : page) {
-      readUnsettled = Optional.of(key);
+      unsettledCursor = Optional.of(key);
       Optional<TaskView> task = ledger.task(key).filter(one -> !one.isSettled() && one.accepted());
-      Optional<TaskKey> earlier = task.flatMap(DeadTasks::earlier);
-      earlier.ifPresent(awaited::add);
-      task.flatMap(TransferKind::outputOf).ifPresent(awaited::add);
+      Optional<TaskKey> earlier = task.flatMap(DeadTasks::prerequisite);
+      earlier.ifPresent(prerequisites::add);
+      task.flatMap(TransferKind::outputOf).ifPresent(prerequisites::add);
       earlier
           .filter(first -> !task.get().isTaken() && ledger.task(first).isEmpty())
-          .ifPresent(first -> behindUnknown.put(key, first));
+          .ifPresent(first -> unknownPrerequisiteByTask.put(key, first));
     }
     return page.size() < PAGE_TASKS;
   }

@@ -35,11 +35,11 @@ public final class FloorWriter {
   private static final int TASKS_MAX = 40_000;
 
   /** Minimum number of entries that a floor must delete for each entry that it adds. */
-  private static final int GAIN_MIN = 2;
+  private static final int DELETION_RATIO_MIN = 2;
 
   /** The node that has the authority's key. */
   public interface Base {
-    <T> T ask(Function<SwarmNode, T> question);
+    <T> T query(Function<SwarmNode, T> question);
 
     /** Runs commands; one that is no longer legal is left out, any other refusal throws. */
     void write(List<Command> commands);
@@ -64,19 +64,19 @@ public final class FloorWriter {
     TOO_MANY_KEPT
   }
 
-  private record Start(Ledger ledger, Floor floor, long keep, long tasks, long open) {}
+  private record Snapshot(Ledger ledger, Floor floor, long keepLimit, long tasks, long open) {}
 
   /**
    * The task counts and result after the last run, and the limit and floor for which they are
    * valid.
    */
-  private record Rest(long keep, long floorNumber, long tasks, long open, Result result) {}
+  private record LastRun(long keepLimit, long floorNumber, long tasks, long open, Result result) {}
 
   private final Base base;
   private final Signer authority;
   private final Archive archive;
 
-  private Rest rest = new Rest(0, 0, 0, 0, Result.NOT_DUE);
+  private LastRun lastRun = new LastRun(0, 0, 0, 0, Result.NOT_DUE);
   private int tasksMax = TASKS_MAX;
 
   public FloorWriter(Base base, Signer authority, Archive archive) {
@@ -92,83 +92,91 @@ public final class FloorWriter {
    */
   public Result run() throws IOException {
     // A restored base may lack its own later floors, and would forget more than was asked.
-    if (base.ask(
+    if (base.query(
         node ->
             node.awaitsLostEntries() || node.isPruning() || !node.ledger().index().advanceAll())) {
       return Result.UNFINISHED;
     }
-    Start start =
-        base.ask(
+    Snapshot snapshot =
+        base.query(
             node ->
-                new Start(
+                new Snapshot(
                     node.ledger(),
                     node.ledger().floor(),
-                    KeepPoll.tasks(node),
+                    KeepPoll.taskLimit(node),
                     node.ledger().index().taskCount(),
                     node.ledger().index().openTasks()));
-    boolean same = rest.keep() == start.keep() && rest.floorNumber() == start.floor().number();
+    boolean same =
+        lastRun.keepLimit() == snapshot.keepLimit()
+            && lastRun.floorNumber() == snapshot.floor().number();
     // Also check the finished tasks alone: open tasks survive one floor, and make the next one due
     // when they end.
     boolean due =
-        hasGrown(start, start.tasks(), same ? rest.tasks() : 0)
-            || hasGrown(start, start.tasks() - start.open(), same ? rest.tasks() - rest.open() : 0);
-    if (start.keep() == KeepPoll.ALL || !due) {
-      return same ? rest.result() : Result.NOT_DUE;
+        hasGrown(snapshot, snapshot.tasks(), same ? lastRun.tasks() : 0)
+            || hasGrown(
+                snapshot,
+                snapshot.tasks() - snapshot.open(),
+                same ? lastRun.tasks() - lastRun.open() : 0);
+    if (snapshot.keepLimit() == KeepPoll.ALL || !due) {
+      return same ? lastRun.result() : Result.NOT_DUE;
     }
     try {
-      return ask(start, node -> mayWrite(node, start)) ? write(start) : Result.NOT_DUE;
+      return query(snapshot, node -> mayWrite(node, snapshot)) ? write(snapshot) : Result.NOT_DUE;
     } catch (LedgerChanged e) {
       return Result.UNFINISHED;
     }
   }
 
-  private static boolean hasGrown(Start start, long tasks, long before) {
-    long step = Math.max(1, Math.min(start.keep() / STEP_DIVISOR, TASKS_MAX * 3L / 4));
+  private static boolean hasGrown(Snapshot snapshot, long tasks, long before) {
+    long step = Math.max(1, Math.min(snapshot.keepLimit() / STEP_DIVISOR, TASKS_MAX * 3L / 4));
     // A few tasks that must be kept do not raise the threshold. With many, floors are still at
     // least half a step apart.
-    return tasks >= Math.max(start.keep() + step, before + (step + 1) / 2);
+    return tasks >= Math.max(snapshot.keepLimit() + step, before + (step + 1) / 2);
   }
 
   /**
    * Whether this node may write a floor. A partially received floor takes precedence, unless it
    * takes so long that its author must be gone.
    */
-  private static boolean mayWrite(SwarmNode node, Start start) {
+  private static boolean mayWrite(SwarmNode node, Snapshot snapshot) {
     return node.ledger().mayWrite(node.self())
         && KeepPoll.of(node).membersWithoutAnswer().isEmpty()
-        && (node.ledger().floors().awaitedParts().isEmpty() || start.tasks() >= 2 * start.keep());
+        && (node.ledger().floors().awaitedParts().isEmpty()
+            || snapshot.tasks() >= 2 * snapshot.keepLimit());
   }
 
-  private Result write(Start start) throws IOException {
-    FloorSurvey survey = ask(start, node -> new FloorSurvey(node, start.keep(), tasksMax));
-    untilTrue(start, survey::nextOld);
+  private Result write(Snapshot snapshot) throws IOException {
+    FloorSurvey survey =
+        query(snapshot, node -> new FloorSurvey(node, snapshot.keepLimit(), tasksMax));
+    repeatUntilDone(snapshot, survey::scanOldEntries);
     Set<TaskKey> needed = new HashSet<>(base.neededTasks());
-    untilTrue(start, node -> node.ledger().index().advanceAll() && survey.nextUnsettled(node));
-    needed.addAll(survey.awaited);
-    needed.addAll(ask(start, node -> KeepPoll.of(node).questions()));
-    needed.addAll(ask(start, FloorWriter::shownFailures));
+    repeatUntilDone(
+        snapshot, node -> node.ledger().index().advanceAll() && survey.scanUnsettled(node));
+    needed.addAll(survey.prerequisites);
+    needed.addAll(query(snapshot, node -> KeepPoll.of(node).questions()));
+    needed.addAll(query(snapshot, FloorWriter::shownFailures));
     Set<TaskKey> forgotten =
-        archive.creates(survey.unknown()).stream()
-            .filter(start.floor()::forgets)
+        archive.findCreateEntries(survey.unknownTasks()).stream()
+            .filter(snapshot.floor()::forgets)
             .map(create -> TaskKey.of(create.id()))
             .collect(Collectors.toSet());
-    survey.behindUnknown.forEach(
+    survey.unknownPrerequisiteByTask.forEach(
         (task, earlier) -> {
           if (forgotten.contains(earlier)) {
-            survey.dead.add(
+            survey.deadTasks.add(
                 task, "cannot start: the swarm has forgotten the task before it; add it again");
           }
         });
-    FloorDraft draft = ask(start, node -> new FloorDraft(node, survey, needed, forgotten));
+    FloorDraft draft = query(snapshot, node -> new FloorDraft(node, survey, needed, forgotten));
     for (List<TaskKey> group : base.groups()) {
-      if (group.stream().anyMatch(survey.keys::containsKey)
-          && group.stream().anyMatch(key -> ask(start, node -> draft.keeps(node, key)))) {
+      if (group.stream().anyMatch(survey.hasCreateByTask::containsKey)
+          && group.stream().anyMatch(key -> query(snapshot, node -> draft.wouldKeep(node, key)))) {
         draft.keep(group);
       }
     }
-    long number = ask(start, node -> node.ledger().floors().newestNumber()) + 1;
-    Result result = sign(start, draft, number);
-    base.write(survey.dead.cancels());
+    long number = query(snapshot, node -> node.ledger().floors().newestNumber()) + 1;
+    Result result = archiveAndSign(snapshot, draft, number);
+    base.write(survey.deadTasks.cancelCommands());
 
     boolean written = result == Result.WRITTEN;
     if (survey.isPartial()) {
@@ -178,15 +186,20 @@ public final class FloorWriter {
       return written ? result : Result.UNFINISHED;
     }
     tasksMax = TASKS_MAX;
-    rest =
+    lastRun =
         written
-            ? new Rest(
-                start.keep(),
+            ? new LastRun(
+                snapshot.keepLimit(),
                 number,
-                start.tasks() - draft.goingTasks(),
-                start.open(),
+                snapshot.tasks() - draft.deletedTaskCount(),
+                snapshot.open(),
                 Result.NOT_DUE)
-            : new Rest(start.keep(), start.floor().number(), start.tasks(), start.open(), result);
+            : new LastRun(
+                snapshot.keepLimit(),
+                snapshot.floor().number(),
+                snapshot.tasks(),
+                snapshot.open(),
+                result);
     return result;
   }
 
@@ -200,40 +213,42 @@ public final class FloorWriter {
         .toList();
   }
 
-  private Result sign(Start start, FloorDraft draft, long number) throws IOException {
+  private Result archiveAndSign(Snapshot snapshot, FloorDraft draft, long number)
+      throws IOException {
     Floor floor;
-    try (Archive.Volume volume = archive.begin(number)) {
-      while (!draft.isOver()) {
-        volume.add(ask(start, draft::next));
+    try (Archive.Volume volume = archive.newVolume(number)) {
+      while (!draft.isFinished()) {
+        volume.add(query(snapshot, draft::next));
       }
       floor = draft.floor(number);
-      long gain = floor.forgottenEntries() - start.floor().forgottenEntries();
-      if (draft.listsTooMany() || FloorNotes.parts(floor) > FloorNotes.PARTS_MAX) {
+      long gain = floor.forgottenEntries() - snapshot.floor().forgottenEntries();
+      if (draft.exceedsKeptLimit() || FloorNotes.parts(floor) > FloorNotes.PARTS_MAX) {
         return Result.TOO_MANY_KEPT;
-      } else if (draft.goingTasks() == 0 || gain < GAIN_MIN * (FloorNotes.parts(floor) + 1L)) {
+      } else if (draft.deletedTaskCount() == 0
+          || gain < DELETION_RATIO_MIN * (FloorNotes.parts(floor) + 1L)) {
         return Result.NOT_DUE;
       }
       volume.finish();
     }
-    SwarmHash hash = ask(start, SwarmNode::hash);
+    SwarmHash hash = query(snapshot, SwarmNode::hash);
     base.write(List.of(new Command.AddFloor(FloorNotes.write(floor, hash, authority))));
     return Result.WRITTEN;
   }
 
-  private void untilTrue(Start start, Function<SwarmNode, Boolean> step) {
+  private void repeatUntilDone(Snapshot snapshot, Function<SwarmNode, Boolean> step) {
     boolean done = false;
     while (!done) {
-      done = ask(start, step);
+      done = query(snapshot, step);
     }
   }
 
-  private <T> T ask(Start start, Function<SwarmNode, T> question) {
-    return base.ask(
+  private <T> T query(Snapshot snapshot, Function<SwarmNode, T> question) {
+    return base.query(
         node -> {
-          if (!node.ledger().equals(start.ledger())
+          if (!node.ledger().equals(snapshot.ledger())
               || node.isPruning()
               || node.ledger().index().isOutOfSpace()
-              || !node.ledger().floor().equals(start.floor())) {
+              || !node.ledger().floor().equals(snapshot.floor())) {
             throw new LedgerChanged();
           }
           return question.apply(node);

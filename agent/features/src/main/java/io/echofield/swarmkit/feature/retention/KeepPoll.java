@@ -49,12 +49,12 @@ public final class KeepPoll {
     return new MemberPoll(node, TYPE, ANSWER);
   }
 
-  public static long tasks(SwarmNode node) {
+  public static long taskLimit(SwarmNode node) {
     return newest(node).map(StoredRecord::value).orElse(ALL);
   }
 
   /** Returns the number of tasks in an argument of a call; empty if it is not given. */
-  public static OptionalLong tasks(Arguments arguments, String name) {
+  public static OptionalLong taskLimit(Arguments arguments, String name) {
     long tasks = arguments.number(name, -1, ALL, TASKS_MAX);
     if (tasks > ALL && tasks < TASKS_MIN) {
       throw new IllegalArgumentException("a swarm must keep at least " + TASKS_MIN + " tasks");
@@ -62,7 +62,7 @@ public final class KeepPoll {
     return tasks < 0 ? OptionalLong.empty() : OptionalLong.of(tasks);
   }
 
-  public static Command question(SwarmNode node, long tasks) {
+  public static Command setLimitCommand(SwarmNode node, long tasks) {
     long number = RecordVersion.nextNumber(newest(node));
     return TYPE.command(
         Map.of(TASKS, Long.toString(tasks), RecordType.NUMBER, Long.toString(number)));

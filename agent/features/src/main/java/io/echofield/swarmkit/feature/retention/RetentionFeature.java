@@ -29,7 +29,7 @@ final class RetentionFeature implements Feature {
   private static final String CALL = "swarm.keep";
 
   /** Number of live entries at which a limit is suggested: about 100,000 tasks, or 80 MB. */
-  private static final long SUGGESTED_FROM_LIVE_ENTRIES = 300_000;
+  private static final long SUGGESTION_ENTRIES_MIN = 300_000;
 
   private final FeatureContext node;
   private final RetentionPort port;
@@ -58,14 +58,15 @@ final class RetentionFeature implements Feature {
         CallSignature.of(
             CALL, CallSignature.Argument.number("tasks"), CallSignature.Argument.flag("check"));
     return List.of(
-        Call.ofRecord(keep.mutating("set how many finished tasks the swarm keeps"), this::keep));
+        Call.ofRecord(
+            keep.mutating("set how many finished tasks the swarm keeps"), this::handleKeep));
   }
 
   /**
    * Handles {@code swarm.keep}. Without {@code tasks} it only reports the state, and with {@code
    * check} it only validates.
    */
-  private RetentionState keep(Arguments arguments) throws IOException {
+  private RetentionState handleKeep(Arguments arguments) throws IOException {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -73,7 +74,7 @@ final class RetentionFeature implements Feature {
           "echofield swarm create TITLE --keep 100000");
     }
     client.repeatUntilIndexed(core -> core.ledger().index().advanceAll());
-    long tasks = KeepPoll.tasks(arguments, "tasks").orElse(-1);
+    long tasks = KeepPoll.taskLimit(arguments, "tasks").orElse(-1);
     if (tasks >= 0 && port.authority().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -81,8 +82,8 @@ final class RetentionFeature implements Feature {
           "run it on the base, or on the machine that has taken over");
     } else if (tasks >= 0
         && !arguments.flag("check")
-        && tasks != client.<Long>query(KeepPoll::tasks)) {
-      client.command(client.query(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
+        && tasks != client.<Long>query(KeepPoll::taskLimit)) {
+      client.command(client.query(core -> KeepPoll.setLimitCommand(core, tasks)), CALL).orRefuse();
       // Update the index, because the response reads the new limit from it.
       client.repeatUntilIndexed(core -> core.ledger().index().advanceAll());
     }
@@ -99,7 +100,7 @@ final class RetentionFeature implements Feature {
             .toList();
     return client.query(
         core -> {
-          long keep = KeepPoll.tasks(core);
+          long keep = KeepPoll.taskLimit(core);
           boolean keepsAll = keep == KeepPoll.ALL;
           return new RetentionState(
               keepsAll ? Optional.empty() : Optional.of(keep),
@@ -116,7 +117,7 @@ final class RetentionFeature implements Feature {
 
   /** Returns the number ranges of the missing archive volumes, such as {@code 10 to 21}. */
   private List<String> missingVolumes() throws IOException {
-    return archive.missing(client.query(core -> core.ledger().floor().number())).stream()
+    return archive.missingVolumes(client.query(core -> core.ledger().floor().number())).stream()
         .map(gap -> gap.from() + (gap.to() > gap.from() ? " to " + gap.to() : ""))
         .toList();
   }
@@ -138,7 +139,7 @@ final class RetentionFeature implements Feature {
     if (core.ledger().index().unreadEntries() > 0) {
       return Optional.empty();
     } else if (!KeepPoll.of(core).isAsked()) {
-      if (core.ledger().live().count() < SUGGESTED_FROM_LIVE_ENTRIES) {
+      if (core.ledger().live().count() < SUGGESTION_ENTRIES_MIN) {
         return Optional.empty();
       }
       return Optional.of(
@@ -151,7 +152,7 @@ final class RetentionFeature implements Feature {
             .map(core::nameOf)
             .sorted(NaturalOrder.NAMES)
             .toList();
-    if (names.isEmpty() || KeepPoll.tasks(core) == KeepPoll.ALL) {
+    if (names.isEmpty() || KeepPoll.taskLimit(core) == KeepPoll.ALL) {
       return Optional.empty();
     }
     String cause = MessageCatalog.joinNames(names) + ": unreachable, or running an earlier version";
@@ -161,14 +162,14 @@ final class RetentionFeature implements Feature {
 
   @Override
   public List<Reason> problems() {
-    return Stream.concat(floors.problems().stream(), lostByRestore().stream()).toList();
+    return Stream.concat(floors.problems().stream(), archiveGapProblem().stream()).toList();
   }
 
   /**
    * Reports missing archive volumes, but only after a restore. Otherwise gaps are normal: users
    * move old files, and a second base has its own.
    */
-  private Optional<Reason> lostByRestore() {
+  private Optional<Reason> archiveGapProblem() {
     boolean restored =
         client.query(
             core ->

@@ -43,7 +43,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
           "@annually", "0 0 1 1 *");
 
   /** {@code *}, a value or a range, and a step. */
-  private static final Pattern PART =
+  private static final Pattern LIST_ITEM =
       Pattern.compile("(?:\\*|(\\w+)(?:-(\\w+))?)(?:/0*([1-9][0-9]{0,5}))?");
 
   /** Matches a sixth word that looks like a time field rather than a user or command. */
@@ -54,7 +54,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
    * A crontab field and its range. {@code names} lists the names of its values, starting at {@code
    * first}.
    */
-  private record Field(String word, int first, int last, String names) {
+  private record Field(String label, int first, int last, String names) {
     /** Returns the value of a number or a name; -1 if this field has no such value. */
     int value(String text) {
       int named = List.of(names.split(" ")).indexOf(text.toLowerCase(Locale.ROOT));
@@ -70,7 +70,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
      * empty string.
      */
     String add(String text, BitSet values) {
-      Matcher part = PART.matcher(text);
+      Matcher part = LIST_ITEM.matcher(text);
       if (!part.matches()) {
         return "write *, a number, a range like 1-5, a step like */2, or a list of these";
       }
@@ -125,7 +125,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
         String next = FIELDS.get(i).add(part, values.get(i));
         if (!next.isEmpty()) {
           return new Decoded.Rejected<>(
-              "the " + FIELDS.get(i).word + " cannot be " + Wording.shown(part) + "; " + next);
+              "the " + FIELDS.get(i).label + " cannot be " + Wording.shown(part) + "; " + next);
         }
       }
     }

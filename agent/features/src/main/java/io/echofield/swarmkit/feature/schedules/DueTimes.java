@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 final class DueTimes {
   /** A due time that is noticed later than this was missed. */
-  private static final long MISSED_MILLIS = 60_000;
+  private static final long MISSED_AFTER_MILLIS = 60_000;
 
   /** Time over which catch-up runs are spread, for machines that power up together. */
   private static final long CATCH_UP_SPREAD_MILLIS = 60_000;
@@ -30,18 +30,18 @@ final class DueTimes {
   /**
    * Minimum monotonic time between a run's start and a catch-up run, however the wall clock jumps.
    */
-  private static final long REST_MILLIS = 3_600_000;
+  private static final long CATCH_UP_GAP_MILLIS_MIN = 3_600_000;
 
   /** Time zone shift at which a change is treated as a correction, as in Debian's cron. */
   private static final long ZONE_SHIFT_MILLIS_MAX = 3 * 3_600_000;
 
   /** Maximum uptime at which a new {@code @reboot} schedule still runs for the current boot. */
-  private static final long BOOTING_MILLIS = 10 * 60_000;
+  private static final long BOOT_WINDOW_MILLIS = 10 * 60_000;
 
   private static final long NONE = Long.MIN_VALUE;
 
   // Set at construction.
-  private final Timetable when;
+  private final Timetable timetable;
 
   private final long delayMillis;
   private final long catchUpMillis;
@@ -50,15 +50,15 @@ final class DueTimes {
   private ZoneId zone;
 
   /** The due time up to which nothing is left to do. */
-  private long settledMillis = NONE;
+  private long handledUntilMillis = NONE;
 
-  private final List<Long> handled = new ArrayList<>();
+  private final List<Long> handledTimes = new ArrayList<>();
 
   // In-memory state.
   private long latestMillis = Long.MAX_VALUE;
   private long nextMillis = NONE;
   private long startedMono = NONE;
-  private Optional<Due> due = Optional.empty();
+  private Optional<DueRun> due = Optional.empty();
 
   /**
    * A run that is due.
@@ -67,46 +67,49 @@ final class DueTimes {
    *     jump
    * @param fromMillis when it may start; {@code fromMono} is the same by the monotonic clock
    */
-  record Due(long millis, boolean missed, long fromMillis, long fromMono) {}
+  record DueRun(long millis, boolean missed, long fromMillis, long fromMono) {}
 
   /** Restores the state that {@link #row} returned, unless it belongs to a different timetable. */
-  DueTimes(Timetable when, ZoneId zone, NodeId machine, Map<?, ?> stored) {
-    this.when = when;
+  DueTimes(Timetable timetable, ZoneId zone, NodeId machine, Map<?, ?> stored) {
+    this.timetable = timetable;
     String last = String.valueOf(stored.get("times")).replaceFirst(".* ", "");
     this.zone = ZoneId.getAvailableZoneIds().contains(last) ? ZoneId.of(last) : zone;
-    this.delayMillis = when.delayMillis(machine);
+    this.delayMillis = timetable.delayMillis(machine);
     this.catchUpMillis =
-        Timetable.delayMillis(machine, Math.min(when.spreadMillis(), CATCH_UP_SPREAD_MILLIS));
+        Timetable.delayMillis(machine, Math.min(timetable.spreadMillis(), CATCH_UP_SPREAD_MILLIS));
     // Compare only the zone's name, because its rules may have been updated.
     String before = MachineZone.nameOf(String.valueOf(stored.get("times")));
-    if (MachineZone.nameOf(times()).equals(before)
+    if (MachineZone.nameOf(timetableKey()).equals(before)
         && stored.get("handled") instanceof List<?> list) {
-      settledMillis = ScheduleFile.number(stored.get("settled"), NONE);
-      list.forEach(each -> handled.add(ScheduleFile.number(each, NONE)));
+      handledUntilMillis = ScheduleFile.asLong(stored.get("settled"), NONE);
+      list.forEach(each -> handledTimes.add(ScheduleFile.asLong(each, NONE)));
     }
   }
 
-  private String times() {
-    return when.text() + " +" + Spans.text(delayMillis) + (when.needsClock() ? " " + zone : "");
+  private String timetableKey() {
+    return timetable.text()
+        + " +"
+        + Spans.text(delayMillis)
+        + (timetable.needsClock() ? " " + zone : "");
   }
 
   /** Returns the persistent state. */
   Row row() {
     return new Row()
-        .with("times", times())
-        .with("settled", settledMillis)
-        .with("handled", List.copyOf(handled));
+        .with("times", timetableKey())
+        .with("settled", handledUntilMillis)
+        .with("handled", List.copyOf(handledTimes));
   }
 
   /**
    * Switches to another time zone and returns whether the persistent state has changed. Handled due
    * times keep their local time, so a machine that crosses zones neither skips nor repeats a run.
    */
-  boolean moveTo(ZoneId other) {
-    if (other.equals(zone) || !when.needsClock()) {
+  boolean changeZone(ZoneId other) {
+    if (other.equals(zone) || !timetable.needsClock()) {
       return false;
     }
-    if (settledMillis != NONE && when.hasFixedTimes()) {
+    if (handledUntilMillis != NONE && timetable.hasFixedTimes()) {
       LongUnaryOperator moved =
           millis ->
               Instant.ofEpochMilli(millis)
@@ -114,11 +117,12 @@ final class DueTimes {
                   .withZoneSameLocal(other)
                   .toInstant()
                   .toEpochMilli();
-      long settled = moved.applyAsLong(settledMillis);
-      settledMillis = Math.abs(settled - settledMillis) < ZONE_SHIFT_MILLIS_MAX ? settled : NONE;
-      handled.replaceAll(moved::applyAsLong);
-      if (settledMillis == NONE) {
-        handled.clear();
+      long settled = moved.applyAsLong(handledUntilMillis);
+      handledUntilMillis =
+          Math.abs(settled - handledUntilMillis) < ZONE_SHIFT_MILLIS_MAX ? settled : NONE;
+      handledTimes.replaceAll(moved::applyAsLong);
+      if (handledUntilMillis == NONE) {
+        handledTimes.clear();
       }
     }
     zone = other;
@@ -127,28 +131,28 @@ final class DueTimes {
   }
 
   /** Updates the due run for the current time. Returns whether the persistent state has changed. */
-  boolean look(long millis, long mono) {
+  boolean update(long millis, long mono) {
     if (millis >= latestMillis && millis < nextMillis) {
       return false;
     }
     boolean first = nextMillis == NONE;
-    latestMillis = when.latest(millis, zone, delayMillis);
-    nextMillis = when.next(millis, zone, delayMillis);
+    latestMillis = timetable.latest(millis, zone, delayMillis);
+    nextMillis = timetable.next(millis, zone, delayMillis);
     due = Optional.empty();
-    if (settledMillis == NONE) {
-      settle(); // a new schedule has missed nothing
+    if (handledUntilMillis == NONE) {
+      markHandled(); // a new schedule has missed nothing
       return true;
-    } else if (latestMillis <= settledMillis || isRepeat(mono)) {
-      boolean moved = latestMillis != settledMillis;
-      settledMillis = latestMillis;
+    } else if (latestMillis <= handledUntilMillis || isRepeat(mono)) {
+      boolean moved = latestMillis != handledUntilMillis;
+      handledUntilMillis = latestMillis;
       return moved;
     }
-    boolean missed = first || millis - latestMillis > MISSED_MILLIS;
-    long rested = startedMono == NONE ? mono : startedMono + restMillis(missed);
+    boolean missed = first || millis - latestMillis > MISSED_AFTER_MILLIS;
+    long rested = startedMono == NONE ? mono : startedMono + minGapMillis(missed);
     long wait = Math.max(missed ? catchUpMillis : 0, rested - mono);
     due =
         Optional.of(
-            new Due(
+            new DueRun(
                 latestMillis,
                 missed,
                 missed || wait > 0 ? millis + wait : latestMillis,
@@ -156,20 +160,22 @@ final class DueTimes {
     return false;
   }
 
-  /** As {@link #look}, for {@code @reboot}. The number of a boot takes the place of a due time. */
-  boolean lookAtBoot(Supplier<ScheduleRuns.Boot> boots, long millis, long mono) {
+  /**
+   * As {@link #update}, for {@code @reboot}. The number of a boot takes the place of a due time.
+   */
+  boolean updateForBoot(Supplier<ScheduleRuns.Boot> boots, long millis, long mono) {
     if (nextMillis == NONE) {
       ScheduleRuns.Boot boot = boots.get();
       latestMillis = boot.number();
       nextMillis = ScheduleStatus.AT_BOOT_MILLIS;
-      if (settledMillis == NONE && mono - boot.mono() > BOOTING_MILLIS) {
-        settle();
+      if (handledUntilMillis == NONE && mono - boot.mono() > BOOT_WINDOW_MILLIS) {
+        markHandled();
         return true;
       }
       due =
-          settledMillis == latestMillis
+          handledUntilMillis == latestMillis
               ? Optional.empty()
-              : Optional.of(new Due(millis, false, millis, mono));
+              : Optional.of(new DueRun(millis, false, millis, mono));
     }
     return false;
   }
@@ -180,57 +186,62 @@ final class DueTimes {
    */
   private boolean isRepeat(long mono) {
     boolean rested =
-        when.at().isEmpty() && startedMono != NONE && mono - startedMono >= when.everyMillis() / 2;
-    return handled.contains(latestMillis) && !rested;
+        timetable.timesOfDay().isEmpty()
+            && startedMono != NONE
+            && mono - startedMono >= timetable.everyMillis() / 2;
+    return handledTimes.contains(latestMillis) && !rested;
   }
 
-  private long restMillis(boolean missed) {
-    if (when.at().isEmpty()) {
-      return Math.min(REST_MILLIS, when.everyMillis() / 2);
+  private long minGapMillis(boolean missed) {
+    if (timetable.timesOfDay().isEmpty()) {
+      return Math.min(CATCH_UP_GAP_MILLIS_MIN, timetable.everyMillis() / 2);
     }
-    return missed ? REST_MILLIS : 0;
+    return missed ? CATCH_UP_GAP_MILLIS_MIN : 0;
   }
 
-  /** Returns the run that is due, as of the last {@link #look}. */
-  Optional<Due> due() {
+  /** Returns the run that is due, as of the last {@link #update}. */
+  Optional<DueRun> due() {
     return due;
   }
 
   /** Marks the latest due time as handled, whether or not it was run. */
-  void settle() {
+  void markHandled() {
     due = Optional.empty();
-    settledMillis = latestMillis;
-    handled.add(latestMillis);
+    handledUntilMillis = latestMillis;
+    handledTimes.add(latestMillis);
     // Remembering more due times would skip runs for days after the clock was ahead.
-    int kept = when.hasFixedTimes() ? 2 * Math.min(when.at().size(), ScheduleReader.TIMES_MAX) : 1;
-    handled.subList(0, Math.max(0, handled.size() - kept)).clear();
+    int kept =
+        timetable.hasFixedTimes()
+            ? 2 * Math.min(timetable.timesOfDay().size(), ScheduleReader.TIMES_MAX)
+            : 1;
+    handledTimes.subList(0, Math.max(0, handledTimes.size() - kept)).clear();
   }
 
   /** Marks the due run as started. Returns an action that undoes this if the run cannot start. */
   Runnable start(long mono) {
-    Optional<Due> dueBefore = due;
-    long settledBefore = settledMillis;
+    Optional<DueRun> dueBefore = due;
+    long settledBefore = handledUntilMillis;
     long startedBefore = startedMono;
-    List<Long> handledBefore = List.copyOf(handled);
-    settle();
+    List<Long> handledBefore = List.copyOf(handledTimes);
+    markHandled();
     startedMono = mono;
     return () -> {
       due = dueBefore;
-      settledMillis = settledBefore;
+      handledUntilMillis = settledBefore;
       startedMono = startedBefore;
-      handled.clear();
-      handled.addAll(handledBefore);
+      handledTimes.clear();
+      handledTimes.addAll(handledBefore);
     };
   }
 
   /**
    * Returns the start time of the next run, which is in the past while the run is waiting. Call
-   * after {@link #look}.
+   * after {@link #update}.
    */
   long nextRunMillis() {
     long next = nextMillis;
-    while (handled.contains(next)) {
-      next = when.next(next, zone, delayMillis);
+    while (handledTimes.contains(next)) {
+      next = timetable.next(next, zone, delayMillis);
     }
     return due.isPresent() ? Math.min(due.get().fromMillis(), next) : next;
   }

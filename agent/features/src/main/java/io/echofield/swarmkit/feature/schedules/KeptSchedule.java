@@ -12,9 +12,9 @@ final class KeptSchedule {
    * Minimum duration before a run is recorded as a task. That normally happens at twice its typical
    * duration.
    */
-  private static final long SHOWN_MILLIS_MIN = 10_000;
+  private static final long LONG_RUN_MILLIS_MIN = 10_000;
 
-  private static final long SHOWN_MILLIS_MAX = 5 * 60_000;
+  private static final long LONG_RUN_MILLIS_MAX = 5 * 60_000;
 
   /**
    * Minimum delay for which a dropped run is reported as skipped. A schedule may be due every
@@ -28,16 +28,16 @@ final class KeptSchedule {
   final ScheduledAction schedule;
   final DueTimes times;
   final RunLog log;
-  Optional<Reason> waits = Optional.empty();
+  Optional<Reason> waitReason = Optional.empty();
 
   /** Whether the current run is catching up on a missed time of day. */
-  boolean makesUp;
+  boolean catchingUp;
 
   /** Whether a due time has passed during the current run. */
   boolean overlapped;
 
   /** The due time that last waited for another job. */
-  private OptionalLong queuedMillis = OptionalLong.empty();
+  private OptionalLong queuedDueMillis = OptionalLong.empty();
 
   /** Monotonic time at which the current wait or run began, as far as this process has seen. */
   private long sinceMono;
@@ -57,62 +57,63 @@ final class KeptSchedule {
   }
 
   boolean hasTimeOfDay() {
-    return !schedule.when().at().isEmpty();
+    return !schedule.when().timesOfDay().isEmpty();
   }
 
   /**
    * Returns the time that determines a due run's position in the queue. An interval schedule keeps
    * its position while it waits, or a slower one could starve it.
    */
-  long placeMillis(long clockMillis, long mono) {
+  long queueOrderMillis(long clockMillis, long mono) {
     long due = times.due().orElseThrow().millis();
-    return hasTimeOfDay() ? due : Math.min(due, clockMillis - queuedFor(mono));
+    return hasTimeOfDay() ? due : Math.min(due, clockMillis - queueTimeMillis(mono));
   }
 
   /**
    * Records why the due run is waiting. The run is dropped if another job is still running at the
    * next due time.
    */
-  void waitsFor(Reason reason, long mono) {
+  void recordWait(Reason reason, long mono) {
     long due = times.due().orElseThrow().millis();
-    if (queuedMillis.isEmpty()) {
+    if (queuedDueMillis.isEmpty()) {
       sinceMono = mono;
-    } else if (queuedMillis.getAsLong() != due && mono - sinceMono >= DELAY_MILLIS_MIN) {
-      log.leftOut++;
+    } else if (queuedDueMillis.getAsLong() != due && mono - sinceMono >= DELAY_MILLIS_MIN) {
+      log.skippedRuns++;
     }
-    waits = Optional.of(reason);
-    queuedMillis =
+    waitReason = Optional.of(reason);
+    queuedDueMillis =
         reason.is(WaitCode.WAIT_OTHER_ACTION) ? OptionalLong.of(due) : OptionalLong.empty();
   }
 
   /** Returns how long the due run has waited for other jobs, in milliseconds. */
-  long queuedFor(long mono) {
-    return queuedMillis.isPresent() && times.due().isPresent() ? mono - sinceMono : 0;
+  long queueTimeMillis(long mono) {
+    return queuedDueMillis.isPresent() && times.due().isPresent() ? mono - sinceMono : 0;
   }
 
   /** Drops the due run. It is not reported as skipped if a user or a power cut delayed it. */
   void drop(long mono, boolean endless) {
-    overran = !endless && log.running.isPresent() && mono - sinceMono >= DELAY_MILLIS_MIN;
+    overran = !endless && log.currentRun.isPresent() && mono - sinceMono >= DELAY_MILLIS_MIN;
     if (overran
-        || queuedMillis.isPresent()
-        || waits.filter(why -> why.is(WaitCode.WAIT_MACHINE)).isPresent()) {
-      log.leftOut++;
+        || queuedDueMillis.isPresent()
+        || waitReason.filter(why -> why.is(WaitCode.WAIT_MACHINE)).isPresent()) {
+      log.skippedRuns++;
     }
-    queuedMillis = OptionalLong.empty();
-    waits = Optional.empty();
-    times.settle();
+    queuedDueMillis = OptionalLong.empty();
+    waitReason = Optional.empty();
+    times.markHandled();
   }
 
-  void started(long mono) {
-    queuedMillis = OptionalLong.empty();
-    waits = Optional.empty();
+  void onStarted(long mono) {
+    queuedDueMillis = OptionalLong.empty();
+    waitReason = Optional.empty();
     sinceMono = mono;
   }
 
   /** Whether the current run has lasted long enough to be recorded as a task. */
-  boolean lastsLong(long mono) {
+  boolean isLongRunning(long mono) {
     return mono - sinceMono
-        >= Math.max(SHOWN_MILLIS_MIN, Math.min(2 * log.usualMillis, SHOWN_MILLIS_MAX));
+        >= Math.max(
+            LONG_RUN_MILLIS_MIN, Math.min(2 * log.typicalDurationMillis, LONG_RUN_MILLIS_MAX));
   }
 
   /**
@@ -120,24 +121,24 @@ final class KeptSchedule {
    * whether it did.
    */
   boolean recoverIfSteady(long mono) {
-    if (log.failures + log.leftOut == 0 || mono - sinceMono < STEADY_MILLIS) {
+    if (log.failures + log.skippedRuns == 0 || mono - sinceMono < STEADY_MILLIS) {
       return false;
     }
-    log.ended(log.startedMillis, new RunResult(true, ""), true);
-    log.leftOut = 0;
+    log.recordEnd(log.startedMillis, new RunResult(true, ""), true);
+    log.skippedRuns = 0;
     return true;
   }
 
   /** Ends the current run. One that was cancelled is neither a success nor a failure. */
-  void ended(RunResult result, boolean cancelled, long mono) {
+  void onEnded(RunResult result, boolean cancelled, long mono) {
     if (!cancelled) {
-      log.ended(log.startedMillis, result, log.shown.isPresent());
-      log.usualMillis = Math.max(mono - sinceMono, log.usualMillis * 7 / 8);
+      log.recordEnd(log.startedMillis, result, log.longRunTask.isPresent());
+      log.typicalDurationMillis = Math.max(mono - sinceMono, log.typicalDurationMillis * 7 / 8);
     }
-    log.leftOut = overran && !cancelled ? log.leftOut : 0;
+    log.skippedRuns = overran && !cancelled ? log.skippedRuns : 0;
     overran = false;
     overlapped = false;
-    log.running = Optional.empty();
-    log.shown = Optional.empty();
+    log.currentRun = Optional.empty();
+    log.longRunTask = Optional.empty();
   }
 }

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 
 /** Runs schedules through the node's core, which applies the same rules to them as to tasks. */
 final class NodeScheduleRuns implements ScheduleRuns {
-  private static final List<String> RESTARTS =
+  private static final List<String> RESTART_HANDLERS =
       List.of(RestartHandler.NAME, PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
   private final FeatureContext node;
@@ -43,8 +43,8 @@ final class NodeScheduleRuns implements ScheduleRuns {
   }
 
   @Override
-  public ExecutionGate.Verdict judge(ScheduledAction schedule) {
-    Optional<String> forbidden = source.action(schedule.action()).flatMap(schedule::forbidden);
+  public ExecutionGate.Verdict checkStart(ScheduledAction schedule) {
+    Optional<String> forbidden = source.action(schedule.action()).flatMap(schedule::refusalReason);
     if (forbidden.isPresent()) {
       return new ExecutionGate.Refuse(forbidden.get());
     }
@@ -60,16 +60,16 @@ final class NodeScheduleRuns implements ScheduleRuns {
   }
 
   @Override
-  public boolean restarts(ScheduledAction schedule) {
+  public boolean isRestart(ScheduledAction schedule) {
     return source
         .action(schedule.action())
         .map(Action::handler)
-        .filter(RESTARTS::contains)
+        .filter(RESTART_HANDLERS::contains)
         .isPresent();
   }
 
   @Override
-  public boolean isEndless(ScheduledAction schedule) {
+  public boolean hasNoTimeout(ScheduledAction schedule) {
     return source.action(schedule.action()).filter(ScriptTimeout::isNone).isPresent();
   }
 
@@ -87,20 +87,20 @@ final class NodeScheduleRuns implements ScheduleRuns {
   }
 
   @Override
-  public Optional<TaskId> show(TaskId run, String note) {
-    return added(new Command.PublishRun(run, note));
+  public Optional<TaskId> addTaskForRun(TaskId run, String note) {
+    return addTask(new Command.PublishRun(run, note));
   }
 
   @Override
   public boolean isCancelled(TaskId task) {
-    return is(task, view -> view.status() == TaskStatus.CANCELLED || view.gen() > 0);
+    return taskMatches(task, view -> view.status() == TaskStatus.CANCELLED || view.gen() > 0);
   }
 
   @Override
-  public Optional<TaskId> ask(ScheduledAction schedule) {
+  public Optional<TaskId> requestApproval(ScheduledAction schedule) {
     Spec spec = Spec.of(schedule.parameters());
     Optional<TaskId> task =
-        added(new Command.AddTask(schedule.action(), node.signer().author(), spec, false));
+        addTask(new Command.AddTask(schedule.action(), node.signer().author(), spec, false));
     if (task.isPresent()) {
       Reply.Result unused = send(new Command.AddNote(task.get().key(), schedule.note()));
     }
@@ -109,16 +109,16 @@ final class NodeScheduleRuns implements ScheduleRuns {
 
   @Override
   public boolean isOpen(TaskId task) {
-    return is(task, view -> !view.isSettled());
+    return taskMatches(task, view -> !view.isSettled());
   }
 
-  private boolean is(TaskId task, Predicate<TaskView> test) {
+  private boolean taskMatches(TaskId task, Predicate<TaskView> test) {
     return node.client().query(core -> core.ledger().task(task.key()).filter(test).isPresent());
   }
 
   @Override
   public Optional<TaskId> record(ScheduledAction schedule, RunResult result) {
-    return added(
+    return addTask(
         new Command.RecordRun(
             schedule.action(),
             schedule.parameters(),
@@ -127,7 +127,7 @@ final class NodeScheduleRuns implements ScheduleRuns {
             result.text()));
   }
 
-  private Optional<TaskId> added(Command command) {
+  private Optional<TaskId> addTask(Command command) {
     return send(command) instanceof Reply.Accepted accepted ? accepted.task() : Optional.empty();
   }
 

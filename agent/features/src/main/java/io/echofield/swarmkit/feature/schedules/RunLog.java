@@ -13,28 +13,28 @@ import java.util.Optional;
  */
 final class RunLog {
   /** Rate limit for a flapping schedule: it records one failure in the ledger per this interval. */
-  private static final long FAILURE_MILLIS = 3_600_000;
+  private static final long FAILURE_INTERVAL_MILLIS = 3_600_000;
 
   /** Number of failures that may be recorded in a burst. */
-  private static final int FAILURES_AT_ONCE = 3;
+  private static final int FAILURE_BURST = 3;
 
   // All fields are persistent.
   /** The run that was started and has not ended. */
-  Optional<TaskId> running;
+  Optional<TaskId> currentRun;
 
   /** The task that represents the current run because it is taking long. */
-  Optional<TaskId> shown;
+  Optional<TaskId> longRunTask;
 
   /** The task that stands for a run, on a machine where runs need approval. */
-  Optional<TaskId> asked;
+  Optional<TaskId> approvalTask;
 
   /** The failed task that is to be cancelled when the schedule recovers. */
-  Optional<TaskId> failure;
+  Optional<TaskId> failureTask;
 
   long startedMillis;
 
   /** Start time of the last finished run; -1 if there is none. */
-  long lastMillis;
+  long lastRunMillis;
 
   /** The text of the last run; after a failure the reason, and its output in further lines. */
   String result;
@@ -43,31 +43,31 @@ final class RunLog {
   long failures;
 
   /** Number of runs skipped since the last one that ended in time. */
-  long leftOut;
+  long skippedRuns;
 
   /** Typical run duration: a decaying maximum of recent runs. */
-  long usualMillis;
+  long typicalDurationMillis;
 
   /** Whether the last run is a task, so that the ledger shows it already. */
   boolean isTask;
 
   /** When the rate limit of failures has recovered completely. */
-  private long limitedMillis;
+  private long rateLimitResetMillis;
 
   /** Restores the state that {@link #row} returned. */
   RunLog(Map<?, ?> stored) {
-    running = id(stored.get("running"));
-    shown = id(stored.get("shown"));
-    leftOut = ScheduleFile.number(stored.get("left_out"), 0);
-    usualMillis = ScheduleFile.number(stored.get("usual"), 0);
-    asked = id(stored.get("asked"));
-    failure = id(stored.get("failure"));
-    startedMillis = ScheduleFile.number(stored.get("started"), 0);
-    lastMillis = ScheduleFile.number(stored.get("last"), -1);
+    currentRun = id(stored.get("running"));
+    longRunTask = id(stored.get("shown"));
+    skippedRuns = ScheduleFile.asLong(stored.get("left_out"), 0);
+    typicalDurationMillis = ScheduleFile.asLong(stored.get("usual"), 0);
+    approvalTask = id(stored.get("asked"));
+    failureTask = id(stored.get("failure"));
+    startedMillis = ScheduleFile.asLong(stored.get("started"), 0);
+    lastRunMillis = ScheduleFile.asLong(stored.get("last"), -1);
     result = stored.get("result") instanceof String text ? text : "";
-    failures = ScheduleFile.number(stored.get("failures"), 0);
+    failures = ScheduleFile.asLong(stored.get("failures"), 0);
     isTask = stored.get("is_task") instanceof Boolean flag && flag;
-    limitedMillis = ScheduleFile.number(stored.get("limited"), 0);
+    rateLimitResetMillis = ScheduleFile.asLong(stored.get("limited"), 0);
   }
 
   private static Optional<TaskId> id(Object stored) {
@@ -78,23 +78,23 @@ final class RunLog {
 
   Row row() {
     return new Row()
-        .with("running", running.map(TaskId::toString))
-        .with("shown", shown.map(TaskId::toString))
-        .with("left_out", leftOut)
-        .with("usual", usualMillis)
-        .with("asked", asked.map(TaskId::toString))
-        .with("failure", failure.map(TaskId::toString))
+        .with("running", currentRun.map(TaskId::toString))
+        .with("shown", longRunTask.map(TaskId::toString))
+        .with("left_out", skippedRuns)
+        .with("usual", typicalDurationMillis)
+        .with("asked", approvalTask.map(TaskId::toString))
+        .with("failure", failureTask.map(TaskId::toString))
         .with("started", startedMillis)
-        .with("last", lastMillis)
+        .with("last", lastRunMillis)
         .with("result", result)
         .with("failures", failures)
         .with("is_task", isTask)
-        .with("limited", limitedMillis);
+        .with("limited", rateLimitResetMillis);
   }
 
   /** Notes the end of a run that began at this time. */
-  void ended(long beganMillis, RunResult end, boolean asTask) {
-    lastMillis = beganMillis;
+  void recordEnd(long beganMillis, RunResult end, boolean asTask) {
+    lastRunMillis = beganMillis;
     result = Utf8.clip(end.text(), Body.REASON_BYTES_MAX + Body.TEXT_BYTES_MAX);
     failures = end.done() ? 0 : failures + 1;
     isTask = asTask;
@@ -104,21 +104,21 @@ final class RunLog {
    * Whether the schedule is failing, the ledger does not show that yet, and the rate limit allows
    * recording it.
    */
-  boolean owesFailure(long millis) {
+  boolean shouldRecordFailure(long millis) {
     return failures > 0
-        && failure.isEmpty()
-        && limitLeft(millis) <= (FAILURES_AT_ONCE - 1) * FAILURE_MILLIS;
+        && failureTask.isEmpty()
+        && rateLimitRemainingMillis(millis) <= (FAILURE_BURST - 1) * FAILURE_INTERVAL_MILLIS;
   }
 
   /** Records the task that shows the failure. */
-  void failedAs(TaskId task, long millis) {
-    failure = Optional.of(task);
-    limitedMillis = millis + limitLeft(millis) + FAILURE_MILLIS;
+  void setFailureTask(TaskId task, long millis) {
+    failureTask = Optional.of(task);
+    rateLimitResetMillis = millis + rateLimitRemainingMillis(millis) + FAILURE_INTERVAL_MILLIS;
   }
 
-  private long limitLeft(long millis) {
-    long left = limitedMillis - millis;
+  private long rateLimitRemainingMillis(long millis) {
+    long left = rateLimitResetMillis - millis;
     // An impossibly long remainder means that the clock was set back.
-    return left < 0 || left > FAILURES_AT_ONCE * FAILURE_MILLIS ? 0 : left;
+    return left < 0 || left > FAILURE_BURST * FAILURE_INTERVAL_MILLIS ? 0 : left;
   }
 }

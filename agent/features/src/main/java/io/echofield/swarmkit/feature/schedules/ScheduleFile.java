@@ -28,7 +28,7 @@ final class ScheduleFile implements Scheduler.Store {
   @Override
   public Map<?, ?> read() {
     try {
-      return object(JSON.std.anyFrom(PrivateText.read(file, BYTES_MAX)));
+      return asMap(JSON.std.anyFrom(PrivateText.read(file, BYTES_MAX)));
     } catch (NoSuchFileException e) {
       return Map.of();
     } catch (IOException e) {
@@ -42,11 +42,11 @@ final class ScheduleFile implements Scheduler.Store {
     PrivateText.write(file, JSON.std.asString(state));
   }
 
-  static Map<?, ?> object(Object stored) {
+  static Map<?, ?> asMap(Object stored) {
     return stored instanceof Map<?, ?> map ? map : Map.of();
   }
 
-  static long number(Object stored, long otherwise) {
-    return stored instanceof Number number ? number.longValue() : otherwise;
+  static long asLong(Object stored, long defaultValue) {
+    return stored instanceof Number number ? number.longValue() : defaultValue;
   }
 }

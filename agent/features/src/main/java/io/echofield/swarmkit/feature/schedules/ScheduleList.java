@@ -29,24 +29,27 @@ final class ScheduleList {
   static final String CALL = "schedule.list";
 
   /** A reading that every node with a link reports. If it is missing, the report was truncated. */
-  private static final String LINKS = "links";
+  private static final String LINKS_READING = "links";
 
   private final FeatureContext node;
-  private final List<ScheduleStatus> own;
+  private final List<ScheduleStatus> localStatuses;
 
-  ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
+  ScheduleList(FeatureContext node, List<ScheduleStatus> localStatuses) {
     this.node = node;
-    this.own = own;
+    this.localStatuses = localStatuses;
   }
 
-  /** Lists the schedules of all machines, or only of the one whose name or key is {@code only}. */
-  Map<String, Object> of(Optional<String> only) {
-    return node.client().query(core -> document(core, only));
+  /**
+   * Lists the schedules of all machines, or only of the one whose name or key is {@code
+   * machineFilter}.
+   */
+  Map<String, Object> list(Optional<String> machineFilter) {
+    return node.client().query(core -> document(core, machineFilter));
   }
 
   /** Whether any machine has a schedule. */
   boolean hasAny() {
-    return !own.isEmpty() || node.client().query(ScheduleList::anyReported);
+    return !localStatuses.isEmpty() || node.client().query(ScheduleList::anyReported);
   }
 
   private static boolean anyReported(SwarmNode core) {
@@ -56,11 +59,12 @@ final class ScheduleList {
         .anyMatch(ScheduleReading::isTime);
   }
 
-  private Map<String, Object> document(SwarmNode core, Optional<String> only) {
+  private Map<String, Object> document(SwarmNode core, Optional<String> machineFilter) {
     NodeNames names = new NodeNames(core);
     Predicate<Author> wanted =
         key ->
-            only.map(name -> name.equals(core.nameOf(key)) || name.equals(key.toString()))
+            machineFilter
+                .map(name -> name.equals(core.nameOf(key)) || name.equals(key.toString()))
                 .orElse(true);
     List<Peer> peers =
         core.board().peers().stream().filter(peer -> wanted.test(peer.author())).toList();
@@ -68,11 +72,11 @@ final class ScheduleList {
     BlockingJobs jobs = new BlockingJobs(core, System.currentTimeMillis());
     List<String> incomplete = new ArrayList<>();
     if (wanted.test(core.self())) {
-      own.forEach(status -> rows.add(withRun(row(status), core.self(), jobs)));
+      localStatuses.forEach(status -> rows.add(withRun(row(status), core.self(), jobs)));
     } else if (peers.isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED,
-          "no node " + only.orElseThrow() + " has reported here",
+          "no node " + machineFilter.orElseThrow() + " has reported here",
           "list the nodes: echofield node list");
     }
     List<Author> present = core.board().presentPeers(System.currentTimeMillis());
@@ -106,21 +110,21 @@ final class ScheduleList {
 
   private static boolean isComplete(HealthReport report) {
     return report.readings().size() < HealthReport.READINGS_MAX
-        && report.readings().stream().anyMatch(reading -> reading.name().equals(LINKS));
+        && report.readings().stream().anyMatch(reading -> reading.name().equals(LINKS_READING));
   }
 
   private Row row(ScheduleStatus status) {
     ScheduledAction schedule = status.schedule();
-    String state = ended(status.lastMillis() >= 0, status.failures());
-    if (node.isLive() && (status.running() || status.waits().isPresent())) {
+    String state = lastRunState(status.lastRunMillis() >= 0, status.failures());
+    if (node.isLive() && (status.running() || status.waitReason().isPresent())) {
       state = status.running() ? "running" : "waiting";
     }
     return row(
             node.name().text(),
             schedule.name(),
             state,
-            status.lastMillis(),
-            status.nextMillis(),
+            status.lastRunMillis(),
+            status.nextRunMillis(),
             status.failures())
         .with("present", node.isLive())
         .with("action", schedule.action().text())
@@ -128,9 +132,9 @@ final class ScheduleList {
         .with("shared", schedule.shared())
         .with("parallel", schedule.parallel())
         .with("catch_up", schedule.catchUp())
-        .with("dropped", status.leftOut().orElse(0))
+        .with("dropped", status.skippedRuns().orElse(0))
         .withNonEmpty("result", status.result())
-        .with("reason", status.waits().map(MessageCatalog::of));
+        .with("reason", status.waitReason().map(MessageCatalog::of));
   }
 
   private static List<Row> rows(String machine, HealthReport report, boolean present) {
@@ -151,7 +155,7 @@ final class ScheduleList {
           long next = values.getOrDefault(ScheduleReading.NEXT_RUN, 0L);
           long failures = values.getOrDefault(ScheduleReading.FAILURES, 0L) / 1_000;
           rows.add(
-              row(machine, name, ended(last >= 0, failures), last, next, failures)
+              row(machine, name, lastRunState(last >= 0, failures), last, next, failures)
                   .with("present", present)
                   .with("dropped", values.getOrDefault(ScheduleReading.SKIPPED, 0L) / 1_000)
                   .with("reported", time(reportedMillis)));
@@ -159,7 +163,7 @@ final class ScheduleList {
     return rows;
   }
 
-  private static String ended(boolean hasRun, long failures) {
+  private static String lastRunState(boolean hasRun, long failures) {
     if (failures > 0) {
       return "failed";
     }

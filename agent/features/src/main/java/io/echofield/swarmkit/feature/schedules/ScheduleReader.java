@@ -76,7 +76,7 @@ public final class ScheduleReader {
         name ->
             when.map(
                 times ->
-                    ScheduledAction.among(
+                    ScheduledAction.withUniqueName(
                         others, name, parameters, times, false, parallel, catchUp)));
   }
 
@@ -124,7 +124,7 @@ public final class ScheduleReader {
   }
 
   private Optional<Timetable> timetable() {
-    List<LocalTime> at = entry.values("at", TIMES_MAX, ScheduleReader::time);
+    List<LocalTime> at = entry.values("at", TIMES_MAX, ScheduleReader::parseTime);
     Optional<Long> every =
         entry.value("every", text -> ValueReader.duration(text, 1_000, EVERY_MILLIS_MAX));
     Optional<Long> spread =
@@ -147,7 +147,8 @@ public final class ScheduleReader {
       return at.isEmpty()
           ? Optional.empty()
           : Optional.of(
-              new Timetable(at, 0, days, spread.orElse(Timetable.SPREAD_MILLIS), Optional.empty()));
+              new Timetable(
+                  at, 0, days, spread.orElse(Timetable.DEFAULT_SPREAD_MILLIS), Optional.empty()));
     }
     if (spread.isPresent()) {
       entry.fault("spread", "machines are spread over the whole interval; remove it");
@@ -161,7 +162,7 @@ public final class ScheduleReader {
     return Optional.of(Timetable.every(every.get(), days));
   }
 
-  private static Decoded<LocalTime> time(String text) {
+  private static Decoded<LocalTime> parseTime(String text) {
     Matcher time = TIME.matcher(text);
     return time.matches()
         ? new Decoded.Accepted<>(
@@ -173,16 +174,18 @@ public final class ScheduleReader {
 
   private Set<DayOfWeek> weekdays() {
     Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
-    entry.values("weekdays", DayOfWeek.values().length, ScheduleReader::days).forEach(days::addAll);
+    entry
+        .values("weekdays", DayOfWeek.values().length, ScheduleReader::parseDays)
+        .forEach(days::addAll);
     return days.isEmpty() ? EnumSet.allOf(DayOfWeek.class) : days;
   }
 
   /** Reads {@code sun}, {@code Sunday}, {@code fri-mon} and {@code sat, sun}. */
-  private static Decoded<Set<DayOfWeek>> days(String text) {
+  private static Decoded<Set<DayOfWeek>> parseDays(String text) {
     Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
     for (String range : text.split(",", -1)) {
       List<Optional<DayOfWeek>> ends =
-          Stream.of(range.split("-", 2)).map(ScheduleReader::day).toList();
+          Stream.of(range.split("-", 2)).map(ScheduleReader::parseDay).toList();
       if (ends.stream().anyMatch(Optional::isEmpty)) {
         return ValueReader.refused(
             "days of the week, not " + Wording.shown(text),
@@ -198,11 +201,13 @@ public final class ScheduleReader {
     return new Decoded.Accepted<>(days);
   }
 
-  private static Optional<DayOfWeek> day(String text) {
+  private static Optional<DayOfWeek> parseDay(String text) {
     String word = text.strip();
     return Stream.of(DayOfWeek.values())
         .filter(
-            day -> word.equalsIgnoreCase(day.name()) || word.equalsIgnoreCase(Timetable.word(day)))
+            day ->
+                word.equalsIgnoreCase(day.name())
+                    || word.equalsIgnoreCase(Timetable.abbreviation(day)))
         .findFirst();
   }
 }

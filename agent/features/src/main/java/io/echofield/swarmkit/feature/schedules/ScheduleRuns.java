@@ -12,17 +12,17 @@ interface ScheduleRuns {
   Boot currentBoot();
 
   /** Returns whether a schedule may start now, under the same rules as a task. */
-  ExecutionGate.Verdict judge(ScheduledAction schedule);
+  ExecutionGate.Verdict checkStart(ScheduledAction schedule);
 
   /** Whether a schedule restarts a service or the machine, or switches it off. */
-  boolean restarts(ScheduledAction schedule);
+  boolean isRestart(ScheduledAction schedule);
 
   /** Whether the script of a schedule may run for ever. */
-  boolean isEndless(ScheduledAction schedule);
+  boolean hasNoTimeout(ScheduledAction schedule);
 
   /**
-   * Starts a run, whose result is passed to {@link Scheduler#ended}. Returns false if it may no
-   * longer start.
+   * Starts a run, whose result is passed to {@link Scheduler#onActionEnded}. Returns false if it
+   * may no longer start.
    */
   boolean start(TaskId run, ScheduledAction schedule);
 
@@ -33,12 +33,12 @@ interface ScheduleRuns {
    * Adds a task with the given note for a running script. Empty if the script has ended or the
    * ledger refuses the task.
    */
-  Optional<TaskId> show(TaskId run, String note);
+  Optional<TaskId> addTaskForRun(TaskId run, String note);
 
   boolean isCancelled(TaskId task);
 
   /** Adds a task that waits for approval; empty if the ledger refuses it. */
-  Optional<TaskId> ask(ScheduledAction schedule);
+  Optional<TaskId> requestApproval(ScheduledAction schedule);
 
   /** Whether a task still waits or runs. */
   boolean isOpen(TaskId task);

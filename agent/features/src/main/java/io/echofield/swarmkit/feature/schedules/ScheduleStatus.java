@@ -14,21 +14,21 @@ import java.util.TreeMap;
 /**
  * The state of a schedule on this machine at one moment.
  *
- * @param lastMillis the start time of the last finished run; -1 if there is none
- * @param nextMillis the time of the next run; 0 while the clock is not set
+ * @param lastRunMillis the start time of the last finished run; -1 if there is none
+ * @param nextRunMillis the time of the next run; 0 while the clock is not set
  * @param failures the number of consecutive failed runs
- * @param leftOut the number of skipped runs; see {@link ScheduleReading#SKIPPED}
- * @param waits why a run that is due has not started
+ * @param skippedRuns the number of skipped runs; see {@link ScheduleReading#SKIPPED}
+ * @param waitReason why a run that is due has not started
  */
 record ScheduleStatus(
     ScheduledAction schedule,
-    long lastMillis,
-    long nextMillis,
+    long lastRunMillis,
+    long nextRunMillis,
     long failures,
     String result,
-    OptionalLong leftOut,
+    OptionalLong skippedRuns,
     boolean running,
-    Optional<Reason> waits) {
+    Optional<Reason> waitReason) {
   /** Sentinel for a next-run time that means "at the next boot". Also used in health reports. */
   static final long AT_BOOT_MILLIS = 1_000;
 
@@ -37,16 +37,16 @@ record ScheduleStatus(
     String name = schedule.name();
     List<Reading> readings = new ArrayList<>();
     SortedMap<String, String> reasons = new TreeMap<>();
-    readings.add(ScheduleReading.NEXT_RUN.of(name, nextMillis / 1_000));
-    if (lastMillis >= 0) {
-      readings.add(ScheduleReading.LAST_RUN.of(name, lastMillis / 1_000));
+    readings.add(ScheduleReading.NEXT_RUN.of(name, nextRunMillis / 1_000));
+    if (lastRunMillis >= 0) {
+      readings.add(ScheduleReading.LAST_RUN.of(name, lastRunMillis / 1_000));
     }
     if (failures > 0) {
       Reading failed = ScheduleReading.FAILURES.of(name, failures);
       readings.add(failed);
       reasons.put(failed.name(), result.lines().findFirst().orElse(""));
     }
-    leftOut.ifPresent(count -> readings.add(ScheduleReading.SKIPPED.of(name, count)));
+    skippedRuns.ifPresent(count -> readings.add(ScheduleReading.SKIPPED.of(name, count)));
     return new Findings(readings, List.of(), reasons);
   }
 }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /**
  * An action that a machine starts at set times.
  *
- * @param name a name that is unique on the machine; see {@link #among}
+ * @param name a name that is unique on the machine; see {@link #withUniqueName}
  * @param shared whether it comes from shared settings
  * @param parallel whether its script runs in parallel with orders and other schedules
  * @param catchUp whether a missed run is caught up
@@ -40,7 +40,7 @@ public record ScheduledAction(
    * Returns a schedule that is named after its action and service, such as {@code restart-web},
    * with a number if one of the others has that name.
    */
-  public static ScheduledAction among(
+  public static ScheduledAction withUniqueName(
       List<ScheduledAction> others,
       ActionName action,
       SortedMap<String, String> parameters,
@@ -66,18 +66,18 @@ public record ScheduledAction(
   }
 
   /** Whether both run the same action with the same parameters. */
-  public boolean doesSameAs(ScheduledAction other) {
+  public boolean hasSameAction(ScheduledAction other) {
     return action.equals(other.action) && parameters.equals(other.parameters);
   }
 
   /** Returns why this schedule may not run the resolved action; empty if it may. */
-  public Optional<String> forbidden(Action found) {
-    if (shared && ProgramHandler.isAsRoot(found.fixed())) {
+  public Optional<String> refusalReason(Action resolved) {
+    if (shared && ProgramHandler.isAsRoot(resolved.fixed())) {
       return Optional.of(action + " runs as root, which only the machine's own file may schedule");
-    } else if (!parallel && ScriptTimeout.isNone(found)) {
+    } else if (!parallel && ScriptTimeout.isNone(resolved)) {
       return Optional.of(action + " has no timeout, so its schedule needs parallel: true");
     }
-    return shared && found.ownRulesOnly()
+    return shared && resolved.ownRulesOnly()
         ? Optional.of(action + " is only for this machine's own rules")
         : Optional.empty();
   }

@@ -34,7 +34,7 @@ import java.util.function.Function;
  * results of actions. A node without schedules has no thread for it.
  */
 final class SchedulesFeature implements Feature, ExecutionHook {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
 
   private final FeatureContext node;
   private final ScheduleSource source;
@@ -44,7 +44,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
   private volatile boolean stopping;
 
   /** The reading names at the last tick. */
-  private List<String> reported = List.of();
+  private List<String> reportedReadings = List.of();
 
   SchedulesFeature(FeatureContext node, ScheduleSource source) {
     this.node = node;
@@ -65,16 +65,16 @@ final class SchedulesFeature implements Feature, ExecutionHook {
 
   @Override
   public void start() {
-    reported = readingNames();
+    reportedReadings = readingNames();
     if (scheduler.hasRemoved()) {
       startTimer();
     }
     started = true;
-    followSettings();
+    startTimerIfNeeded();
   }
 
   /** Starts the timer once the node has a schedule. Thread-safe and fast. */
-  void followSettings() {
+  void startTimerIfNeeded() {
     if (started && !hasTimer.get() && !source.schedules().isEmpty()) {
       startTimer();
     }
@@ -82,20 +82,20 @@ final class SchedulesFeature implements Feature, ExecutionHook {
 
   private void startTimer() {
     if (!hasTimer.getAndSet(true)) {
-      node.every("schedules", Duration.ZERO, PAUSE, this::work);
+      node.schedulePeriodic("schedules", Duration.ZERO, TICK_INTERVAL, this::tick);
     }
   }
 
-  private synchronized void work() {
+  private synchronized void tick() {
     if (stopping) {
       return;
     }
-    scheduler.work(source.schedules(), now());
+    scheduler.tick(source.schedules(), now());
     // Trigger a health cycle only when the set of readings changes, not after each run, because
     // rules count cycles.
     List<String> names = readingNames();
-    if (!names.equals(reported)) {
-      reported = names;
+    if (!names.equals(reportedReadings)) {
+      reportedReadings = names;
       Reply.Result unused = NodeAnswers.await(node.driver().command(new Command.CheckNow()));
     }
   }
@@ -118,11 +118,11 @@ final class SchedulesFeature implements Feature, ExecutionHook {
         jobs.start(
             job,
             result -> {
-              Function<Now, Event> event = result.andThen(SchedulesFeature::failedByStrays);
+              Function<Now, Event> event = result.andThen(SchedulesFeature::failIfStrayProcesses);
               // Report the result here, because a stopping node no longer applies the event.
               if (job instanceof Job.RunAction remedy
                   && event.apply(now()) instanceof Event.ActionFinished end) {
-                finished(remedy, end);
+                onJobFinished(remedy, end);
               }
               ended.accept(time -> withReadings(event.apply(time)));
             });
@@ -139,7 +139,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
    * Turns a successful run into a failure if its leftover processes had to be stopped, because
    * nobody reads the output of a successful run.
    */
-  private static Event failedByStrays(Event event) {
+  private static Event failIfStrayProcesses(Event event) {
     if (event instanceof Event.ActionFinished end
         && end.done()
         && end.term() == Job.RunAction.NO_TASK_TERM) {
@@ -159,7 +159,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     return event;
   }
 
-  private void finished(Job.RunAction job, Event.ActionFinished end) {
+  private void onJobFinished(Job.RunAction job, Event.ActionFinished end) {
     // Ignore failures during shutdown: it only ends the wait for the root helper, and the next
     // start learns the real result.
     if (end.done() || !stopping) {
@@ -168,8 +168,9 @@ final class SchedulesFeature implements Feature, ExecutionHook {
               ? new RunResult(
                   false, "it was only a dry run; see echofield config check\n" + end.text())
               : new RunResult(end.done(), end.text());
-      scheduler.ended(
-          new Scheduler.Ended(job.task(), job.action(), job.parameters(), result, job.resumed()));
+      scheduler.onActionEnded(
+          new Scheduler.Completion(
+              job.task(), job.action(), job.parameters(), result, job.resumed()));
     }
   }
 
@@ -188,12 +189,12 @@ final class SchedulesFeature implements Feature, ExecutionHook {
         Call.of(
                 list,
                 given ->
-                    new ScheduleList(node, scheduler.statuses()).of(given.optionalText("node")))
+                    new ScheduleList(node, scheduler.statuses()).list(given.optionalText("node")))
             .asShortRunning());
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
+  public Optional<Record> extraFields(Record answer) {
     boolean any =
         answer instanceof Overview && new ScheduleList(node, scheduler.statuses()).hasAny();
     return any ? Optional.of(new InUse(true)) : Optional.empty();
@@ -206,12 +207,12 @@ final class SchedulesFeature implements Feature, ExecutionHook {
   public List<Reason> problems() {
     List<Reason> problems = new ArrayList<>();
     scheduler
-        .storeFault()
+        .storeError()
         .ifPresent(
             cause ->
                 problems.add(ScheduleProblem.SCHEDULES_NOT_RECORDED.reason().with("cause", cause)));
     if (scheduler.statuses().stream()
-        .anyMatch(one -> one.waits().filter(why -> why.is(WaitCode.WAIT_CLOCK)).isPresent())) {
+        .anyMatch(one -> one.waitReason().filter(why -> why.is(WaitCode.WAIT_CLOCK)).isPresent())) {
       problems.add(ScheduleProblem.SCHEDULES_NEED_CLOCK.reason());
     }
     return problems;

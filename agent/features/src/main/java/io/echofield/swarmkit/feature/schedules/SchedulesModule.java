@@ -44,7 +44,7 @@ public final class SchedulesModule extends FeatureModule {
   }
 
   @ProvidesIntoSet
-  AfterCommitHook noticeSettings(SchedulesFeature schedules) {
-    return AfterCommitHook.following((node, now) -> schedules.followSettings());
+  AfterCommitHook settingsWatcher(SchedulesFeature schedules) {
+    return AfterCommitHook.following((node, now) -> schedules.startTimerIfNeeded());
   }
 }

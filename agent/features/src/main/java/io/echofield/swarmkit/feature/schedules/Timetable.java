@@ -31,7 +31,7 @@ import java.util.stream.LongStream;
  * change, and one that it repeats is due the first time. A cron line with a wildcard for the minute
  * or hour is due whenever the clock shows one of its times. Intervals count real time.
  *
- * @param at times of day, ascending; empty for an interval and for {@code @reboot}
+ * @param timesOfDay times of day, ascending; empty for an interval and for {@code @reboot}
  * @param everyMillis the interval, at most a day unless all weekdays are allowed; 0 for times of
  *     day
  * @param weekdays the allowed days of the week; never empty
@@ -39,13 +39,13 @@ import java.util.stream.LongStream;
  * @param cron the line that gave the times of day, and that selects the days
  */
 public record Timetable(
-    List<LocalTime> at,
+    List<LocalTime> timesOfDay,
     long everyMillis,
     Set<DayOfWeek> weekdays,
     long spreadMillis,
     Optional<CronLine> cron) {
   /** The spread of times of day, unless a schedule has its own. */
-  public static final long SPREAD_MILLIS = 300_000;
+  public static final long DEFAULT_SPREAD_MILLIS = 300_000;
 
   public static final long DAY_MILLIS = 86_400_000;
 
@@ -62,9 +62,9 @@ public record Timetable(
   private static final int STARTS_COUNTED_MAX = 10_000;
 
   public Timetable {
-    at = List.copyOf(new TreeSet<>(at));
+    timesOfDay = List.copyOf(new TreeSet<>(timesOfDay));
     weekdays = Collections.unmodifiableSet(EnumSet.copyOf(weekdays));
-    if (at.isEmpty() == (everyMillis == 0) && cron.isEmpty()) {
+    if (timesOfDay.isEmpty() == (everyMillis == 0) && cron.isEmpty()) {
       throw new IllegalArgumentException("a timetable has either times of day or an interval");
     }
   }
@@ -102,7 +102,7 @@ public record Timetable(
    * Whether this timetable depends on the date or time of day, and so requires the clock to be set.
    */
   boolean needsClock() {
-    return !at.isEmpty() || hasDaysOff();
+    return !timesOfDay.isEmpty() || hasDaysOff();
   }
 
   /** Whether this timetable is due once per boot, and so has no latest or next time. */
@@ -112,7 +112,7 @@ public record Timetable(
 
   /** Whether each of its times is due once a day, however the clock is changed. */
   boolean hasFixedTimes() {
-    return !at.isEmpty() && cron.filter(CronLine::wildcard).isEmpty();
+    return !timesOfDay.isEmpty() && cron.filter(CronLine::wildcard).isEmpty();
   }
 
   private boolean hasDaysOff() {
@@ -121,10 +121,10 @@ public record Timetable(
 
   /** Returns the last time at which a machine is due, up to and including {@code millis}. */
   long latest(long millis, ZoneId zone, long delayMillis) {
-    if (at.isEmpty()) {
-      long due = onGrid(millis, delayMillis);
+    if (timesOfDay.isEmpty()) {
+      long due = floorToInterval(millis, delayMillis);
       while (!weekdays.contains(day(due, zone).getDayOfWeek())) {
-        due = onGrid(begin(day(due, zone), zone) - 1, delayMillis);
+        due = floorToInterval(startOfDay(day(due, zone), zone) - 1, delayMillis);
       }
       return due;
     }
@@ -141,10 +141,12 @@ public record Timetable(
    * is none.
    */
   long next(long millis, ZoneId zone, long delayMillis) {
-    if (at.isEmpty()) {
-      long due = onGrid(millis, delayMillis) + everyMillis;
+    if (timesOfDay.isEmpty()) {
+      long due = floorToInterval(millis, delayMillis) + everyMillis;
       while (!weekdays.contains(day(due, zone).getDayOfWeek())) {
-        due = onGrid(begin(day(due, zone).plusDays(1), zone) - 1, delayMillis) + everyMillis;
+        due =
+            floorToInterval(startOfDay(day(due, zone).plusDays(1), zone) - 1, delayMillis)
+                + everyMillis;
       }
       return due;
     }
@@ -173,21 +175,21 @@ public record Timetable(
         .toList();
   }
 
-  private long onGrid(long millis, long delayMillis) {
+  private long floorToInterval(long millis, long delayMillis) {
     return millis - Math.floorMod(millis - delayMillis, everyMillis);
   }
 
   private LongStream times(LocalDate day, ZoneId zone, long delayMillis) {
-    if (at.isEmpty()
+    if (timesOfDay.isEmpty()
         || !cron.map(line -> line.matches(day)).orElse(weekdays.contains(day.getDayOfWeek()))) {
       return LongStream.empty();
     }
-    return at.stream()
-        .flatMapToLong(time -> millis(day.atTime(time), zone))
+    return timesOfDay.stream()
+        .flatMapToLong(time -> toEpochMillis(day.atTime(time), zone))
         .map(millis -> millis + delayMillis);
   }
 
-  private LongStream millis(LocalDateTime time, ZoneId zone) {
+  private LongStream toEpochMillis(LocalDateTime time, ZoneId zone) {
     if (!hasFixedTimes()) {
       return zone.getRules().getValidOffsets(time).stream()
           .mapToLong(offset -> time.toEpochSecond(offset) * 1_000);
@@ -202,7 +204,7 @@ public record Timetable(
     return LocalDate.ofInstant(Instant.ofEpochMilli(millis), zone);
   }
 
-  private static long begin(LocalDate day, ZoneId zone) {
+  private static long startOfDay(LocalDate day, ZoneId zone) {
     return day.atStartOfDay(zone).toInstant().toEpochMilli();
   }
 
@@ -235,15 +237,16 @@ public record Timetable(
       return "by cron \"" + cron.get().text() + "\"";
     }
     String times =
-        at.isEmpty()
+        timesOfDay.isEmpty()
             ? "every " + Spans.text(everyMillis)
-            : "at " + at.stream().map(LocalTime::toString).collect(Collectors.joining(", "));
-    String days = weekdays.stream().map(Timetable::word).collect(Collectors.joining(", "));
+            : "at "
+                + timesOfDay.stream().map(LocalTime::toString).collect(Collectors.joining(", "));
+    String days = weekdays.stream().map(Timetable::abbreviation).collect(Collectors.joining(", "));
     return hasDaysOff() ? times + " on " + days : times;
   }
 
   /** Returns {@code mon} to {@code sun}. */
-  public static String word(DayOfWeek day) {
+  public static String abbreviation(DayOfWeek day) {
     return day.name().substring(0, 3).toLowerCase(Locale.ROOT);
   }
 }

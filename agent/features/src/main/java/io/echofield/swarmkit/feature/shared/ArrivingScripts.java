@@ -12,12 +12,12 @@ import java.util.Optional;
  */
 public final class ArrivingScripts {
   /** A machine reports its actions within 30 s after they have changed. */
-  private static final long REPORT_MILLIS = 30_000;
+  private static final long REPORT_DELAY_MILLIS_MAX = 30_000;
 
   private ArrivingScripts() {}
 
   /** Whether a script of this name is on its way to a member. Call on the driver thread. */
-  public static boolean include(SwarmNode node, Author target, ActionName script) {
+  public static boolean isArriving(SwarmNode node, Author target, ActionName script) {
     Optional<Member> member = node.roster().member(target);
     return member.isPresent()
         && SharedVersions.recent(node)
@@ -25,7 +25,7 @@ public final class ArrivingScripts {
             .filter(
                 share ->
                     share.scripts().isPresent()
-                        && SharedReport.has(node, member.get(), share.label()))
+                        && SharedReport.hasLabel(node, member.get(), share.label()))
             .filter(share -> mayBeUnreported(share, target, script, node))
             .flatMap(share -> share.intactContent(node).stream())
             .anyMatch(content -> content.scripts().containsKey(script.text()));
@@ -38,7 +38,7 @@ public final class ArrivingScripts {
       return true;
     }
     return RolloutRemarks.hasReadAll(answer)
-        && !RolloutRemarks.lacks(answer, script)
-        && node.now().wallMillis() - share.time().wallMillis() < REPORT_MILLIS;
+        && !RolloutRemarks.rejectsScript(answer, script)
+        && node.now().wallMillis() - share.time().wallMillis() < REPORT_DELAY_MILLIS_MAX;
   }
 }

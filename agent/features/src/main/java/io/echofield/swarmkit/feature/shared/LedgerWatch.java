@@ -30,15 +30,15 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerWatch.class);
 
   /** Delay before a poll, so that entries that arrive together are read together. */
-  private static final long GATHER_MILLIS = 200;
+  private static final long DEBOUNCE_MILLIS = 200;
 
   /** With more new entries than this, it is cheaper to run the job than to read them. */
   private static final int ENTRIES_MAX = 500;
 
   /** Delay before the next poll if the job had to wait or very many entries arrived. */
-  private static final long AGAIN_MILLIS = 2_000;
+  private static final long REPOLL_DELAY_MILLIS = 2_000;
 
-  private static final long FAILED_MILLIS = 30_000;
+  private static final long RETRY_DELAY_MILLIS = 30_000;
   private static final long CLOSE_MILLIS_MAX = 5_000;
 
   /** Brings the node up to date. */
@@ -54,74 +54,74 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private final NodeClient client;
   private final Job job;
   private final ScriptWait orders;
-  private final AtomicBoolean planned = new AtomicBoolean();
-  private final ScheduledThreadPoolExecutor thread =
+  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final ScheduledThreadPoolExecutor executor =
       new ScheduledThreadPoolExecutor(
           1, Daemons.named("shared-settings"), new ThreadPoolExecutor.DiscardPolicy());
 
   // Confined to the driver thread.
-  private long noticed = -1;
-  private long read = -1;
-  private volatile long pauseMillis = GATHER_MILLIS;
+  private long lastSeenArrival = -1;
+  private long lastReadArrival = -1;
+  private volatile long pauseMillis = DEBOUNCE_MILLIS;
 
   // Used by the job's thread, and by the driver thread while the job's thread waits for it.
-  private boolean due;
+  private boolean jobDue;
 
   LedgerWatch(NodeDriver driver, Job job, ScriptWait orders) {
     this.client = new NodeClient(driver);
     this.job = job;
     this.orders = orders;
-    thread.setKeepAliveTime(1, TimeUnit.SECONDS);
-    thread.allowCoreThreadTimeOut(true);
+    executor.setKeepAliveTime(1, TimeUnit.SECONDS);
+    executor.allowCoreThreadTimeOut(true);
   }
 
   @Override
   public long attend(NodeDriver unused, SwarmNode node, Now now) {
-    if (node.ledger().arrivals() != noticed) {
-      noticed = node.ledger().arrivals();
-      plan(pauseMillis);
+    if (node.ledger().arrivals() != lastSeenArrival) {
+      lastSeenArrival = node.ledger().arrivals();
+      schedule(pauseMillis);
     }
     return Long.MAX_VALUE;
   }
 
   /** Schedules a poll even if no entry arrives. */
-  void lookSoon() {
-    plan(GATHER_MILLIS);
+  void pollSoon() {
+    schedule(DEBOUNCE_MILLIS);
   }
 
-  private void plan(long millis) {
-    if (planned.compareAndSet(false, true)) {
-      Future<?> unused = thread.schedule(this::look, millis, TimeUnit.MILLISECONDS);
+  private void schedule(long millis) {
+    if (scheduled.compareAndSet(false, true)) {
+      Future<?> unused = executor.schedule(this::poll, millis, TimeUnit.MILLISECONDS);
     }
   }
 
-  private void look() {
-    planned.set(false);
+  private void poll() {
+    scheduled.set(false);
     try {
-      Start start = client.query(this::start);
-      due |= start.news();
-      boolean concernsOrders = due || !start.orders().isEmpty();
-      due = due && !job.run();
-      boolean waits = concernsOrders && release(start.orders(), !due && !job.lacksScripts());
-      if (due || waits) {
-        plan(AGAIN_MILLIS);
+      PollStart start = client.query(this::beginPoll);
+      jobDue |= start.hasChanges();
+      boolean concernsOrders = jobDue || !start.orders().isEmpty();
+      jobDue = jobDue && !job.run();
+      boolean waits = concernsOrders && release(start.orders(), !jobDue && !job.lacksScripts());
+      if (jobDue || waits) {
+        schedule(REPOLL_DELAY_MILLIS);
       }
     } catch (IOException | RuntimeException e) {
-      if (!thread.isShutdown()) {
+      if (!executor.isShutdown()) {
         LOG.warn("shared-settings=postponed reason=\"{}\"", e.toString());
-        due = true;
-        plan(FAILED_MILLIS);
+        jobDue = true;
+        schedule(RETRY_DELAY_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The node is stopping.
     }
   }
 
-  private record Start(boolean news, List<ScriptWait.Order> orders) {}
+  private record PollStart(boolean hasChanges, List<ScriptWait.Order> orders) {}
 
-  private Start start(SwarmNode node) {
-    boolean news = hasNews(node);
-    return new Start(news, orders.begin(news));
+  private PollStart beginPoll(SwarmNode node) {
+    boolean hasChanges = readChanges(node);
+    return new PollStart(hasChanges, orders.beginPoll(hasChanges));
   }
 
   /** Releases the orders that need not wait any longer. Returns whether any still wait. */
@@ -131,10 +131,10 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
           Ledger ledger = node.ledger();
           // Check again: settings that arrived during the job fill the log gap before an order, but
           // are not applied yet.
-          due |= hasNews(node);
-          orders.end(
+          jobDue |= readChanges(node);
+          orders.endPoll(
               covered,
-              current && !due,
+              current && !jobDue,
               log -> ledger.log(log).held(),
               key -> requests(ledger, key));
           return orders.hasWaiting();
@@ -149,24 +149,24 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
         .toList();
   }
 
-  private boolean hasNews(SwarmNode node) {
-    long from = read;
-    read = node.ledger().arrivals();
-    boolean many = from >= 0 && read - from > ENTRIES_MAX;
-    pauseMillis = many ? AGAIN_MILLIS : GATHER_MILLIS;
+  private boolean readChanges(SwarmNode node) {
+    long from = lastReadArrival;
+    lastReadArrival = node.ledger().arrivals();
+    boolean many = from >= 0 && lastReadArrival - from > ENTRIES_MAX;
+    pauseMillis = many ? REPOLL_DELAY_MILLIS : DEBOUNCE_MILLIS;
     // After a store failure, there may also be fewer entries than before.
     return from < 0
-        || from > read
+        || from > lastReadArrival
         || many
         || node.ledger().reader().arrivals(from, ENTRIES_MAX).stream()
-            .anyMatch(stored -> matters(stored.entry(), node));
+            .anyMatch(stored -> isRelevant(stored.entry(), node));
   }
 
   /**
    * Whether an entry may affect the shared settings. A removed member's entry may show which of its
    * other entries are accepted.
    */
-  private static boolean matters(Entry entry, SwarmNode node) {
+  private static boolean isRelevant(Entry entry, SwarmNode node) {
     return entry.body() instanceof Body.RosterItem
         || (entry.body() instanceof Body.Create create && SettingsTasks.isSettingsTask(create))
         || node.roster().revoked().containsKey(entry.author());
@@ -174,8 +174,8 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
-    if (!Daemons.awaitEnd(thread, CLOSE_MILLIS_MAX) && !Thread.currentThread().isInterrupted()) {
+    executor.shutdownNow();
+    if (!Daemons.awaitEnd(executor, CLOSE_MILLIS_MAX) && !Thread.currentThread().isInterrupted()) {
       LOG.warn("stop=shared-settings reason=\"timed out\"");
     }
   }

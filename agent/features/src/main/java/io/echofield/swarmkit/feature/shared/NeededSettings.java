@@ -20,7 +20,7 @@ final class NeededSettings {
    * Number of versions kept per label: the current one, and earlier ones for {@code config share
    * --previous}.
    */
-  private static final int NEWEST = 3;
+  private static final int VERSIONS_KEPT = 3;
 
   private NeededSettings() {}
 
@@ -44,7 +44,7 @@ final class NeededSettings {
       Set<Author> served = new HashSet<>();
       for (int i = 0; i < shares.size(); i++) {
         Rollout share = shares.get(i);
-        if (served.addAll(client.query(node -> appliedBy(share, node))) || i < NEWEST) {
+        if (served.addAll(client.query(node -> appliedBy(share, node))) || i < VERSIONS_KEPT) {
           needed.addAll(client.query(share::tasks));
         }
       }

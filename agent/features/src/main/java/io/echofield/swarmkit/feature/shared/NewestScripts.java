@@ -24,11 +24,12 @@ final class NewestScripts implements ScriptTexts {
   }
 
   @Override
-  public Map<Author, Set<String>> of(ActionName script, List<Author> machines) {
+  public Map<Author, Set<String>> textsByMachine(ActionName script, List<Author> machines) {
     NodeClient client = context.client();
     Map<Author, Set<String>> texts = new TreeMap<>();
     machines.forEach(machine -> texts.put(machine, new TreeSet<>()));
-    List<Rollout> layers = SharedVersions.read(client).newest().sorted(Rollout.LAYERS).toList();
+    List<Rollout> layers =
+        SharedVersions.read(client).newest().sorted(Rollout.BY_PRECEDENCE).toList();
     for (Rollout share : layers) {
       client
           .query(share::intactContent)
@@ -40,16 +41,16 @@ final class NewestScripts implements ScriptTexts {
 
   private static void apply(
       SwarmNode node, String label, String text, Map<Author, Set<String>> texts) {
-    boolean namesOne = label.startsWith(NodeSettings.NODE_LABEL + "=");
+    boolean targetsOneNode = label.startsWith(NodeSettings.NODE_LABEL + "=");
     texts.forEach(
-        (machine, its) -> {
+        (machine, candidates) -> {
           Optional<NodeProfile> profile = node.profile(machine);
-          if (Rollout.isFor(
+          if (Rollout.matches(
               label, node.nameOf(machine), profile.orElse(NodeProfile.BLANK).labels())) {
-            its.clear();
-            its.add(text);
-          } else if (profile.isEmpty() && !namesOne) {
-            its.add(text);
+            candidates.clear();
+            candidates.add(text);
+          } else if (profile.isEmpty() && !targetsOneNode) {
+            candidates.add(text);
           }
         });
   }

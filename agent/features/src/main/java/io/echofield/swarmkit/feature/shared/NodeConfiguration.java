@@ -14,14 +14,14 @@ public interface NodeConfiguration {
    * @param faults the errors as documents, in file order; the counts are meaningless if there are
    *     any
    */
-  record Checked(List<Map<String, Object>> faults, int checks, int rules, int schedules) {}
+  record CheckResult(List<Map<String, Object>> faults, int checks, int rules, int schedules) {}
 
   /** Thrown if the node cannot run with the given shared settings. It keeps its current ones. */
-  final class Unusable extends Exception {
+  final class UnusableSettingsException extends Exception {
     private static final long serialVersionUID = 1L;
 
     /** Creates an exception with a one-line reason for the operator. */
-    public Unusable(String reason, Throwable cause) {
+    public UnusableSettingsException(String reason, Throwable cause) {
       super(reason, cause);
     }
   }
@@ -32,11 +32,12 @@ public interface NodeConfiguration {
   /**
    * Validates a settings file before it is shared.
    *
-   * @param elsewhere tests whether rules may name a given action that this machine does not have
+   * @param existsElsewhere tests whether rules may name a given action that this machine does not
+   *     have
    * @param allowsSecrets whether the operator has overridden the detection of secrets
    */
-  Checked check(
-      String file, SharedContent content, Predicate<String> elsewhere, boolean allowsSecrets);
+  CheckResult check(
+      String file, SharedContent content, Predicate<String> existsElsewhere, boolean allowsSecrets);
 
   /** Splits a text that has no fault, and masks as comments the keys that 0.2.0 would refuse. */
   SplitText split(String yaml);
@@ -48,19 +49,19 @@ public interface NodeConfiguration {
   List<String> maskedKeys(String yaml);
 
   /** Describes the schedule features in a settings file that release 3775dedd does not support. */
-  List<String> lacking(String yaml);
+  List<String> unsupportedFeatures(String yaml);
 
-  /** Returns an error about a whole file, in the form of {@link Checked#faults}. */
-  Map<String, Object> fileFault(String file, String message);
+  /** Returns an error about a whole file, in the form of {@link CheckResult#faults}. */
+  Map<String, Object> fileError(String file, String message);
 
   /**
    * Counts the checks, rules and schedules in a settings file, independently of any machine.
    * Reports no errors.
    */
-  Checked count(String yaml);
+  CheckResult count(String yaml);
 
   /** Returns the first error in the settings that does not depend on the machine. */
-  Optional<String> fault(SharedText text);
+  Optional<String> firstError(SharedText text);
 
   /** Returns what the operator should know about each of these shared settings on this machine. */
   Map<SharedText, List<String>> remarks(List<SharedText> texts);
@@ -70,5 +71,5 @@ public interface NodeConfiguration {
    *
    * @return false if nothing was changed, because an action runs
    */
-  boolean use(List<SharedText> texts) throws Unusable;
+  boolean apply(List<SharedText> texts) throws UnusableSettingsException;
 }

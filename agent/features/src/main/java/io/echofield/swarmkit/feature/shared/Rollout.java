@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param label {@code NAME=VALUE} of the target machines; empty for all
  * @param parts the tasks with the text; none if the sharing for these machines ends
- * @param lines the first part of {@link SplitText#newer}
+ * @param newerLines the first part of {@link SplitText#newerLines}
  * @param scripts the first part of {@link SharedContent#packedScripts}
  */
 record Rollout(
@@ -40,7 +40,7 @@ record Rollout(
     String label,
     String file,
     List<TaskKey> parts,
-    Optional<TaskKey> lines,
+    Optional<TaskKey> newerLines,
     Optional<TaskKey> scripts)
     implements RecordVersion {
 
@@ -72,7 +72,7 @@ record Rollout(
    * Orders settings by ascending precedence: those for all machines, then for labels (newest last),
    * then for single nodes.
    */
-  static final Comparator<Rollout> LAYERS =
+  static final Comparator<Rollout> BY_PRECEDENCE =
       Comparator.comparing((Rollout share) -> !share.label().isEmpty())
           .thenComparing(share -> share.label().startsWith(NodeSettings.NODE_LABEL + "="))
           .thenComparing(NEWEST_FIRST.reversed());
@@ -133,7 +133,7 @@ record Rollout(
    * Whether a label selects the machine with this name and these labels. An empty label selects
    * all.
    */
-  static boolean isFor(String label, String name, Map<String, String> labels) {
+  static boolean matches(String label, String name, Map<String, String> labels) {
     Map<String, String> all = new TreeMap<>(labels);
     all.putIfAbsent(NodeSettings.NODE_LABEL, name);
     String[] wanted = label.split("=", 2);
@@ -148,8 +148,8 @@ record Rollout(
         parts.stream()
             .flatMap(key -> PartChain.part(node.ledger().task(key), author).stream())
             .toList();
-    Optional<Decoded<String>> newer = chained(node, lines);
-    Optional<Decoded<String>> packed = chained(node, scripts);
+    Optional<Decoded<String>> newer = readChained(node, newerLines);
+    Optional<Decoded<String>> packed = readChained(node, scripts);
     if (isStop()) {
       return Optional.of(new Decoded.Accepted<>(SharedContent.NONE));
     } else if (found.size() < parts.size() || newer.isEmpty() || packed.isEmpty()) {
@@ -162,7 +162,7 @@ record Rollout(
       }
       texts.add(((Decoded.Accepted<String>) text).value());
     }
-    String yaml = new SplitText(texts.get(0), texts.get(1)).whole();
+    String yaml = new SplitText(texts.get(0), texts.get(1)).original();
     return Optional.of(new Decoded.Accepted<>(SharedContent.of(yaml, texts.get(2))));
   }
 
@@ -178,12 +178,12 @@ record Rollout(
   List<TaskKey> tasks(SwarmNode node) {
     List<TaskKey> all = new ArrayList<>(parts);
     all.add(key);
-    Stream.concat(lines.stream(), scripts.stream())
+    Stream.concat(newerLines.stream(), scripts.stream())
         .forEach(first -> all.addAll(chain(node, first).keys()));
     return all;
   }
 
-  private Optional<Decoded<String>> chained(SwarmNode node, Optional<TaskKey> first) {
+  private Optional<Decoded<String>> readChained(SwarmNode node, Optional<TaskKey> first) {
     return first.isEmpty()
         ? Optional.of(new Decoded.Accepted<>(""))
         : chain(node, first.get()).text().map(TextParts::joinChained);

@@ -24,17 +24,17 @@ public final class RolloutRemarks {
    * Marker that starts the detail if the settings have scripts or schedules, which earlier releases
    * never see.
    */
-  private static final String READ_ALL = "scripts and schedules read";
+  private static final String READ_ALL_MARKER = "scripts and schedules read";
 
   private static final String LACKS = "lacks ";
   private static final String SCRIPT = "the script ";
   private static final String SEPARATOR = "; ";
-  private static final String MORE = "..; echofield config check there has the rest";
+  private static final String TRUNCATION_SUFFIX = "..; echofield config check there has the rest";
 
   private RolloutRemarks() {}
 
   /** Returns the remark that a machine accepts none of the shared scripts and schedules. */
-  public static String lacksAll(List<ActionName> scripts, boolean schedules, String why) {
+  public static String allRejected(List<ActionName> scripts, boolean schedules, String why) {
     List<String> all = new ArrayList<>(scripts.stream().map(name -> SCRIPT + name).toList());
     if (schedules) {
       all.add("the schedules");
@@ -43,29 +43,31 @@ public final class RolloutRemarks {
   }
 
   /** Returns the remark that a machine does not accept one script. */
-  public static String leftOut(ActionName script, String why) {
+  public static String scriptRejected(ActionName script, String why) {
     return SCRIPT + script + " is left out: " + why;
   }
 
   /** Returns the answer of a machine that has applied the settings. */
   static MemberAnswer applied(boolean hasLines, List<String> remarks) {
-    Stream<String> marks = hasLines ? Stream.of(READ_ALL) : Stream.empty();
+    Stream<String> marks = hasLines ? Stream.of(READ_ALL_MARKER) : Stream.empty();
     return new MemberAnswer(
         MemberAnswer.State.APPLIED,
         Stream.concat(marks, remarks.stream()).collect(Collectors.joining(SEPARATOR)));
   }
 
   /** Truncates an answer so that it fits into a note. */
-  static MemberAnswer fitting(MemberAnswer answer) {
+  static MemberAnswer truncate(MemberAnswer answer) {
     int room = Body.TEXT_BYTES_MAX - (answer.state().word() + ": ").length();
     return Utf8.clip(answer.detail(), room).equals(answer.detail())
         ? answer
-        : new MemberAnswer(answer.state(), Utf8.clip(answer.detail(), room - MORE.length()) + MORE);
+        : new MemberAnswer(
+            answer.state(),
+            Utf8.clip(answer.detail(), room - TRUNCATION_SUFFIX.length()) + TRUNCATION_SUFFIX);
   }
 
   /** Whether the machine's version has seen the scripts and schedules. */
   static boolean hasReadAll(MemberAnswer answer) {
-    return phrases(answer).anyMatch(READ_ALL::equals);
+    return phrases(answer).anyMatch(READ_ALL_MARKER::equals);
   }
 
   /** Whether the machine has applied a text without seeing any masked keys. */
@@ -74,20 +76,21 @@ public final class RolloutRemarks {
         && phrases(answer).noneMatch(READ_MASKED::equals);
   }
 
-  static boolean repairs(MemberAnswer answer) {
+  static boolean runsRepairs(MemberAnswer answer) {
     return phrases(answer).anyMatch(REPAIRS::equals);
   }
 
   /** Whether the machine reports that it rejected this script or all scripts. */
-  static boolean lacks(MemberAnswer answer, ActionName script) {
+  static boolean rejectsScript(MemberAnswer answer, ActionName script) {
     return phrases(answer)
-        .anyMatch(one -> one.startsWith(LACKS + SCRIPT) || one.startsWith(leftOut(script, "")));
+        .anyMatch(
+            one -> one.startsWith(LACKS + SCRIPT) || one.startsWith(scriptRejected(script, "")));
   }
 
   /** Returns the detail without the phrases that are only for programs. */
-  static String forPeople(MemberAnswer answer) {
+  static String displayText(MemberAnswer answer) {
     return phrases(answer)
-        .filter(one -> !List.of(READ_ALL, REPAIRS, READ_MASKED).contains(one))
+        .filter(one -> !List.of(READ_ALL_MARKER, REPAIRS, READ_MASKED).contains(one))
         .collect(Collectors.joining(SEPARATOR));
   }
 

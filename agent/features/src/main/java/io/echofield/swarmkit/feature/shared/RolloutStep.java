@@ -17,8 +17,8 @@ import java.util.function.Predicate;
  * @param suspects the settings that are blamed if the step fails
  */
 record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
-  /** Orders settings by ascending precedence, like {@link Rollout#LAYERS}. */
-  private static final Comparator<SharedText> LAYERS =
+  /** Orders settings by ascending precedence, like {@link Rollout#BY_PRECEDENCE}. */
+  private static final Comparator<SharedText> BY_PRECEDENCE =
       Comparator.comparing((SharedText text) -> !text.label().isEmpty())
           .thenComparing(text -> text.label().startsWith(NodeSettings.NODE_LABEL + "="))
           .thenComparingLong(SharedText::number);
@@ -29,21 +29,21 @@ record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
    * @param hasFailed whether a text was a suspect in a trial that failed
    */
   static RolloutStep next(
-      List<SharedText> proven, List<SharedText> wanted, Predicate<SharedText> hasFailed) {
-    List<SharedText> fresh = wanted.stream().filter(text -> !proven.contains(text)).toList();
+      List<SharedText> knownGood, List<SharedText> wanted, Predicate<SharedText> hasFailed) {
+    List<SharedText> fresh = wanted.stream().filter(text -> !knownGood.contains(text)).toList();
     if (fresh.isEmpty()) {
-      return new RolloutStep(wanted, uncovered(proven, wanted).stream().toList());
+      return new RolloutStep(wanted, exposedByRemoval(knownGood, wanted).stream().toList());
     }
     return topmost(fresh.stream().filter(hasFailed).toList())
-        .map(text -> alone(text, proven))
+        .map(text -> tryAlone(text, knownGood))
         .orElseGet(() -> new RolloutStep(wanted, fresh));
   }
 
-  private static RolloutStep alone(SharedText text, List<SharedText> proven) {
-    List<SharedText> texts = new ArrayList<>(proven);
+  private static RolloutStep tryAlone(SharedText text, List<SharedText> knownGood) {
+    List<SharedText> texts = new ArrayList<>(knownGood);
     texts.removeIf(old -> old.label().equals(text.label()));
     texts.add(text);
-    texts.sort(LAYERS);
+    texts.sort(BY_PRECEDENCE);
     return new RolloutStep(List.copyOf(texts), List.of(text));
   }
 
@@ -51,12 +51,13 @@ record RolloutStep(List<SharedText> texts, List<SharedText> suspects) {
    * Returns the settings to blame if a removal fails: the removed layer may have overridden a
    * harmful value in the one below.
    */
-  private static Optional<SharedText> uncovered(List<SharedText> proven, List<SharedText> wanted) {
+  private static Optional<SharedText> exposedByRemoval(
+      List<SharedText> knownGood, List<SharedText> wanted) {
     int gone =
-        topmost(proven.stream().filter(text -> !wanted.contains(text)).toList())
-            .map(proven::indexOf)
+        topmost(knownGood.stream().filter(text -> !wanted.contains(text)).toList())
+            .map(knownGood::indexOf)
             .orElse(0);
-    return topmost(proven.subList(0, gone).stream().filter(wanted::contains).toList())
+    return topmost(knownGood.subList(0, gone).stream().filter(wanted::contains).toList())
         .or(() -> topmost(wanted));
   }
 

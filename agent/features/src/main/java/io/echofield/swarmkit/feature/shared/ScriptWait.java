@@ -31,13 +31,13 @@ final class ScriptWait implements ExecutionHook {
    * Maximum wait for missing earlier entries of an order's author. A radio link may never deliver
    * them.
    */
-  static final long KNOWN_MILLIS_MAX = 120_000;
+  static final long KNOWN_ACTION_WAIT_MILLIS = 120_000;
 
   /**
    * Maximum wait for missing entries if the machine does not have the action, so that the task
    * would otherwise fail.
    */
-  static final long UNKNOWN_MILLIS_MAX = 1_800_000;
+  static final long UNKNOWN_ACTION_WAIT_MILLIS = 1_800_000;
 
   /**
    * Maximum number of tracked tasks. Further tasks wait until there is room, or are examined again.
@@ -47,20 +47,20 @@ final class ScriptWait implements ExecutionHook {
   /** A task as it was last added, reopened, retried or approved. */
   record Order(TaskKey key, int gen, int version, boolean approved) {}
 
-  private record Waiting(Entry create, long sinceMillis, long millisMax) {}
+  private record WaitingOrder(Entry create, long sinceMillis, long millisMax) {}
 
   private final LongSupplier monoMillis;
-  private final Map<Order, Waiting> waiting = new LinkedHashMap<>();
+  private final Map<Order, WaitingOrder> waiting = new LinkedHashMap<>();
   private final Set<Order> released = new LinkedHashSet<>();
 
   /** The sequence number in each log up to which missing entries are no longer awaited. */
-  private final Map<LogId, Long> givenUp = new TreeMap<>();
+  private final Map<LogId, Long> abandonedSeqByLog = new TreeMap<>();
 
   private boolean applying;
 
   // Accessed from any thread.
-  private volatile boolean used = true;
-  private volatile Runnable look = () -> {};
+  private volatile boolean enabled = true;
+  private volatile Runnable requestPoll = () -> {};
 
   ScriptWait(LongSupplier monoMillis) {
     this.monoMillis = monoMillis;
@@ -70,34 +70,35 @@ final class ScriptWait implements ExecutionHook {
    * Sets the callback that requests a poll of the ledger. Orders wait from the node's start until
    * it is set.
    */
-  void onWaiting(Runnable plan) {
-    look = plan;
+  void onWaiting(Runnable callback) {
+    requestPoll = callback;
   }
 
   /** Disables waiting, for a node that receives no shared settings. */
-  void switchOff() {
-    used = false;
+  void disable() {
+    enabled = false;
   }
 
   @Override
-  public Optional<String> scriptAwaited(TaskView task, Optional<Action> order) {
-    if (!used) {
+  public Optional<String> scriptWaitReason(TaskView task, Optional<Action> order) {
+    if (!enabled) {
       return Optional.empty();
     } else if (order.isPresent() && !SharedScript.is(order.get())) {
-      return behindEarlier(task);
+      return waitForEarlierOrder(task);
     }
-    Order asked = new Order(task.id().key(), task.gen(), task.spec().version(), task.approved());
-    if (!applying && released.contains(asked)) {
-      return behindEarlier(task);
+    Order request = new Order(task.id().key(), task.gen(), task.spec().version(), task.approved());
+    if (!applying && released.contains(request)) {
+      return waitForEarlierOrder(task);
     } else if (waiting.size() < TASKS_MAX) {
-      long millisMax = order.isPresent() ? KNOWN_MILLIS_MAX : UNKNOWN_MILLIS_MAX;
-      waiting.putIfAbsent(asked, new Waiting(task.create(), monoMillis.getAsLong(), millisMax));
+      long millisMax = order.isPresent() ? KNOWN_ACTION_WAIT_MILLIS : UNKNOWN_ACTION_WAIT_MILLIS;
+      waiting.putIfAbsent(
+          request, new WaitingOrder(task.create(), monoMillis.getAsLong(), millisMax));
     }
-    look.run();
+    requestPoll.run();
     return Optional.of(REASON);
   }
 
-  private Optional<String> behindEarlier(TaskView task) {
+  private Optional<String> waitForEarlierOrder(TaskView task) {
     return waiting.values().stream().anyMatch(other -> isBefore(other.create(), task.create()))
         ? Optional.of("an earlier order waits for shared settings")
         : Optional.empty();
@@ -110,31 +111,31 @@ final class ScriptWait implements ExecutionHook {
   /**
    * Begins a poll of the ledger, and returns the orders that it covers.
    *
-   * @param news whether the settings may change
+   * @param mayChange whether the settings may change
    */
-  List<Order> begin(boolean news) {
-    applying |= news;
+  List<Order> beginPoll(boolean mayChange) {
+    applying |= mayChange;
     return List.copyOf(waiting.keySet());
   }
 
   /**
    * Ends a poll, and releases the covered orders that need not wait any longer.
    *
-   * @param current whether the node runs with the newest settings that it knows of
+   * @param upToDate whether the node runs with the newest settings that it knows of
    * @param held returns the entries that the node has of a log
    * @param requests returns the entries by which people asked for a task; none if it has ended
    */
-  void end(
+  void endPoll(
       List<Order> covered,
-      boolean current,
+      boolean upToDate,
       Function<LogId, SeqRanges> held,
       Function<TaskKey, List<Entry>> requests) {
-    applying = !current;
+    applying = !upToDate;
     for (Order order : covered) {
       List<Entry> entries = requests.apply(order.key());
       if (entries.isEmpty()) {
         waiting.remove(order);
-      } else if (current
+      } else if (upToDate
           && entries.stream().noneMatch(entry -> awaitsEntries(waiting.get(order), entry, held))) {
         waiting.remove(order);
         released.add(order);
@@ -150,15 +151,16 @@ final class ScriptWait implements ExecutionHook {
     return !waiting.isEmpty();
   }
 
-  private boolean awaitsEntries(Waiting order, Entry request, Function<LogId, SeqRanges> held) {
+  private boolean awaitsEntries(
+      WaitingOrder order, Entry request, Function<LogId, SeqRanges> held) {
     LogId log = request.log();
     long seq = request.seq();
-    if (held.apply(log).missing(givenUp.getOrDefault(log, 0L) + 1, seq, 1).isEmpty()) {
+    if (held.apply(log).missing(abandonedSeqByLog.getOrDefault(log, 0L) + 1, seq, 1).isEmpty()) {
       return false;
     } else if (monoMillis.getAsLong() - order.sinceMillis() < order.millisMax()) {
       return true;
     }
-    givenUp.merge(log, seq, Math::max);
+    abandonedSeqByLog.merge(log, seq, Math::max);
     return false;
   }
 }

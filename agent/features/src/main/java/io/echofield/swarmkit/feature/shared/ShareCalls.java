@@ -37,10 +37,10 @@ final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
   private static final String TOO_LONG =
       "too long: at most 32 kB, and 10 kB when compressed; remove comments";
-  private static final String NODE = NodeSettings.NODE_LABEL + "=";
+  private static final String NODE_LABEL_PREFIX = NodeSettings.NODE_LABEL + "=";
 
   /** The field that names another operator, whose settings applied until now. */
-  private static final String REPLACES = "replaces_operator";
+  private static final String REPLACES_FIELD = "replaces_operator";
 
   private final FeatureContext context;
   private final NodeClient client;
@@ -53,7 +53,7 @@ final class ShareCalls {
   }
 
   /** Handles {@code config.shared}. */
-  Map<String, Object> shared(Arguments arguments) {
+  Map<String, Object> listShared(Arguments arguments) {
     requireClosedSwarm();
     SharedVersions versions = SharedVersions.read(client);
     SharedReport report = client.query(node -> new SharedReport(node, context.isLive(), versions));
@@ -84,14 +84,14 @@ final class ShareCalls {
             .filter(
                 name ->
                     arguments.optionalText("text").isPresent()
-                        || versions.isShared(NODE + name, arguments.flag("previous")))
+                        || versions.isShared(NODE_LABEL_PREFIX + name, arguments.flag("previous")))
             .toList();
-    Map<Optional<SharedContent>, SortedMap<String, String>> written = new HashMap<>();
+    Map<Optional<SharedContent>, SortedMap<String, String>> headByContent = new HashMap<>();
     Map<String, Object> document = Map.of();
     for (String name : changed.isEmpty() ? names : changed) {
-      Object replaced = document.get(REPLACES);
-      document = share(arguments, NODE + name, versions, written);
-      document.computeIfAbsent(REPLACES, any -> replaced);
+      Object replaced = document.get(REPLACES_FIELD);
+      document = share(arguments, NODE_LABEL_PREFIX + name, versions, headByContent);
+      document.computeIfAbsent(REPLACES_FIELD, any -> replaced);
       if (!document.containsKey("nodes")) {
         return document;
       }
@@ -104,18 +104,18 @@ final class ShareCalls {
   }
 
   /**
-   * Shares settings for one label. {@code written} holds the head parameters of each content whose
-   * parts this call has already written.
+   * Shares settings for one label. {@code headByContent} holds the head parameters of each content
+   * whose parts this call has already written.
    */
   private Map<String, Object> share(
       Arguments arguments,
       String label,
       SharedVersions versions,
-      Map<Optional<SharedContent>, SortedMap<String, String>> written) {
+      Map<Optional<SharedContent>, SortedMap<String, String>> headByContent) {
     List<Rollout> earlier = versions.byLabel().getOrDefault(label, List.of());
     Draft draft = draft(arguments, earlier);
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
-    draft.again().ifPresent(share -> document.put("again", share.number()));
+    draft.restoredFrom().ifPresent(share -> document.put("again", share.number()));
     if (draft.content().isPresent()) {
       List<Map<String, Object>> faults = check(draft, arguments.flag("allow_secrets"), document);
       document.put("faults", faults);
@@ -126,11 +126,11 @@ final class ShareCalls {
     Optional<Rollout> last = earlier.stream().findFirst().filter(share -> !share.isStop());
     last.map(share -> client.query(node -> node.nameOf(share.author())))
         .filter(name -> !name.equals(context.name().text()))
-        .ifPresent(name -> document.put(REPLACES, name));
+        .ifPresent(name -> document.put(REPLACES_FIELD, name));
     document.put("stop", draft.content().isEmpty());
     document.put("number", versions.nextNumber());
-    if (written.containsKey(draft.content())) {
-      SortedMap<String, String> head = new TreeMap<>(written.get(draft.content()));
+    if (headByContent.containsKey(draft.content())) {
+      SortedMap<String, String> head = new TreeMap<>(headByContent.get(draft.content()));
       head.put("label", label);
       document.put("id", write(Rollout.TYPE, head).toString());
     } else if (!arguments.flag("check")) {
@@ -138,43 +138,43 @@ final class ShareCalls {
           draft.content().map(content -> configuration.split(content.yaml()));
       List<TaskKey> keys = new ArrayList<>();
       for (SortedMap<String, String> part :
-          split.map(text -> TextParts.cut(text.known())).orElse(List.of())) {
+          split.map(text -> TextParts.split(text.baseLines())).orElse(List.of())) {
         keys.add(write(Rollout.PART, part));
       }
       String name = Utf8.clip(draft.file().replaceFirst(".*/", ""), FILE_BYTES_MAX);
       SortedMap<String, String> head = Rollout.parameters(versions.nextNumber(), label, name, keys);
       split
-          .flatMap(text -> writeChained(text.newer()))
+          .flatMap(text -> writeChained(text.newerLines()))
           .ifPresent(first -> head.put(Rollout.LINES, first.bytes().hex()));
       draft
           .content()
           .flatMap(content -> writeScripts(content, earlier))
           .ifPresent(first -> head.put(Rollout.SCRIPTS, first.bytes().hex()));
-      written.put(draft.content(), head);
+      headByContent.put(draft.content(), head);
       document.put("id", write(Rollout.TYPE, head).toString());
     }
     List<String> nodes = client.query(swarm -> SharedReport.names(swarm, label));
-    boolean isTop = draft.content().isEmpty() || label.startsWith(NODE);
+    boolean isTop = draft.content().isEmpty() || label.startsWith(NODE_LABEL_PREFIX);
     return document
         .with("nodes", nodes)
-        .with("stronger", isTop ? List.of() : stronger(label, Set.copyOf(nodes), versions));
+        .with("stronger", isTop ? List.of() : overridingLabels(label, Set.copyOf(nodes), versions));
   }
 
   /** Returns the labels whose settings override the new ones on some of the target machines. */
-  private List<String> stronger(String label, Set<String> nodes, SharedVersions versions) {
+  private List<String> overridingLabels(String label, Set<String> nodes, SharedVersions versions) {
     return versions
         .newest()
         .filter(share -> !share.isStop() && !share.label().isEmpty())
         .map(Rollout::label)
         .filter(
             other ->
-                other.startsWith(NODE)
-                    ? nodes.contains(other.substring(NODE.length()))
-                    : label.isEmpty() && isKnown(other))
+                other.startsWith(NODE_LABEL_PREFIX)
+                    ? nodes.contains(other.substring(NODE_LABEL_PREFIX.length()))
+                    : label.isEmpty() && hasMembers(other))
         .toList();
   }
 
-  private boolean isKnown(String label) {
+  private boolean hasMembers(String label) {
     return !client.query(node -> SharedReport.names(node, label)).isEmpty();
   }
 
@@ -182,9 +182,10 @@ final class ShareCalls {
    * What is to be shared.
    *
    * @param content the settings; empty to stop sharing
-   * @param again the earlier rollout whose content is shared again, if any
+   * @param restoredFrom the earlier rollout whose content is shared again, if any
    */
-  private record Draft(String file, Optional<SharedContent> content, Optional<Rollout> again) {}
+  private record Draft(
+      String file, Optional<SharedContent> content, Optional<Rollout> restoredFrom) {}
 
   private Draft draft(Arguments arguments, List<Rollout> earlier) {
     // Going back from the first version means sharing nothing.
@@ -216,24 +217,24 @@ final class ShareCalls {
       Draft draft, boolean allowsSecrets, Map<String, Object> document) {
     SharedContent content = draft.content().orElseThrow();
     if (isTooLong(content.yaml())) {
-      return List.of(configuration.fileFault(draft.file(), TOO_LONG));
+      return List.of(configuration.fileError(draft.file(), TOO_LONG));
     } else if (bytes(String.join("", content.scripts().values())) > SharedContent.SCRIPTS_BYTES_MAX
-        || TextParts.cutChained(content.packedScripts()).size() > TextParts.CHAINED.partsMax()) {
+        || TextParts.splitChained(content.packedScripts()).size() > TextParts.CHAINED.partsMax()) {
       return List.of(
-          configuration.fileFault(
+          configuration.fileError(
               draft.file(),
               "its scripts are too long: together at most 60 kB, and 30 kB when compressed; let a short script fetch the rest"));
     }
-    Set<String> offered = client.query(ShareCalls::offered);
-    NodeConfiguration.Checked checked =
+    Set<String> offered = client.query(ShareCalls::offeredActions);
+    NodeConfiguration.CheckResult checked =
         configuration.check(
             draft.file(),
             content,
-            name -> offered.contains(name) || draft.again().isPresent(),
-            allowsSecrets || draft.again().isPresent());
+            name -> offered.contains(name) || draft.restoredFrom().isPresent(),
+            allowsSecrets || draft.restoredFrom().isPresent());
     // Masking makes a text longer.
-    if (checked.faults().isEmpty() && isTooLong(configuration.split(content.yaml()).whole())) {
-      return List.of(configuration.fileFault(draft.file(), TOO_LONG));
+    if (checked.faults().isEmpty() && isTooLong(configuration.split(content.yaml()).original())) {
+      return List.of(configuration.fileError(draft.file(), TOO_LONG));
     }
     document.put("checks", checked.checks());
     document.put("rules", checked.rules());
@@ -243,7 +244,7 @@ final class ShareCalls {
   }
 
   private static boolean isTooLong(String yaml) {
-    return bytes(yaml) > SharedText.BYTES_MAX || TextParts.cut(yaml).size() > TextParts.PARTS_MAX;
+    return bytes(yaml) > SharedText.BYTES_MAX || TextParts.split(yaml).size() > TextParts.PARTS_MAX;
   }
 
   private static int bytes(String text) {
@@ -279,11 +280,11 @@ final class ShareCalls {
       return Optional.empty();
     }
     Function<Map<String, String>, TaskKey> part = facts -> write(Rollout.PART, facts);
-    return Optional.of(part.apply(TextParts.CHAINED.writeRest(TextParts.cutChained(text), part)));
+    return Optional.of(part.apply(TextParts.CHAINED.writeRest(TextParts.splitChained(text), part)));
   }
 
   /** Returns the actions that members offer to tasks. */
-  private static Set<String> offered(SwarmNode node) {
+  private static Set<String> offeredActions(SwarmNode node) {
     return node.roster().members().stream()
         .flatMap(member -> node.profile(member.author()).stream())
         .flatMap(profile -> profile.actions().stream())

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
  * The stored known-good shared settings, with which a node starts. New settings are stored only
  * after their trial, so a node that dies during a trial starts with the old ones.
  *
- * @param tries the number of unfinished trials, by settings ID
+ * @param unfinishedTrials the number of unfinished trials, by settings ID
  */
-public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> tries) {
+public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> unfinishedTrials) {
   private static final Logger LOG = LoggerFactory.getLogger(SharedFile.class);
 
   /**
@@ -32,25 +32,26 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
 
   public SharedFile {
     texts = List.copyOf(texts);
-    tries = Collections.unmodifiableSortedMap(new TreeMap<>(tries));
+    unfinishedTrials = Collections.unmodifiableSortedMap(new TreeMap<>(unfinishedTrials));
   }
 
   /** Returns the file in a data folder; it may be removed while the node does not run. */
-  public static Path in(Path dataDir) {
+  public static Path pathIn(Path dataDir) {
     return dataDir.resolve("shared-settings.json");
   }
 
   /** Reads the file. A missing or damaged one has no texts: the node finds them in its ledger. */
   public static SharedFile read(Path dataDir) {
-    Path file = in(dataDir);
+    Path file = pathIn(dataDir);
     try {
       if (Files.exists(file)) {
         Map<String, Object> content = JSON.std.mapFrom(PrivateText.read(file, BYTES_MAX));
-        SortedMap<String, Integer> tries = new TreeMap<>();
+        SortedMap<String, Integer> unfinishedTrials = new TreeMap<>();
         new Arguments(content == null ? Map.of() : content)
             .stringMap("tries")
-            .forEach((id, count) -> tries.put(id, Integer.valueOf(count)));
-        return new SharedFile(SharedText.of(content == null ? null : content.get("texts")), tries);
+            .forEach((id, count) -> unfinishedTrials.put(id, Integer.valueOf(count)));
+        return new SharedFile(
+            SharedText.of(content == null ? null : content.get("texts")), unfinishedTrials);
       }
     } catch (IOException | IllegalArgumentException e) {
       LOG.debug("shared-settings=not-read reason=\"{}\"", e.getMessage());
@@ -61,6 +62,7 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
   /** Writes the file, blocking until it is durable. */
   void write(Path dataDir) throws IOException {
     List<Map<String, Object>> documents = texts.stream().map(SharedText::document).toList();
-    PrivateText.write(in(dataDir), JSON.std.asString(Map.of("texts", documents, "tries", tries)));
+    PrivateText.write(
+        pathIn(dataDir), JSON.std.asString(Map.of("texts", documents, "tries", unfinishedTrials)));
   }
 }

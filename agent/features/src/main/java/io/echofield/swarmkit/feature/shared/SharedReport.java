@@ -29,7 +29,7 @@ final class SharedReport {
    * Time after which a machine that has the settings but has not answered is assumed to be too old.
    * It normally answers within seconds, but a slow link may delay that.
    */
-  private static final long ANSWER_MILLIS = 60_000;
+  private static final long ANSWER_TIMEOUT_MILLIS = 60_000;
 
   private final SwarmNode node;
   private final boolean live;
@@ -39,9 +39,9 @@ final class SharedReport {
 
   /**
    * Rows of first-release machines, by settings text. They cannot report the features that {@link
-   * SplitText#showing} hides from them.
+   * SplitText#withReplacements} hides from them.
    */
-  private final Map<String, List<Row>> ofFirstRelease = new HashMap<>();
+  private final Map<String, List<Row>> firstReleaseRowsByYaml = new HashMap<>();
 
   /**
    * By text: the machines that have applied it without any {@link NodeConfiguration#maskedKeys}.
@@ -56,7 +56,7 @@ final class SharedReport {
   SharedReport(SwarmNode node, boolean live, SharedVersions versions) {
     this.node = node;
     this.live = live;
-    versions.ignored().forEach(share -> ignored.add(ignored(share, "no-operator")));
+    versions.ignored().forEach(share -> ignored.add(ignoredRow(share, "no-operator")));
     List<Rollout> newest = new ArrayList<>();
     for (List<Rollout> shares : versions.byLabel().values()) {
       Rollout first = shares.get(0);
@@ -67,21 +67,22 @@ final class SharedReport {
           .filter(other -> !other.author().equals(first.author()))
           .filter(
               other -> other.number() == first.number() || other.time().compareTo(first.time()) > 0)
-          .forEach(other -> ignored.add(ignored(other, "overtaken")));
+          .forEach(other -> ignored.add(ignoredRow(other, "overtaken")));
     }
-    settings = newest.stream().sorted(Rollout.LAYERS).map(this::settings).toList();
+    settings = newest.stream().sorted(Rollout.BY_PRECEDENCE).map(this::settingsRow).toList();
   }
 
   /** Builds the response. It parses the settings, so it must not be called on the driver thread. */
   Map<String, Object> document(NodeConfiguration configuration) {
     for (Map<String, Object> row : settings) {
-      NodeConfiguration.Checked counts = configuration.count(row.get("text").toString());
+      NodeConfiguration.CheckResult counts = configuration.count(row.get("text").toString());
       row.put("text", configuration.unmask(row.get("text").toString()));
       row.put("rules", counts.rules());
       row.put("schedules", counts.schedules());
     }
-    ofFirstRelease.forEach(
-        (yaml, rows) -> configuration.lacking(yaml).forEach(phrase -> addDetail(rows, phrase)));
+    firstReleaseRowsByYaml.forEach(
+        (yaml, rows) ->
+            configuration.unsupportedFeatures(yaml).forEach(phrase -> addDetail(rows, phrase)));
     withoutMaskedKeys.forEach(
         (yaml, rows) -> {
           List<String> keys = configuration.maskedKeys(yaml);
@@ -94,14 +95,17 @@ final class SharedReport {
 
   private static void addDetail(List<Row> rows, String phrase) {
     for (Row row : rows) {
-      row.merge("detail", phrase, (said, more) -> said.equals("") ? more : said + "; " + more);
+      row.merge(
+          "detail",
+          phrase,
+          (existing, more) -> existing.equals("") ? more : existing + "; " + more);
     }
   }
 
   /** Returns the members that are known to have a label. */
   static List<String> names(SwarmNode node, String label) {
     return members(node)
-        .filter(one -> has(node, one, label))
+        .filter(one -> hasLabel(node, one, label))
         .map(one -> one.name().text())
         .toList();
   }
@@ -111,12 +115,12 @@ final class SharedReport {
         .sorted(Comparator.comparing(one -> one.name().text(), NaturalOrder.NAMES));
   }
 
-  static boolean has(SwarmNode node, Member member, String label) {
+  static boolean hasLabel(SwarmNode node, Member member, String label) {
     Map<String, String> labels = node.profile(member.author()).orElse(NodeProfile.BLANK).labels();
-    return Rollout.isFor(label, member.name().text(), labels);
+    return Rollout.matches(label, member.name().text(), labels);
   }
 
-  private Row ignored(Rollout share, String why) {
+  private Row ignoredRow(Rollout share, String why) {
     return row(share).with("why", why);
   }
 
@@ -130,7 +134,7 @@ final class SharedReport {
         .with("time", Instant.ofEpochMilli(share.time().wallMillis()).toString());
   }
 
-  private Map<String, Object> settings(Rollout share) {
+  private Map<String, Object> settingsRow(Rollout share) {
     Map<String, Object> row = row(share);
     row.put("stop", share.isStop());
     row.put("by_removed", node.roster().member(share.author()).isEmpty());
@@ -148,34 +152,37 @@ final class SharedReport {
             // A radio link delivers answers but not labels.
             .filter(
                 one ->
-                    has(node, one, share.label())
+                    hasLabel(node, one, share.label())
                         || (node.profile(one.author()).isEmpty()
                             && answers.containsKey(one.author())))
             .map(
-                one -> machine(one, share, content, Optional.ofNullable(answers.get(one.author()))))
+                one ->
+                    machineRow(one, share, content, Optional.ofNullable(answers.get(one.author()))))
             .toList());
     return row;
   }
 
-  private Map<String, Object> machine(
+  private Map<String, Object> machineRow(
       Member member, Rollout share, SharedContent content, Optional<MemberAnswer> answer) {
 
     Optional<PeerView> view = node.board().view(member.author(), nowMillis);
     String state =
-        answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share));
+        answer
+            .map(one -> one.state().word())
+            .orElseGet(() -> stateWithoutAnswer(view, member, share));
     Row row = new Row();
     if (new PeerAbilities(node, member.author()).isFirstRelease()
         && answer.filter(RolloutRemarks::hasReadAll).isPresent()) {
-      ofFirstRelease.computeIfAbsent(content.yaml(), any -> new ArrayList<>()).add(row);
+      firstReleaseRowsByYaml.computeIfAbsent(content.yaml(), any -> new ArrayList<>()).add(row);
     }
     if (answer.filter(RolloutRemarks::skippedMasked).isPresent()) {
       withoutMaskedKeys.computeIfAbsent(content.yaml(), yaml -> new ArrayList<>()).add(row);
     }
     return row.with("node", member.name().text())
         .with("state", state)
-        .with("detail", answer.map(RolloutRemarks::forPeople).orElse(""))
+        .with("detail", answer.map(RolloutRemarks::displayText).orElse(""))
         .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
-        .with("repairs", answer.filter(RolloutRemarks::repairs).isPresent())
+        .with("repairs", answer.filter(RolloutRemarks::runsRepairs).isPresent())
         .with("mode", node.profile(member.author()).map(NodeProfile::remediation).orElse(""))
         .with("needs", node.profile(member.author()).orElse(NodeProfile.BLANK).needs())
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
@@ -183,13 +190,13 @@ final class SharedReport {
 
   /** Whether a machine has applied the text without seeing its scripts and schedules. */
   private static boolean isOutdated(MemberAnswer answer, Rollout share) {
-    return share.lines().isPresent()
+    return share.newerLines().isPresent()
         && answer.state() == MemberAnswer.State.APPLIED
         && !RolloutRemarks.hasReadAll(answer);
   }
 
   /** Returns why a machine has not answered. */
-  private String silence(Optional<PeerView> view, Member member, Rollout share) {
+  private String stateWithoutAnswer(Optional<PeerView> view, Member member, Rollout share) {
     if (member.author().equals(node.self())) {
       return live ? "sent" : "away";
     } else if (view.filter(peer -> peer.state().isReachable()).isEmpty()) {
@@ -198,7 +205,7 @@ final class SharedReport {
     // No release advertises support for shared settings, so infer it from whether the machine
     // answers.
     Optional<HealthReport> report = view.flatMap(PeerView::peer).flatMap(Peer::report);
-    boolean hasThem =
+    boolean hasSettings =
         report.map(HealthReport::ledgerPrefix).equals(node.report().map(HealthReport::ledgerPrefix))
             || node.ledger().reader().live(share.key()).stream()
                 .filter(stored -> stored.entry().body() instanceof Body.Create)
@@ -208,6 +215,6 @@ final class SharedReport {
             .map(last -> last.time().wallMillis() - last.uptimeSeconds() * 1_000)
             .orElse(nowMillis);
     long waitedMillis = nowMillis - Math.max(startedMillis, share.time().wallMillis());
-    return hasThem && waitedMillis > ANSWER_MILLIS ? "old-version" : "sent";
+    return hasSettings && waitedMillis > ANSWER_TIMEOUT_MILLIS ? "old-version" : "sent";
   }
 }

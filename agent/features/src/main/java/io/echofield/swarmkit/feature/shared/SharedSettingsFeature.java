@@ -17,22 +17,23 @@ import java.util.Optional;
 final class SharedSettingsFeature implements Feature {
   private final FeatureContext node;
   private final NodeConfiguration configuration;
-  private final ScriptWait orders;
+  private final ScriptWait scriptWait;
   private volatile Optional<SharedSettingsService> service = Optional.empty();
 
-  SharedSettingsFeature(FeatureContext node, NodeConfiguration configuration, ScriptWait orders) {
+  SharedSettingsFeature(
+      FeatureContext node, NodeConfiguration configuration, ScriptWait scriptWait) {
     this.node = node;
     this.configuration = configuration;
-    this.orders = orders;
+    this.scriptWait = scriptWait;
   }
 
   @Override
   public void start() {
     if (node.isLive() && node.swarmTitle().isPresent()) {
-      service = Optional.of(new SharedSettingsService(node, configuration, orders));
+      service = Optional.of(new SharedSettingsService(node, configuration, scriptWait));
       service.get().start();
     } else {
-      orders.switchOff();
+      scriptWait.disable();
     }
   }
 
@@ -54,7 +55,7 @@ final class SharedSettingsFeature implements Feature {
             .mutating("change the shared settings");
     return List.of(
         Call.of(share, calls::share).withDryRun("check"),
-        Call.of(CallSignature.of("config.shared"), calls::shared).asShortRunning());
+        Call.of(CallSignature.of("config.shared"), calls::listShared).asShortRunning());
   }
 
   @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class SharedSettingsModule extends FeatureModule {
   @Provides
   @Singleton
-  ScriptWait orders() {
+  ScriptWait scriptWait() {
     return new ScriptWait(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
   }
 
@@ -27,12 +27,12 @@ public final class SharedSettingsModule extends FeatureModule {
   }
 
   @ProvidesIntoSet
-  ExecutionHook hook(ScriptWait orders) {
-    return orders;
+  ExecutionHook hook(ScriptWait scriptWait) {
+    return scriptWait;
   }
 
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, NodeConfiguration configuration, ScriptWait orders) {
-    return new SharedSettingsFeature(node, configuration, orders);
+  Feature feature(FeatureContext node, NodeConfiguration configuration, ScriptWait scriptWait) {
+    return new SharedSettingsFeature(node, configuration, scriptWait);
   }
 }

@@ -37,7 +37,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   /** Maximum duration of a trial. A health cycle gives its checks 20 s. */
   private static final long TRIAL_SECONDS_MAX = 25;
 
-  private static final long TRIAL_LOOK_MILLIS = 100;
+  private static final long TRIAL_POLL_MILLIS = 100;
 
   // Set at construction.
   private final FeatureContext context;
@@ -47,29 +47,29 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   private final LedgerWatch watch;
 
   // Confined to the LedgerWatch thread.
-  private final Map<String, String> failures = new TreeMap<>();
+  private final Map<String, String> failureById = new TreeMap<>();
   private final Set<String> failedTogether = new TreeSet<>();
-  private final Map<TaskKey, MemberAnswer> given = new TreeMap<>();
-  private final Set<TaskKey> logged = new TreeSet<>();
+  private final Map<TaskKey, MemberAnswer> sentAnswers = new TreeMap<>();
+  private final Set<TaskKey> loggedRollouts = new TreeSet<>();
   private boolean lacksScripts;
 
   // Accessed from any thread.
   private volatile SharedFile stored;
   private volatile boolean onTrial;
-  private volatile List<SharedText> inForce;
+  private volatile List<SharedText> activeTexts;
   private volatile List<Reason> problems = List.of();
 
   /** Creates the service without starting it. */
   SharedSettingsService(
-      FeatureContext context, NodeConfiguration configuration, ScriptWait orders) {
+      FeatureContext context, NodeConfiguration configuration, ScriptWait scriptWait) {
     this.context = context;
     this.configuration = configuration;
     this.stored = SharedFile.read(context.dataDir());
-    this.inForce = stored.texts();
+    this.activeTexts = stored.texts();
     this.driver = context.driver();
     this.client = new NodeClient(driver);
-    this.watch = new LedgerWatch(driver, this, orders);
-    orders.onWaiting(watch::lookSoon);
+    this.watch = new LedgerWatch(driver, this, scriptWait);
+    scriptWait.onWaiting(watch::pollSoon);
   }
 
   /** Starts watching the ledger. */
@@ -91,18 +91,20 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   public boolean run() throws IOException, InterruptedException {
     lacksScripts = false;
     SharedVersions versions = SharedVersions.read(client);
-    versions.ignored().stream().filter(share -> logged.add(share.key())).forEach(this::logIgnored);
-    SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.LAYERS);
+    versions.ignored().stream()
+        .filter(share -> loggedRollouts.add(share.key()))
+        .forEach(this::logIgnored);
+    SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.BY_PRECEDENCE);
     Map<Rollout, MemberAnswer> answers = new LinkedHashMap<>();
     for (List<Rollout> shares : versions.byLabel().values()) {
-      if (Rollout.isFor(shares.get(0).label(), context.name().text(), configuration.labels())) {
+      if (Rollout.matches(shares.get(0).label(), context.name().text(), configuration.labels())) {
         choose(shares, wanted, answers);
       }
     }
     problems = answers.entrySet().stream().map(SharedSettingsService::problem).toList();
     List<SharedText> texts =
         wanted.values().stream().filter(text -> !text.yaml().isEmpty()).toList();
-    boolean same = texts.equals(stored.texts()) && texts.equals(inForce);
+    boolean same = texts.equals(stored.texts()) && texts.equals(activeTexts);
     if (!same && NodeAnswers.await(driver.acts())) {
       MemberAnswer waits =
           new MemberAnswer(MemberAnswer.State.WAITING, "an action is still running");
@@ -112,13 +114,14 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
           .values()
           .removeIf(
               text ->
-                  inForce.contains(text)
+                  activeTexts.contains(text)
                       || (text.yaml().isEmpty()
-                          && inForce.stream().noneMatch(one -> one.label().equals(text.label()))));
+                          && activeTexts.stream()
+                              .noneMatch(one -> one.label().equals(text.label()))));
       wanted.keySet().forEach(share -> answers.put(share, waits));
-      boolean unused = answer(answers);
+      boolean unused = sendAnswers(answers);
       return false;
-    } else if (!same && !trial(texts)) {
+    } else if (!same && !runTrial(texts)) {
       return false;
     }
     if (!wanted.isEmpty()) {
@@ -128,9 +131,9 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
               answers.put(
                   share,
                   RolloutRemarks.applied(
-                      share.lines().isPresent(), all.getOrDefault(text, List.of()))));
+                      share.newerLines().isPresent(), all.getOrDefault(text, List.of()))));
     }
-    return answer(answers);
+    return sendAnswers(answers);
   }
 
   /**
@@ -146,16 +149,16 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
         continue;
       }
       SharedContent content = read.get().fold(good -> good, reason -> SharedContent.NONE);
-      String by = client.query(swarm -> swarm.nameOf(share.author()));
+      String operatorName = client.query(swarm -> swarm.nameOf(share.author()));
       SharedText text =
           new SharedText(
               share.key().toString(),
               share.number(),
               share.label(),
-              by,
+              operatorName,
               content.yaml(),
               content.scripts());
-      Optional<String> fault = read.get().fold(good -> fault(text), Optional::of);
+      Optional<String> fault = read.get().fold(good -> refusalReason(text), Optional::of);
       if (fault.isEmpty()) {
         wanted.put(share, text);
         return;
@@ -165,29 +168,29 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     }
   }
 
-  private Optional<String> fault(SharedText text) {
-    if (failures.containsKey(text.id())) {
-      return Optional.of("the agent cannot run with them: " + failures.get(text.id()));
+  private Optional<String> refusalReason(SharedText text) {
+    if (failureById.containsKey(text.id())) {
+      return Optional.of("the agent cannot run with them: " + failureById.get(text.id()));
     }
-    return stored.tries().getOrDefault(text.id(), 0) >= TRIES_MAX
+    return stored.unfinishedTrials().getOrDefault(text.id(), 0) >= TRIES_MAX
         ? Optional.of("the agent ended twice while it tried them")
-        : configuration.fault(text);
+        : configuration.firstError(text);
   }
 
   /**
    * Tries one step towards the wanted settings. Returns whether all of them are now applied and
    * saved.
    */
-  private boolean trial(List<SharedText> wanted) throws IOException, InterruptedException {
+  private boolean runTrial(List<SharedText> wanted) throws IOException, InterruptedException {
     SharedFile before = stored;
     RolloutStep trial = RolloutStep.next(before.texts(), wanted, this::hasFailed);
     List<SharedText> texts = trial.texts();
-    SortedMap<String, Integer> tries = new TreeMap<>(before.tries());
+    SortedMap<String, Integer> tries = new TreeMap<>(before.unfinishedTrials());
     trial.suspects().forEach(text -> tries.merge(text.id(), 1, Integer::sum));
     new SharedFile(before.texts(), tries).write(context.dataDir());
     onTrial = true;
-    boolean used = use(trial);
-    inForce = used ? texts : inForce;
+    boolean used = tryApply(trial);
+    activeTexts = used ? texts : activeTexts;
     // Throws if the node has ended with an error, so that the trial counts as failed.
     awaitCycle();
     if (used) {
@@ -202,16 +205,16 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   }
 
   private boolean hasFailed(SharedText text) {
-    return stored.tries().containsKey(text.id()) || failedTogether.contains(text.id());
+    return stored.unfinishedTrials().containsKey(text.id()) || failedTogether.contains(text.id());
   }
 
-  private boolean use(RolloutStep trial) {
+  private boolean tryApply(RolloutStep trial) {
     try {
-      return configuration.use(trial.texts());
-    } catch (NodeConfiguration.Unusable e) {
+      return configuration.apply(trial.texts());
+    } catch (NodeConfiguration.UnusableSettingsException e) {
       LOG.warn("shared-settings=not-applied reason=\"{}\"", String.valueOf(e.getCause()));
       if (trial.suspects().size() == 1) {
-        failures.put(trial.suspects().get(0).id(), e.getMessage());
+        failureById.put(trial.suspects().get(0).id(), e.getMessage());
       } else {
         trial.suspects().forEach(text -> failedTogether.add(text.id()));
       }
@@ -222,19 +225,19 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   private void awaitCycle() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRIAL_SECONDS_MAX);
     while (!client.query(SwarmNode::hasChecked) && System.nanoTime() < end) {
-      Thread.sleep(TRIAL_LOOK_MILLIS);
+      Thread.sleep(TRIAL_POLL_MILLIS);
     }
   }
 
   /** Writes the answers that the ledger does not have yet; returns false if it could not. */
-  private boolean answer(Map<Rollout, MemberAnswer> answers) {
+  private boolean sendAnswers(Map<Rollout, MemberAnswer> answers) {
     for (Map.Entry<Rollout, MemberAnswer> each : answers.entrySet()) {
       TaskKey share = each.getKey().key();
-      MemberAnswer answer = RolloutRemarks.fitting(each.getValue());
-      if (!answer.equals(given.get(share)) && !answer.publish(share, client)) {
+      MemberAnswer answer = RolloutRemarks.truncate(each.getValue());
+      if (!answer.equals(sentAnswers.get(share)) && !answer.publish(share, client)) {
         return false;
       }
-      given.put(share, answer);
+      sentAnswers.put(share, answer);
     }
     return true;
   }
@@ -247,8 +250,8 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   }
 
   private void logIgnored(Rollout share) {
-    String by = client.query(swarm -> swarm.nameOf(share.author()));
-    LOG.warn("shared-settings=ignored by={} reason=\"it is not an operator\"", by);
+    String operatorName = client.query(swarm -> swarm.nameOf(share.author()));
+    LOG.warn("shared-settings=ignored by={} reason=\"it is not an operator\"", operatorName);
   }
 
   @Override

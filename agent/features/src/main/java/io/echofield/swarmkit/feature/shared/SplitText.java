@@ -11,47 +11,50 @@ import java.util.stream.IntStream;
  * A shared file in two texts, because release 05d015c2 refuses a whole text with an unknown key.
  * Each line is in one of them and empty in the other, so mistakes have the same place everywhere.
  *
- * @param known the lines that all releases understand: checks, limits and rules
- * @param newer the lines of {@code scripts} and {@code schedules}; empty if there are none
+ * @param baseLines the lines that all releases understand: checks, limits and rules
+ * @param newerLines the lines of {@code scripts} and {@code schedules}; empty if there are none
  */
-public record SplitText(String known, String newer) {
+public record SplitText(String baseLines, String newerLines) {
   /** Starts a comment that preserves the original of a rewritten line. */
-  private static final String WRITTEN = " #written:";
+  private static final String ORIGINAL_MARKER = " #written:";
 
   /** Splits a file. {@code isNewer} is given line numbers starting at 1. */
   public static SplitText of(String yaml, IntPredicate isNewer) {
-    StringJoiner known = new StringJoiner("\n");
-    StringJoiner newer = new StringJoiner("\n");
+    StringJoiner baseLines = new StringJoiner("\n");
+    StringJoiner newerLines = new StringJoiner("\n");
     int number = 0;
     for (String line : lines(yaml)) {
       boolean moves = isNewer.test(++number);
-      known.add(moves ? "" : line);
-      newer.add(moves ? line : "");
+      baseLines.add(moves ? "" : line);
+      newerLines.add(moves ? line : "");
     }
-    return new SplitText(known.toString(), newer.toString().isBlank() ? "" : newer.toString());
+    return new SplitText(
+        baseLines.toString(), newerLines.toString().isBlank() ? "" : newerLines.toString());
   }
 
   /**
    * Rewrites lines for releases that read scripts and schedules but do not support all their keys.
    * The original of each line is kept in a comment.
    *
-   * @param instead the replacement lines, by line number starting at 1
+   * @param replacements the replacement lines, by line number starting at 1
    */
-  public SplitText showing(Map<Integer, String> instead) {
+  public SplitText withReplacements(Map<Integer, String> replacements) {
     StringJoiner shown = new StringJoiner("\n");
     int number = 0;
-    for (String line : lines(newer)) {
-      String words = instead.getOrDefault(++number, line).replace(WRITTEN, " #");
-      shown.add(words.equals(line) ? line : words.stripTrailing() + WRITTEN + line);
+    for (String line : lines(newerLines)) {
+      String words = replacements.getOrDefault(++number, line).replace(ORIGINAL_MARKER, " #");
+      shown.add(words.equals(line) ? line : words.stripTrailing() + ORIGINAL_MARKER + line);
     }
-    return new SplitText(known, shown.toString());
+    return new SplitText(baseLines, shown.toString());
   }
 
   /** Reassembles the original file. */
-  public String whole() {
-    List<String> first = lines(known);
+  public String original() {
+    List<String> first = lines(baseLines);
     List<String> second =
-        lines(newer).stream().map(line -> line.replaceFirst("^.*?" + WRITTEN, "")).toList();
+        lines(newerLines).stream()
+            .map(line -> line.replaceFirst("^.*?" + ORIGINAL_MARKER, ""))
+            .toList();
     return IntStream.range(0, first.size())
         .mapToObj(i -> first.get(i) + (i < second.size() ? second.get(i) : ""))
         .collect(Collectors.joining("\n"));

@@ -33,7 +33,7 @@ final class TextParts {
   private TextParts() {}
 
   /** Returns the parameters of each part. There may be more than {@link #PARTS_MAX}. */
-  static List<SortedMap<String, String>> cut(String text) {
+  static List<SortedMap<String, String>> split(String text) {
     return LISTED.split(pack(text));
   }
 
@@ -47,8 +47,8 @@ final class TextParts {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
   }
 
-  /** Like {@link #cut(String)}, for {@link #CHAINED} parts. */
-  static List<SortedMap<String, String>> cutChained(String text) {
+  /** Like {@link #split(String)}, for {@link #CHAINED} parts. */
+  static List<SortedMap<String, String>> splitChained(String text) {
     return CHAINED.split(pack(text));
   }
 
@@ -57,18 +57,18 @@ final class TextParts {
     return unpack(LISTED.join(parts), SharedText.BYTES_MAX, true);
   }
 
-  /** Decodes the text that {@link #cutChained} encoded. */
-  static Decoded<String> joinChained(String letters) {
-    return unpack(letters, CHAINED_BYTES_MAX, false);
+  /** Decodes the text that {@link #splitChained} encoded. */
+  static Decoded<String> joinChained(String base64) {
+    return unpack(base64, CHAINED_BYTES_MAX, false);
   }
 
   /**
    * Decodes and decompresses a text. With {@code isFile}, the bytes are decoded like a user-edited
    * file.
    */
-  private static Decoded<String> unpack(String letters, int bytesMax, boolean isFile) {
+  private static Decoded<String> unpack(String base64, int bytesMax, boolean isFile) {
     try (InflaterInputStream in =
-        new InflaterInputStream(new ByteArrayInputStream(Base64.getUrlDecoder().decode(letters)))) {
+        new InflaterInputStream(new ByteArrayInputStream(Base64.getUrlDecoder().decode(base64)))) {
       byte[] bytes = in.readNBytes(bytesMax + 1);
       if (bytes.length > bytesMax) {
         return new Decoded.Rejected<>("the text has more than " + bytesMax + " bytes");

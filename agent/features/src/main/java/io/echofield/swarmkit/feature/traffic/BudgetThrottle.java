@@ -12,7 +12,7 @@ final class BudgetThrottle {
    * Maximum slowdown factor. A larger one saves little, because the connection's own overhead stays
    * the same.
    */
-  static final int SLOWEST = 4;
+  static final int SLOWDOWN_MAX = 4;
 
   /** A forecast may exceed the rest of the budget by this much before the link slows down. */
   private static final double TOLERANCE = 1.1;
@@ -27,21 +27,22 @@ final class BudgetThrottle {
   /**
    * Returns the factor by which to lengthen the intervals; 1 means no slowdown.
    *
-   * @param slower the current slowdown factor
-   * @param leftBytes the remaining budget for the month
+   * @param slowdown the current slowdown factor
+   * @param remainingBytes the remaining budget for the month
    * @param forecastBytes what the link would transfer until the end of the month with the usual
    *     intervals
    */
-  static int next(int slower, long leftBytes, double forecastBytes) {
-    if (leftBytes <= 0) {
-      return SLOWEST;
+  static int nextSlowdown(int slowdown, long remainingBytes, double forecastBytes) {
+    if (remainingBytes <= 0) {
+      return SLOWDOWN_MAX;
     }
-    if (slower < SLOWEST && forecastBytes / slower > leftBytes * TOLERANCE) {
-      return (int) Math.min(SLOWEST, Math.max(slower + 1, Math.ceil(forecastBytes / leftBytes)));
+    if (slowdown < SLOWDOWN_MAX && forecastBytes / slowdown > remainingBytes * TOLERANCE) {
+      return (int)
+          Math.min(SLOWDOWN_MAX, Math.max(slowdown + 1, Math.ceil(forecastBytes / remainingBytes)));
     }
-    if (slower > 1 && forecastBytes / (slower - 1) < leftBytes * (1 - RESERVE)) {
-      return slower - 1;
+    if (slowdown > 1 && forecastBytes / (slowdown - 1) < remainingBytes * (1 - RESERVE)) {
+      return slowdown - 1;
     }
-    return slower;
+    return slowdown;
   }
 }

@@ -26,40 +26,40 @@ final class LinkUsage {
   static final int DAYS_MAX = 70;
 
   /** Age up to which recorded traffic is redated when the clock is set. */
-  static final long FRESH_MILLIS = Duration.ofDays(1).toMillis();
+  static final long REDATE_WINDOW_MILLIS = Duration.ofDays(1).toMillis();
 
   /** Interval within which recent amounts are merged into one. */
-  private static final long GRAIN_MILLIS = Duration.ofHours(1).toMillis();
+  private static final long MERGE_INTERVAL_MILLIS = Duration.ofHours(1).toMillis();
 
   private static final long LONG_AGO_MILLIS = Long.MIN_VALUE / 2;
 
   /** Minimum observation time for a monthly forecast. */
-  static final long PACE_MILLIS_MIN = Duration.ofHours(6).toMillis();
+  static final long FORECAST_MILLIS_MIN = Duration.ofHours(6).toMillis();
 
   /** A recently counted amount, with its wall-clock and monotonic time. */
-  private record Fresh(Now at, LocalDate day, TrafficAmount amount) {}
+  private record RecentAmount(Now at, LocalDate day, TrafficAmount amount) {}
 
   private final ZoneId zone;
   private final SortedMap<LocalDate, TrafficAmount> days = new TreeMap<>();
-  private final Deque<Fresh> fresh = new ArrayDeque<>();
+  private final Deque<RecentAmount> recentAmounts = new ArrayDeque<>();
 
   /** When counting began. */
-  private Now begun;
+  private Now startedAt;
 
   /** Begins to count. */
-  LinkUsage(ZoneId zone, Now begun) {
+  LinkUsage(ZoneId zone, Now startedAt) {
     this.zone = zone;
-    this.begun = begun;
+    this.startedAt = startedAt;
   }
 
   /** Restores the usage from an earlier process. */
-  LinkUsage(ZoneId zone, long begunWallMillis, Map<LocalDate, TrafficAmount> days) {
-    this(zone, new Now(begunWallMillis, LONG_AGO_MILLIS));
+  LinkUsage(ZoneId zone, long startWallMillis, Map<LocalDate, TrafficAmount> days) {
+    this(zone, new Now(startWallMillis, LONG_AGO_MILLIS));
     this.days.putAll(days);
   }
 
-  long begunWallMillis() {
-    return begun.wallMillis();
+  long startWallMillis() {
+    return startedAt.wallMillis();
   }
 
   SortedMap<LocalDate, TrafficAmount> days() {
@@ -69,19 +69,19 @@ final class LinkUsage {
   /** Counts bytes that were transferred just now. */
   void add(Now now, TrafficAmount amount) {
     LocalDate today = day(now.wallMillis());
-    fresh.removeIf(each -> now.monoMillis() - each.at.monoMillis() > FRESH_MILLIS);
-    Fresh last = fresh.peekLast();
+    recentAmounts.removeIf(each -> now.monoMillis() - each.at.monoMillis() > REDATE_WINDOW_MILLIS);
+    RecentAmount last = recentAmounts.peekLast();
     if (last != null
         && last.day.equals(today)
-        && now.monoMillis() - last.at.monoMillis() < GRAIN_MILLIS) {
-      fresh.removeLast();
-      fresh.addLast(new Fresh(last.at, today, last.amount.plus(amount)));
+        && now.monoMillis() - last.at.monoMillis() < MERGE_INTERVAL_MILLIS) {
+      recentAmounts.removeLast();
+      recentAmounts.addLast(new RecentAmount(last.at, today, last.amount.plus(amount)));
     } else {
-      fresh.addLast(new Fresh(now, today, amount));
+      recentAmounts.addLast(new RecentAmount(now, today, amount));
     }
     record(today, amount);
     while (days.size() > DAYS_MAX) {
-      days.remove(farthest(today));
+      days.remove(farthestDay(today));
     }
   }
 
@@ -93,7 +93,7 @@ final class LinkUsage {
    * Returns the oldest or the newest day, whichever is farther from today. Either may have a wrong
    * date.
    */
-  private LocalDate farthest(LocalDate today) {
+  private LocalDate farthestDay(LocalDate today) {
     long before = today.toEpochDay() - days.firstKey().toEpochDay();
     long after = days.lastKey().toEpochDay() - today.toEpochDay();
     return before >= after ? days.firstKey() : days.lastKey();
@@ -103,20 +103,21 @@ final class LinkUsage {
    * Redates recent traffic after the clock was stepped by {@code stepMillis}, which may be
    * negative.
    */
-  void clockSet(Now now, long stepMillis) {
-    if (now.monoMillis() - begun.monoMillis() <= FRESH_MILLIS) {
-      begun = new Now(begun.wallMillis() + stepMillis, begun.monoMillis());
+  void onClockStep(Now now, long stepMillis) {
+    if (now.monoMillis() - startedAt.monoMillis() <= REDATE_WINDOW_MILLIS) {
+      startedAt = new Now(startedAt.wallMillis() + stepMillis, startedAt.monoMillis());
     }
-    int all = fresh.size();
+    int all = recentAmounts.size();
     for (int i = 0; i < all; i++) {
-      Fresh each = fresh.removeFirst();
-      if (now.monoMillis() - each.at.monoMillis() <= FRESH_MILLIS) {
+      RecentAmount each = recentAmounts.removeFirst();
+      if (now.monoMillis() - each.at.monoMillis() <= REDATE_WINDOW_MILLIS) {
         long wall = each.at.wallMillis() + stepMillis;
         LocalDate right = day(wall);
         days.computeIfPresent(each.day, (day, amount) -> amount.minus(each.amount));
         days.remove(each.day, TrafficAmount.NONE);
         record(right, each.amount);
-        fresh.addLast(new Fresh(new Now(wall, each.at.monoMillis()), right, each.amount));
+        recentAmounts.addLast(
+            new RecentAmount(new Now(wall, each.at.monoMillis()), right, each.amount));
       }
     }
   }
@@ -127,15 +128,16 @@ final class LinkUsage {
    *
    * @return the bytes that were moved; 0 if all dates are possible
    */
-  long correct(Now now) {
+  long fixImpossibleDates(Now now) {
     LocalDate today = day(now.wallMillis());
-    if (begun.wallMillis() > now.wallMillis() || !WallTime.isPlausible(begun.wallMillis())) {
-      begun = new Now(now.wallMillis() - FRESH_MILLIS, LONG_AGO_MILLIS);
+    if (startedAt.wallMillis() > now.wallMillis()
+        || !WallTime.isPlausible(startedAt.wallMillis())) {
+      startedAt = new Now(now.wallMillis() - REDATE_WINDOW_MILLIS, LONG_AGO_MILLIS);
     }
     TrafficAmount lost = TrafficAmount.NONE;
     for (LocalDate day : days.keySet().toArray(LocalDate[]::new)) {
       long begin = day.atStartOfDay(zone).toInstant().toEpochMilli();
-      if (day.isAfter(today) || !WallTime.isPlausible(begin + FRESH_MILLIS)) {
+      if (day.isAfter(today) || !WallTime.isPlausible(begin + REDATE_WINDOW_MILLIS)) {
         lost = lost.plus(days.remove(day));
       }
     }
@@ -151,26 +153,26 @@ final class LinkUsage {
 
   long monthBytes(Now now) {
     YearMonth month = YearMonth.from(day(now.wallMillis()));
-    return since(month.atDay(1), month.atEndOfMonth()).bytes();
+    return totalBetween(month.atDay(1), month.atEndOfMonth()).bytes();
   }
 
   /** Returns the traffic of yesterday and today. */
-  TrafficAmount lately(Now now) {
+  TrafficAmount recentTraffic(Now now) {
     LocalDate today = day(now.wallMillis());
-    return since(today.minusDays(1), today);
+    return totalBetween(today.minusDays(1), today);
   }
 
   /**
-   * Returns the length of the period that {@link #lately} covers: since the start of yesterday, or
-   * of counting.
+   * Returns the length of the period that {@link #recentTraffic} covers: since the start of
+   * yesterday, or of counting.
    */
-  long latelyMillis(Now now) {
+  long recentPeriodMillis(Now now) {
     LocalDate yesterday = day(now.wallMillis()).minusDays(1);
     long begin = yesterday.atStartOfDay(zone).toInstant().toEpochMilli();
-    return Math.max(0, now.wallMillis() - Math.max(begin, begun.wallMillis()));
+    return Math.max(0, now.wallMillis() - Math.max(begin, startedAt.wallMillis()));
   }
 
-  private TrafficAmount since(LocalDate first, LocalDate last) {
+  private TrafficAmount totalBetween(LocalDate first, LocalDate last) {
     return days.subMap(first, last.plusDays(1)).values().stream()
         .reduce(TrafficAmount.NONE, TrafficAmount::plus);
   }

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.feature.traffic.TrafficMeter.Kept;
+import io.echofield.swarmkit.feature.traffic.TrafficMeter.SavedUsage;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.Tariff;
@@ -31,28 +31,28 @@ import org.slf4j.LoggerFactory;
  */
 public final class TrafficCounter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficCounter.class);
-  private static final long LOOK_SECONDS = 60;
-  private static final long WRITE_MILLIS = TimeUnit.MINUTES.toMillis(10);
-  private static final long CLOSE_MILLIS = 2_000;
+  private static final long POLL_INTERVAL_SECONDS = 60;
+  private static final long WRITE_INTERVAL_MILLIS = TimeUnit.MINUTES.toMillis(10);
+  private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
   // Set at construction.
   private final NodeDriver driver;
   private final Supplier<Now> clocks = new Clocks();
   private final TrafficFile file;
-  private final TrafficMeter accounts;
-  private final ScheduledExecutorService thread = Daemons.timer("traffic");
+  private final TrafficMeter meter;
+  private final ScheduledExecutorService executor = Daemons.timer("traffic");
 
   // Confined to the executor's thread.
-  private SortedMap<LinkName, Kept> written;
+  private SortedMap<LinkName, SavedUsage> lastWritten;
   private long writtenMono;
-  private final Map<LinkName, Integer> pauses = new TreeMap<>();
+  private final Map<LinkName, Integer> slowdownByLink = new TreeMap<>();
 
   private TrafficCounter(Path file, Map<LinkName, Tariff> tariffs, NodeDriver driver) {
     this.driver = driver;
     this.file = new TrafficFile(file);
-    this.written = this.file.read();
+    this.lastWritten = this.file.read();
     Now now = clocks.get();
-    this.accounts = new TrafficMeter(now, ZoneId.systemDefault(), tariffs, written);
+    this.meter = new TrafficMeter(now, ZoneId.systemDefault(), tariffs, lastWritten);
     this.writtenMono = now.monoMillis();
   }
 
@@ -65,15 +65,16 @@ public final class TrafficCounter implements AutoCloseable {
   public static TrafficCounter start(Path file, Map<LinkName, Tariff> tariffs, NodeDriver driver) {
     TrafficCounter counter = new TrafficCounter(file, tariffs, driver);
     Future<?> unused =
-        counter.thread.scheduleWithFixedDelay(counter::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+        counter.executor.scheduleWithFixedDelay(
+            counter::poll, 0, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
     return counter;
   }
 
-  private void look() {
+  private void poll() {
     try {
       Now now = count();
-      accounts.pauses(now).forEach(this::slow);
-      if (now.monoMillis() - writtenMono >= WRITE_MILLIS) {
+      meter.updateSlowdowns(now).forEach(this::applySlowdown);
+      if (now.monoMillis() - writtenMono >= WRITE_INTERVAL_MILLIS) {
         writtenMono = now.monoMillis();
         write();
       }
@@ -86,29 +87,29 @@ public final class TrafficCounter implements AutoCloseable {
    * Applies a link's slowdown. An active one is reapplied each time, because the core forgets it if
    * the store is reopened after a failure.
    */
-  private void slow(LinkName link, int times) {
-    Integer before = pauses.put(link, times);
-    if (times > 1 || (before != null && before > 1)) {
-      driver.slow(link, times);
+  private void applySlowdown(LinkName link, int slowdown) {
+    Integer before = slowdownByLink.put(link, slowdown);
+    if (slowdown > 1 || (before != null && before > 1)) {
+      driver.slow(link, slowdown);
     }
   }
 
   private synchronized Now count() {
     Now now = clocks.get();
-    accounts.count(now, driver.links().stream().map(Link::status).toList());
+    meter.count(now, driver.links().stream().map(Link::status).toList());
     return now;
   }
 
   private void write() {
-    SortedMap<LinkName, Kept> kept = accounts.kept();
-    if (!kept.equals(written) && file.write(kept)) {
-      written = kept;
+    SortedMap<LinkName, SavedUsage> kept = meter.snapshot();
+    if (!kept.equals(lastWritten) && file.write(kept)) {
+      lastWritten = kept;
     }
   }
 
   /** Returns a link's traffic so far; empty if it is not counted. Thread-safe. */
-  public Optional<DataUse> use(LinkName link) {
-    return accounts.use(count(), link);
+  public Optional<DataUse> usage(LinkName link) {
+    return meter.usage(count(), link);
   }
 
   /**
@@ -117,12 +118,12 @@ public final class TrafficCounter implements AutoCloseable {
    */
   @Override
   public void close() {
-    thread.execute(
+    executor.execute(
         () -> {
           Now unused = count();
           write();
         });
-    thread.shutdown();
-    boolean unused = Daemons.awaitEnd(thread, CLOSE_MILLIS);
+    executor.shutdown();
+    boolean unused = Daemons.awaitEnd(executor, CLOSE_TIMEOUT_MILLIS);
   }
 }

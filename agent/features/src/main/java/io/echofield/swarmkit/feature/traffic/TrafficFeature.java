@@ -29,8 +29,8 @@ final class TrafficFeature implements Feature {
     }
   }
 
-  Optional<DataUse> use(LinkName link) {
-    return counter.flatMap(running -> running.use(link));
+  Optional<DataUse> usage(LinkName link) {
+    return counter.flatMap(running -> running.usage(link));
   }
 
   /**

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.traffic;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.feature.traffic.TrafficMeter.Kept;
+import io.echofield.swarmkit.feature.traffic.TrafficMeter.SavedUsage;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -32,19 +32,19 @@ final class TrafficFile {
   /** Upper bound for a plausible daily byte count. */
   private static final long DAY_BYTES_MAX = 1L << 50;
 
-  private static final String BEGUN = "begun";
-  private static final String SLOWER = "slower";
-  private static final String DAYS = "days";
+  private static final String START_KEY = "begun";
+  private static final String SLOWDOWN_KEY = "slower";
+  private static final String DAYS_KEY = "days";
 
   private final Path file;
-  private boolean failing;
+  private boolean writeFailing;
 
   TrafficFile(Path file) {
     this.file = file;
   }
 
-  SortedMap<LinkName, Kept> read() {
-    SortedMap<LinkName, Kept> accounts = new TreeMap<>();
+  SortedMap<LinkName, SavedUsage> read() {
+    SortedMap<LinkName, SavedUsage> accounts = new TreeMap<>();
     try {
       JSON.std
           .mapFrom(PrivateText.read(file, BYTES_MAX))
@@ -60,15 +60,16 @@ final class TrafficFile {
     return accounts;
   }
 
-  private void read(String link, Object document, Map<LinkName, Kept> accounts) {
+  private void read(String link, Object document, Map<LinkName, SavedUsage> accounts) {
     try {
       Map<?, ?> account = (Map<?, ?>) document;
       SortedMap<LocalDate, TrafficAmount> days = new TreeMap<>();
-      ((Map<?, ?>) account.get(DAYS))
+      ((Map<?, ?>) account.get(DAYS_KEY))
           .forEach((day, amount) -> days.put(LocalDate.parse((String) day), amount(amount)));
-      int slower = Math.toIntExact(number(account.get(SLOWER), 1, BudgetThrottle.SLOWEST));
-      long begun = Instant.parse((String) account.get(BEGUN)).toEpochMilli();
-      accounts.put(new LinkName(link), new Kept(begun, slower, days));
+      int slowdown =
+          Math.toIntExact(number(account.get(SLOWDOWN_KEY), 1, BudgetThrottle.SLOWDOWN_MAX));
+      long startMillis = Instant.parse((String) account.get(START_KEY)).toEpochMilli();
+      accounts.put(new LinkName(link), new SavedUsage(startMillis, slowdown, days));
     } catch (ClassCastException
         | NullPointerException
         | DateTimeException
@@ -83,7 +84,8 @@ final class TrafficFile {
       throw new IllegalArgumentException("an amount must have two numbers, not " + numbers.size());
     }
     long bytes = number(numbers.get(0), 0, DAY_BYTES_MAX);
-    return new TrafficAmount(bytes, number(numbers.get(1), bytes, bytes * BudgetThrottle.SLOWEST));
+    return new TrafficAmount(
+        bytes, number(numbers.get(1), bytes, bytes * BudgetThrottle.SLOWDOWN_MAX));
   }
 
   private static long number(Object value, long min, long max) {
@@ -98,29 +100,31 @@ final class TrafficFile {
    * Saves the usage and returns whether that succeeded. Only the first of consecutive failures is
    * logged.
    */
-  boolean write(Map<LinkName, Kept> accounts) {
+  boolean write(Map<LinkName, SavedUsage> accounts) {
     Map<String, Object> document = new LinkedHashMap<>();
-    accounts.forEach((link, kept) -> document.put(link.text(), document(kept)));
+    accounts.forEach((link, usage) -> document.put(link.text(), document(usage)));
     try {
       PrivateText.writeCache(file, JSON.std.asString(document));
-      failing = false;
+      writeFailing = false;
     } catch (IOException e) {
-      if (!failing) {
+      if (!writeFailing) {
         LOG.warn("traffic=not-kept file={} reason=\"{}\"", file, e.toString());
       }
-      failing = true;
+      writeFailing = true;
     }
-    return !failing;
+    return !writeFailing;
   }
 
-  private static Map<String, Object> document(Kept kept) {
+  private static Map<String, Object> document(SavedUsage usage) {
     Map<String, Object> days = new LinkedHashMap<>();
-    kept.days()
+    usage
+        .days()
         .forEach(
-            (day, amount) -> days.put(day.toString(), List.of(amount.bytes(), amount.usual())));
+            (day, amount) ->
+                days.put(day.toString(), List.of(amount.bytes(), amount.unthrottledBytes())));
     return new Row()
-        .with(BEGUN, Instant.ofEpochMilli(kept.begunWallMillis()).toString())
-        .with(SLOWER, kept.slower())
-        .with(DAYS, days);
+        .with(START_KEY, Instant.ofEpochMilli(usage.startWallMillis()).toString())
+        .with(SLOWDOWN_KEY, usage.slowdown())
+        .with(DAYS_KEY, days);
   }
 }

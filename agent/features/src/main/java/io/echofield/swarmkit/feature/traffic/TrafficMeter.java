@@ -33,33 +33,33 @@ final class TrafficMeter {
   /**
    * Minimum time between a change of a link's slowdown and a speed-up. Slowing down is immediate.
    */
-  static final long FASTER_MILLIS_MIN = Duration.ofHours(1).toMillis();
+  static final long SPEED_UP_INTERVAL_MILLIS_MIN = Duration.ofHours(1).toMillis();
 
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
   /**
    * The saved usage of one link.
    *
-   * @param begunWallMillis when counting began
-   * @param slower the factor by which the node's intervals are lengthened
+   * @param startWallMillis when counting began
+   * @param slowdown the factor by which the node's intervals are lengthened
    */
-  record Kept(long begunWallMillis, int slower, SortedMap<LocalDate, TrafficAmount> days) {
-    Kept {
+  record SavedUsage(long startWallMillis, int slowdown, SortedMap<LocalDate, TrafficAmount> days) {
+    SavedUsage {
       days = Collections.unmodifiableSortedMap(new TreeMap<>(days));
     }
   }
 
-  private static final class Line {
-    final LinkUsage account;
-    int slower;
+  private static final class LinkState {
+    final LinkUsage usage;
+    int slowdown;
     long changedMono;
 
     /** The link's traffic when it was last counted. */
     long seenBytes;
 
-    Line(LinkUsage account, int slower, long monoMillis) {
-      this.account = account;
-      this.slower = slower;
+    LinkState(LinkUsage usage, int slowdown, long monoMillis) {
+      this.usage = usage;
+      this.slowdown = slowdown;
       this.changedMono = monoMillis;
     }
   }
@@ -69,8 +69,8 @@ final class TrafficMeter {
   private final Map<LinkName, Tariff> tariffs;
 
   // Guarded by this.
-  private final SortedMap<LinkName, Line> lines = new TreeMap<>();
-  private Now last;
+  private final SortedMap<LinkName, LinkState> stateByLink = new TreeMap<>();
+  private Now lastCountedAt;
   private long steadySinceMono;
 
   /**
@@ -78,38 +78,39 @@ final class TrafficMeter {
    *
    * @param tariffs the tariffs of the metered links
    */
-  TrafficMeter(Now now, ZoneId zone, Map<LinkName, Tariff> tariffs, Map<LinkName, Kept> kept) {
+  TrafficMeter(
+      Now now, ZoneId zone, Map<LinkName, Tariff> tariffs, Map<LinkName, SavedUsage> saved) {
     this.zone = zone;
     this.tariffs = Map.copyOf(tariffs);
-    this.last = now;
+    this.lastCountedAt = now;
     this.steadySinceMono = now.monoMillis();
-    kept.forEach(
+    saved.forEach(
         (link, each) -> {
-          LinkUsage account = new LinkUsage(zone, each.begunWallMillis, each.days);
+          LinkUsage usage = new LinkUsage(zone, each.startWallMillis, each.days);
           boolean saves = tariffs.getOrDefault(link, Tariff.OPEN).hasBudget();
-          lines.put(link, new Line(account, saves ? each.slower : 1, now.monoMillis()));
+          stateByLink.put(link, new LinkState(usage, saves ? each.slowdown : 1, now.monoMillis()));
         });
-    tariffs.keySet().forEach(link -> line(link, now));
+    tariffs.keySet().forEach(link -> stateOf(link, now));
   }
 
-  private Line line(LinkName link, Now now) {
-    return lines.computeIfAbsent(
-        link, any -> new Line(new LinkUsage(zone, now), 1, now.monoMillis()));
+  private LinkState stateOf(LinkName link, Now now) {
+    return stateByLink.computeIfAbsent(
+        link, any -> new LinkState(new LinkUsage(zone, now), 1, now.monoMillis()));
   }
 
   /** Counts the links' traffic since the last call. */
   synchronized void count(Now now, Collection<LinkStatus> links) {
-    followClock(now);
+    handleClockChange(now);
     for (LinkStatus link : links) {
       if (link.wireBytes() > 0) {
-        Line line = line(link.name(), now);
+        LinkState state = stateOf(link.name(), now);
         // The counter restarts at 0 if the link was replaced by another with the same name.
-        long moved = link.wireBytes() - (link.wireBytes() < line.seenBytes ? 0 : line.seenBytes);
-        line.seenBytes = link.wireBytes();
+        long moved = link.wireBytes() - (link.wireBytes() < state.seenBytes ? 0 : state.seenBytes);
+        state.seenBytes = link.wireBytes();
         if (moved > 0) {
-          line.account.add(now, TrafficAmount.of(moved, line.slower));
-          payer(link.name())
-              .ifPresent(own -> own.account.add(now, TrafficAmount.of(moved, own.slower)));
+          state.usage.add(now, TrafficAmount.of(moved, state.slowdown));
+          chargedLink(link.name())
+              .ifPresent(own -> own.usage.add(now, TrafficAmount.of(moved, own.slowdown)));
         }
       }
     }
@@ -119,25 +120,28 @@ final class TrafficMeter {
    * Returns the link whose budget is also charged. A link to a shared address uses the connection
    * of the first metered link.
    */
-  private Optional<Line> payer(LinkName link) {
+  private Optional<LinkState> chargedLink(LinkName link) {
     return OwnLinks.isShared(link) && !tariffs.containsKey(link)
-        ? tariffs.keySet().stream().min(LinkName::compareTo).map(name -> lines.get(name))
+        ? tariffs.keySet().stream().min(LinkName::compareTo).map(name -> stateByLink.get(name))
         : Optional.empty();
   }
 
-  private void followClock(Now now) {
-    long step = now.wallMillis() - last.wallMillis() - (now.monoMillis() - last.monoMillis());
+  private void handleClockChange(Now now) {
+    long step =
+        now.wallMillis()
+            - lastCountedAt.wallMillis()
+            - (now.monoMillis() - lastCountedAt.monoMillis());
     if (Math.abs(step) >= ClockStep.STEP_MILLIS_MIN) {
-      lines.values().forEach(line -> line.account.clockSet(now, step));
+      stateByLink.values().forEach(state -> state.usage.onClockStep(now, step));
       steadySinceMono = now.monoMillis();
     }
-    last = now;
+    lastCountedAt = now;
     if (WallTime.isPlausible(now.wallMillis())
-        && now.monoMillis() - steadySinceMono > LinkUsage.FRESH_MILLIS) {
+        && now.monoMillis() - steadySinceMono > LinkUsage.REDATE_WINDOW_MILLIS) {
       steadySinceMono = now.monoMillis();
-      lines.forEach(
-          (link, line) -> {
-            long moved = line.account.correct(now);
+      stateByLink.forEach(
+          (link, state) -> {
+            long moved = state.usage.fixImpossibleDates(now);
             if (moved > 0) {
               LOG.info(
                   "link={} traffic=corrected bytes={} reason=\"traffic with an invalid date"
@@ -154,40 +158,42 @@ final class TrafficMeter {
    *
    * @return the slowdown factor of each link that has a budget
    */
-  synchronized SortedMap<LinkName, Integer> pauses(Now now) {
-    SortedMap<LinkName, Integer> pauses = new TreeMap<>();
+  synchronized SortedMap<LinkName, Integer> updateSlowdowns(Now now) {
+    SortedMap<LinkName, Integer> slowdowns = new TreeMap<>();
     tariffs.forEach(
         (link, tariff) -> {
           if (tariff.hasBudget()) {
-            Line line = lines.get(link);
-            adapt(now, link, line, tariff.monthBytesMax());
-            pauses.put(link, line.slower);
+            LinkState state = stateByLink.get(link);
+            adapt(now, link, state, tariff.monthBytesMax());
+            slowdowns.put(link, state.slowdown);
           }
         });
-    return pauses;
+    return slowdowns;
   }
 
-  private void adapt(Now now, LinkName link, Line line, long budget) {
-    long used = line.account.monthBytes(now);
+  private void adapt(Now now, LinkName link, LinkState state, long budget) {
+    long used = state.usage.monthBytes(now);
     if (!WallTime.isPlausible(now.wallMillis())) {
       return; // the month is unknown
     }
-    double usualPerMilli =
-        (double) line.account.lately(now).usual()
-            / Math.max(DAY_MILLIS, line.account.latelyMillis(now));
-    int next = BudgetThrottle.next(line.slower, budget - used, usualPerMilli * restMillis(now));
-    boolean settled = now.monoMillis() - line.changedMono >= FASTER_MILLIS_MIN;
-    if (next > line.slower || (next < line.slower && settled)) {
+    double unthrottledPerMilli =
+        (double) state.usage.recentTraffic(now).unthrottledBytes()
+            / Math.max(DAY_MILLIS, state.usage.recentPeriodMillis(now));
+    int next =
+        BudgetThrottle.nextSlowdown(
+            state.slowdown, budget - used, unthrottledPerMilli * millisLeftInMonth(now));
+    boolean settled = now.monoMillis() - state.changedMono >= SPEED_UP_INTERVAL_MILLIS_MIN;
+    if (next > state.slowdown || (next < state.slowdown && settled)) {
       LOG.info(
           "link={} pauses={} was={} month_bytes={} budget_bytes={} reason=\"{}\"",
           link,
           next,
-          line.slower,
+          state.slowdown,
           used,
           budget,
-          reason(next > line.slower, used >= budget));
-      line.slower = next;
-      line.changedMono = now.monoMillis();
+          reason(next > state.slowdown, used >= budget));
+      state.slowdown = next;
+      state.changedMono = now.monoMillis();
     }
   }
 
@@ -200,7 +206,7 @@ final class TrafficMeter {
         : "the budget lasts until the end of the month";
   }
 
-  private long restMillis(Now now) {
+  private long millisLeftInMonth(Now now) {
     return month(now).plusMonths(1).atDay(1).atStartOfDay(zone).toInstant().toEpochMilli()
         - now.wallMillis();
   }
@@ -210,49 +216,50 @@ final class TrafficMeter {
   }
 
   /** Returns a link's traffic; empty if that is not counted. */
-  synchronized Optional<DataUse> use(Now now, LinkName link) {
-    return Optional.ofNullable(lines.get(link))
+  synchronized Optional<DataUse> usage(Now now, LinkName link) {
+    return Optional.ofNullable(stateByLink.get(link))
         .map(
-            line ->
+            state ->
                 new DataUse(
-                    line.account.todayBytes(now),
-                    line.account.monthBytes(now),
-                    pace(now, line.account),
+                    state.usage.todayBytes(now),
+                    state.usage.monthBytes(now),
+                    monthlyForecast(now, state.usage),
                     Optional.ofNullable(tariffs.get(link)),
-                    line.slower));
+                    state.slowdown));
   }
 
-  private OptionalLong pace(Now now, LinkUsage account) {
-    long millis = account.latelyMillis(now);
-    if (millis < LinkUsage.PACE_MILLIS_MIN) {
+  private OptionalLong monthlyForecast(Now now, LinkUsage usage) {
+    long millis = usage.recentPeriodMillis(now);
+    if (millis < LinkUsage.FORECAST_MILLIS_MIN) {
       return OptionalLong.empty();
     }
     double days = (double) millis / DAY_MILLIS;
     return OptionalLong.of(
-        Math.round(account.lately(now).bytes() / days * month(now).lengthOfMonth()));
+        Math.round(usage.recentTraffic(now).bytes() / days * month(now).lengthOfMonth()));
   }
 
   /** Returns the usage to save. */
-  synchronized SortedMap<LinkName, Kept> kept() {
-    SortedMap<LinkName, Kept> kept = new TreeMap<>();
-    lines.forEach(
-        (link, line) -> {
-          if (!line.account.days().isEmpty()) {
-            kept.put(
-                link, new Kept(line.account.begunWallMillis(), line.slower, line.account.days()));
+  synchronized SortedMap<LinkName, SavedUsage> snapshot() {
+    SortedMap<LinkName, SavedUsage> saved = new TreeMap<>();
+    stateByLink.forEach(
+        (link, state) -> {
+          if (!state.usage.days().isEmpty()) {
+            saved.put(
+                link,
+                new SavedUsage(state.usage.startWallMillis(), state.slowdown, state.usage.days()));
           }
         });
-    while (kept.size() > LINKS_MAX) {
-      kept.remove(
-          kept.entrySet().stream()
+    while (saved.size() > LINKS_MAX) {
+      saved.remove(
+          saved.entrySet().stream()
               .min(Map.Entry.comparingByValue(TrafficMeter::byNewestDay))
               .orElseThrow()
               .getKey());
     }
-    return kept;
+    return saved;
   }
 
-  private static int byNewestDay(Kept one, Kept other) {
+  private static int byNewestDay(SavedUsage one, SavedUsage other) {
     return one.days.lastKey().compareTo(other.days.lastKey());
   }
 }

@@ -23,6 +23,6 @@ public final class TrafficModule extends FeatureModule {
 
   @Provides
   DataUseSource dataUse(TrafficFeature traffic) {
-    return traffic::use;
+    return traffic::usage;
   }
 }

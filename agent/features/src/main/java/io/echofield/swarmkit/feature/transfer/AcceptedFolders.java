@@ -39,13 +39,13 @@ public final class AcceptedFolders {
   public static final int PATH_BYTES_MAX = 400;
 
   /** Maximum number of entries in a listing. For a larger folder, the newest are listed. */
-  static final int LISTED_MAX = 5_000;
+  static final int LISTED_ENTRIES_MAX = 5_000;
 
   /**
    * Directories that are never written, whoever owns them, because other programs execute or trust
    * their contents.
    */
-  private static final List<String> SYSTEM =
+  private static final List<String> SYSTEM_DIRECTORIES =
       List.of(
           "/bin",
           "/boot",
@@ -65,20 +65,21 @@ public final class AcceptedFolders {
    * Directories that are never read, because they expose the node's own memory, environment and
    * open files.
    */
-  private static final List<String> KERNEL = List.of("/dev", "/proc", "/sys");
+  private static final List<String> KERNEL_DIRECTORIES = List.of("/dev", "/proc", "/sys");
 
-  private static final Set<PosixFilePermission> RUNS = PosixFilePermissions.fromString("--x--x--x");
+  private static final Set<PosixFilePermission> EXECUTE_PERMISSIONS =
+      PosixFilePermissions.fromString("--x--x--x");
 
   private final List<String> folders;
-  private final List<Path> closed;
+  private final List<Path> protectedPaths;
 
   /**
-   * Creates an instance. The paths in {@code closed} are never opened, even within an accepted
-   * folder.
+   * Creates an instance. The paths in {@code protectedPaths} are never opened, even within an
+   * accepted folder.
    */
-  AcceptedFolders(List<String> folders, List<Path> closed) {
+  AcceptedFolders(List<String> folders, List<Path> protectedPaths) {
     this.folders = List.copyOf(folders);
-    this.closed = List.copyOf(closed);
+    this.protectedPaths = List.copyOf(protectedPaths);
   }
 
   /** Whether this is an absolute path other than the root, without {@code .} and {@code ..}. */
@@ -93,7 +94,7 @@ public final class AcceptedFolders {
   /** Whether a folder is the root or belongs to the operating system. */
   public static boolean isSystem(String folder) {
     return folder.equals("/")
-        || SYSTEM.stream().anyMatch(top -> (folder + "/").startsWith(top + "/"));
+        || SYSTEM_DIRECTORIES.stream().anyMatch(top -> (folder + "/").startsWith(top + "/"));
   }
 
   /** Returns the last name of a plain path. */
@@ -106,14 +107,14 @@ public final class AcceptedFolders {
   }
 
   /** Returns the innermost accepted folder that has this file. */
-  Optional<String> accepted(String path) {
+  Optional<String> acceptedFolderOf(String path) {
     return folders.stream()
         .filter(folder -> isPlain(path) && path.startsWith(folder + "/"))
         .max(Comparator.comparingInt(String::length));
   }
 
   FileChannel read(String path) throws IOException {
-    return read(path, require(path));
+    return read(path, requireAccepted(path));
   }
 
   /** Opens a file that the machine's owner has named explicitly. */
@@ -135,7 +136,7 @@ public final class AcceptedFolders {
 
   /** Opens a folder. Without {@code needsConsent}, the owner's own settings have named it. */
   OpenFolder openFolder(String path, boolean needsConsent, boolean writes) throws IOException {
-    return walk(path + "/", needsConsent ? require(path + "/-") : path, writes, false);
+    return walk(path + "/", needsConsent ? requireAccepted(path + "/-") : path, writes, false);
   }
 
   private static IOException unreadable(String path, IOException cause) {
@@ -154,7 +155,7 @@ public final class AcceptedFolders {
     Queue<Item> newest =
         new PriorityQueue<>(Comparator.comparing(item -> item.modified().orElseThrow()));
     long count = 0;
-    long unnamed = 0;
+    long invalidNames = 0;
     long skipped = 0;
     if (path.equals("/")) {
       List<Item> accepted =
@@ -163,8 +164,8 @@ public final class AcceptedFolders {
               .toList();
       return new FolderContents(accepted, Optional.empty(), Optional.empty(), Optional.empty());
     }
-    try (OpenFolder folder = walk(path + "/", require(path + "/-"), false)) {
-      Set<Object> keys = closedKeys();
+    try (OpenFolder folder = walk(path + "/", requireAccepted(path + "/-"), false)) {
+      Set<Object> keys = protectedKeys();
       for (Path entry : folder.entries()) {
         String name = entry.getFileName().toString();
         Optional<PosixFileAttributes> found =
@@ -174,10 +175,10 @@ public final class AcceptedFolders {
                 .filter(one -> !keys.contains(one.fileKey()));
         if (!name.startsWith(".")
             && (!isPlain("/" + name) || !entry.equals(entry.resolveSibling(name)))) {
-          unnamed++;
+          invalidNames++;
         } else if (found.isPresent() && !name.startsWith(".")) {
           newest.add(item(name, found.get()));
-          if (++count > LISTED_MAX) {
+          if (++count > LISTED_ENTRIES_MAX) {
             newest.remove();
           }
         } else {
@@ -190,7 +191,7 @@ public final class AcceptedFolders {
     return new FolderContents(
         newest.stream().sorted(Comparator.comparing(Item::name, NaturalOrder.NAMES)).toList(),
         Optional.of(count - newest.size()),
-        Optional.of(unnamed),
+        Optional.of(invalidNames),
         Optional.of(skipped));
   }
 
@@ -206,9 +207,9 @@ public final class AcceptedFolders {
    * Resolves a destination as scp does. Returns the path's parent if that is a file, or is missing
    * and has the same name as the file; otherwise returns the path.
    */
-  String fileMeantBy(String path) {
+  String resolveDestination(String path) {
     String to = folderOf(path);
-    if (!isPlain(path) || accepted(to).isEmpty() || folders.contains(to)) {
+    if (!isPlain(path) || acceptedFolderOf(to).isEmpty() || folders.contains(to)) {
       return path;
     }
     boolean isNew =
@@ -217,8 +218,8 @@ public final class AcceptedFolders {
   }
 
   /** Opens the folder in which this file may be written, and creates it if it is missing. */
-  OpenFolder forWriting(String path) throws IOException {
-    String accepted = require(path);
+  OpenFolder openForWriting(String path) throws IOException {
+    String accepted = requireAccepted(path);
     Path parent = Path.of(folderOf(path));
     while (Files.notExists(parent) && !parent.equals(Path.of(accepted))) {
       parent = parent.getParent();
@@ -235,8 +236,9 @@ public final class AcceptedFolders {
       if (old.filter(file -> !file.isRegularFile()).isPresent()) {
         String advice = old.get().isDirectory() ? "; to put a file into it, end --to with /" : "";
         throw new IOException(path + " is a link or no ordinary file" + advice);
-      } else if (old.filter(file -> !Collections.disjoint(file.permissions(), RUNS)).isPresent()
-          && keepsModes(folder)) {
+      } else if (old.filter(file -> !Collections.disjoint(file.permissions(), EXECUTE_PERMISSIONS))
+              .isPresent()
+          && supportsPermissions(folder)) {
         throw new IOException(path + " is executable, and a transfer never replaces a program");
       }
       return folder;
@@ -247,11 +249,11 @@ public final class AcceptedFolders {
   }
 
   /** Whether the file system stores permissions. On FAT all files appear executable. */
-  private static boolean keepsModes(OpenFolder folder) throws IOException {
+  private static boolean supportsPermissions(OpenFolder folder) throws IOException {
     return !Set.of("vfat", "exfat", "msdos").contains(Files.getFileStore(folder.path()).type());
   }
 
-  private String require(String path) throws IOException {
+  private String requireAccepted(String path) throws IOException {
     if (!isPlain(path)) {
       throw new IOException(TransferTexts.BAD_PATH);
     }
@@ -261,7 +263,7 @@ public final class AcceptedFolders {
     // Never advise the user to accept the root or a system directory.
     String folder = folderOf(path);
     String word = folder.equals(UpgradeConsent.FOLDER) ? UpgradeConsent.WORD : "files=" + folder;
-    return accepted(path)
+    return acceptedFolderOf(path)
         .orElseThrow(
             () ->
                 isSystem(folder)
@@ -286,7 +288,7 @@ public final class AcceptedFolders {
 
   private OpenFolder walk(String path, String accepted, boolean writes, boolean creates)
       throws IOException {
-    List<String> barred = writes ? SYSTEM : KERNEL;
+    List<String> barred = writes ? SYSTEM_DIRECTORIES : KERNEL_DIRECTORIES;
     List<String> names =
         List.of(path.substring(accepted.length()).replaceFirst("^/", "").split("/", -1));
     if (names.stream().anyMatch(name -> name.startsWith("."))) {
@@ -296,25 +298,26 @@ public final class AcceptedFolders {
     }
     // The accepted folder's own path may contain symbolic links.
     Path start = Path.of(accepted).toRealPath();
-    Path whole = start.resolve(String.join("/", names));
-    if (barred.stream().anyMatch(whole::startsWith) && !whole.startsWith("/dev/shm")) {
+    Path fullPath = start.resolve(String.join("/", names));
+    if (barred.stream().anyMatch(fullPath::startsWith) && !fullPath.startsWith("/dev/shm")) {
       throw new IOException(path + " belongs to the system");
     }
-    Set<Object> keys = closedKeys();
+    Set<Object> keys = protectedKeys();
     OpenFolder folder = OpenFolder.at(start);
     try {
       for (Path above = start; above != null; above = above.getParent()) {
-        refuse(keys, OpenFolder.fileKey(above), path);
+        rejectIfProtected(keys, OpenFolder.fileKey(above), path);
       }
-      refuse(keys, Optional.of(folder.fileKey()), path);
+      rejectIfProtected(keys, Optional.of(folder.fileKey()), path);
       for (String name : names.subList(0, names.size() - 1)) {
         try (OpenFolder parent = folder) {
-          folder = parent.below(name, creates);
+          folder = parent.openSubfolder(name, creates);
         }
-        refuse(keys, Optional.of(folder.fileKey()), path);
+        rejectIfProtected(keys, Optional.of(folder.fileKey()), path);
       }
       if (!path.endsWith("/")) {
-        refuse(keys, folder.attributes(nameOf(path)).map(PosixFileAttributes::fileKey), path);
+        rejectIfProtected(
+            keys, folder.attributes(nameOf(path)).map(PosixFileAttributes::fileKey), path);
       }
       return folder;
     } catch (IOException e) {
@@ -323,9 +326,9 @@ public final class AcceptedFolders {
     }
   }
 
-  private static void refuse(Set<Object> closedKeys, Optional<Object> key, String path)
-      throws IOException {
-    if (key.filter(closedKeys::contains).isPresent()) {
+  private static void rejectIfProtected(
+      Set<Object> protectedKeys, Optional<Object> key, String path) throws IOException {
+    if (key.filter(protectedKeys::contains).isPresent()) {
       throw new IOException(path + " belongs to the node itself");
     }
   }
@@ -334,9 +337,9 @@ public final class AcceptedFolders {
    * Returns the inode keys of the protected paths, so that no mount or hard link can expose them
    * under another name.
    */
-  Set<Object> closedKeys() throws IOException {
+  Set<Object> protectedKeys() throws IOException {
     Set<Object> keys = new HashSet<>();
-    for (Path path : closed) {
+    for (Path path : protectedPaths) {
       OpenFolder.fileKey(path).ifPresent(keys::add);
       if (Files.isDirectory(path.resolve("keys"))) {
         try (Stream<Path> files = Files.walk(path.resolve("keys").toRealPath(), 1)) {

@@ -19,7 +19,7 @@ public final class CommandInputs {
   private final Path dataDir;
 
   /** Why the input of an open command cannot arrive. */
-  private final Map<TaskKey, String> failures = new ConcurrentHashMap<>();
+  private final Map<TaskKey, String> failureByTask = new ConcurrentHashMap<>();
 
   CommandInputs(Path dataDir) {
     this.dataDir = dataDir;
@@ -31,9 +31,9 @@ public final class CommandInputs {
   }
 
   /** Returns why a command that requires input cannot start; empty if it can. */
-  Optional<ExecutionGate.Verdict> missing(TaskView command) {
+  Optional<ExecutionGate.Verdict> checkInput(TaskView command) {
     Optional<Path> file = file(dataDir, command.id(), command.spec().parameters());
-    String failure = failures.get(command.id().key());
+    String failure = failureByTask.get(command.id().key());
     if (file.isEmpty()) {
       return Optional.of(
           new ExecutionGate.Refuse(
@@ -46,15 +46,15 @@ public final class CommandInputs {
         : Optional.of(new ExecutionGate.Wait(WaitCode.WAIT_INPUT.reason()));
   }
 
-  void failed(TaskKey command, String reason) {
-    failures.put(command, reason);
+  void recordFailure(TaskKey command, String reason) {
+    failureByTask.put(command, reason);
   }
 
   /**
    * Keeps only the failures of the given open transfers, so that a retried command fetches its
    * input again.
    */
-  void keep(List<Transfer> open) {
-    failures.keySet().removeIf(key -> open.stream().noneMatch(one -> one.key().equals(key)));
+  void retainOnly(List<Transfer> open) {
+    failureByTask.keySet().removeIf(key -> open.stream().noneMatch(one -> one.key().equals(key)));
   }
 }

@@ -26,30 +26,30 @@ final class Destinations {
 
   /** Returns where a put would store its file now. */
   String pathOf(Transfer put) {
-    String path = put.text(Transfer.PATH);
-    return put.text(Transfer.OR_FILE).equals("true") ? folders.fileMeantBy(path) : path;
+    String path = put.parameter(Transfer.PATH);
+    return put.parameter(Transfer.OR_FILE).equals("true") ? folders.resolveDestination(path) : path;
   }
 
   /** Throws with the reason if this node may not store the transfer. */
   void check(Transfer transfer, String path) throws IOException {
     if (transfer.isPutToPath()) {
-      folders.forWriting(path).close();
+      folders.openForWriting(path).close();
     }
   }
 
   PartialFile open(Transfer transfer, String path, Manifest manifest) throws IOException {
     if (transfer.isPutToPath()) {
-      spool.mark(transfer, partPath(transfer, path));
+      spool.recordPartialPath(transfer, partPath(transfer, path));
       return new PartialFile(
-          folders.forWriting(path),
+          folders.openForWriting(path),
           partName(transfer),
           AcceptedFolders.nameOf(path),
           manifest,
-          transfer.mode().orElse(FileAccess.USUAL));
+          transfer.mode().orElse(FileAccess.DEFAULT_MODE));
     } else if (transfer.isText() && manifest.size() > TaskOutputs.TEXT_BYTES_MAX) {
       throw new IOException("the text is too long");
     }
-    String name = spool.fetched(transfer).getFileName().toString();
+    String name = spool.fetchedPath(transfer).getFileName().toString();
     return new PartialFile(
         spool.open(), Spool.partName(transfer), name, manifest, FileAccess.PRIVATE);
   }
@@ -63,38 +63,38 @@ final class Destinations {
   }
 
   /** Whether an earlier process has completed a fetch. */
-  boolean has(Transfer transfer) {
-    return Files.exists(spool.fetched(transfer));
+  boolean isFetched(Transfer transfer) {
+    return Files.exists(spool.fetchedPath(transfer));
   }
 
   /**
    * Finishes a received transfer. Call once all bytes have arrived, before the source is notified.
    */
-  void completed(Transfer transfer) throws IOException {
+  void onComplete(Transfer transfer) throws IOException {
     if (transfer.isText()) {
-      texts.unpack(transfer, spool.fetched(transfer));
+      texts.unpack(transfer, spool.fetchedPath(transfer));
     }
   }
 
   /**
    * Deletes the leftover files of a finished task. {@code task} is empty if the task is unknown.
    */
-  void drop(TaskId id, Optional<Transfer> task) throws IOException {
-    Optional<String> marked = spool.marked(id);
+  void cleanUp(TaskId id, Optional<Transfer> task) throws IOException {
+    Optional<String> marked = spool.partialPath(id);
     // Delete the partial file directly, because the owner may no longer accept the folder. Only
     // this node uses its name.
     marked
         .or(
             () ->
                 task.filter(one -> one.kind() == TransferKind.PUT)
-                    .filter(one -> AcceptedFolders.isPlain(one.text(Transfer.PATH)))
-                    .map(one -> partPath(one, one.text(Transfer.PATH))))
+                    .filter(one -> AcceptedFolders.isPlain(one.parameter(Transfer.PATH)))
+                    .map(one -> partPath(one, one.parameter(Transfer.PATH))))
         .ifPresent(
             part -> {
               boolean unused = new File(part).delete();
             });
     // Keep a complete file even after a cancel: the task still succeeds if its machine had already
     // finished it.
-    spool.drop(id, file -> task.isEmpty() || file.equals(spool.fetched(task.get())));
+    spool.drop(id, file -> task.isEmpty() || file.equals(spool.fetchedPath(task.get())));
   }
 }

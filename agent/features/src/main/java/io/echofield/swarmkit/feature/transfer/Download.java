@@ -146,7 +146,7 @@ abstract class Download {
   /** Returns how many bytes are missing, or an estimate while the size is unknown. */
   final long missingBytes() {
     return id.isEmpty()
-        ? Transfer.UNASKED_BYTES_MAX
+        ? Transfer.UNCONFIRMED_BYTES_MAX
         : Manifest.hashesBytes(size) + size - nextOffset();
   }
 
@@ -156,12 +156,12 @@ abstract class Download {
 
   /** Handles a message from the source. */
   final void receive(Content content, RequestWindow window, long nowMillis) {
-    window.expect(nowMillis);
+    window.markActive(nowMillis);
     losses = 0;
     runOrFail(
         () -> {
           if (content instanceof Part part) {
-            window.arrived(key, part.round(), part.offset(), part.bytes().size(), nowMillis);
+            window.onPartReceived(key, part.round(), part.offset(), part.bytes().size(), nowMillis);
             onPart(part, nowMillis);
           } else if (content instanceof Offer offer) {
             onOffer(offer, window);
@@ -173,7 +173,7 @@ abstract class Download {
 
   private void onRefusal(Refusal reason, RequestWindow window, long nowMillis) throws IOException {
     firstRefusalMillis = refusal.isEmpty() ? nowMillis : firstRefusalMillis;
-    retryMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - firstRefusalMillis);
+    retryMillis = nowMillis + RequestWindow.backoffMillis(nowMillis - firstRefusalMillis);
     refusal = Optional.of(reason);
     if (reason == Refusal.GONE) {
       throw new IOException(goneReason());
@@ -305,7 +305,7 @@ abstract class Download {
   /** Whether this node, or one on the way, refuses to carry the bytes now. */
   final boolean isRefused(NextHop nextHop, long nowMillis) {
     Optional<Refusal> previous = ownRefusal;
-    ownRefusal = router.cost(nextHop, newRequest(id.isEmpty() ? 0 : 1, nextHop));
+    ownRefusal = router.checkCost(nextHop, newRequest(id.isEmpty() ? 0 : 1, nextHop));
     if (ownRefusal.isPresent() && !ownRefusal.equals(previous)) {
       // The source shows the reason to its operator.
       router.send(Optional.of(nextHop), toSource(ownRefusal.get()));
@@ -330,16 +330,17 @@ abstract class Download {
     long streamEnd = Manifest.hashesBytes(size) + content;
     requestedOffset = Math.max(requestedOffset, nextOffset());
     boolean any = false;
-    while ((id.isEmpty() ? !hasRequested : requestedOffset < streamEnd) && window.next(link) > 0) {
-      int length = (int) Math.min(window.next(link), streamEnd - requestedOffset);
+    while ((id.isEmpty() ? !hasRequested : requestedOffset < streamEnd)
+        && window.nextLength(link) > 0) {
+      int length = (int) Math.min(window.nextLength(link), streamEnd - requestedOffset);
       router.send(Optional.of(nextHop), toSource(newRequest(length, nextHop)));
-      window.requested(link, key, round, requestedOffset, length, nowMillis);
+      window.onRequestSent(link, key, round, requestedOffset, length, nowMillis);
       requestedOffset += length;
       hasRequested = true;
       any = true;
       // After a refusal, one request is enough to learn whether it still applies.
       streamEnd = refusal.isPresent() ? 0 : streamEnd;
-      retryMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - firstRefusalMillis);
+      retryMillis = nowMillis + RequestWindow.backoffMillis(nowMillis - firstRefusalMillis);
     }
     return any;
   }

@@ -73,7 +73,7 @@ final class Downloads {
               author -> new Source(author, new RequestWindow(), new ArrayList<>()));
       boolean retries = download instanceof PieceDownload piece && piece.pollRetry();
       if (!before.remove(download.key(), download) || retries) {
-        source.window().expect(nowMillis);
+        source.window().markActive(nowMillis);
       }
       if (download instanceof TaskDownload task) {
         task.endIfReplaced();
@@ -110,7 +110,7 @@ final class Downloads {
     return reachable.stream()
         .filter(last::isAfter)
         .filter(one -> one.transfer().file().equals(last.transfer().file()))
-        .filter(one -> one.transfer().isPaid() == last.transfer().isPaid())
+        .filter(one -> one.transfer().allowsMetered() == last.transfer().allowsMetered())
         .reduce(last, (one, other) -> one.isAfter(other) ? other : one);
   }
 
@@ -139,9 +139,9 @@ final class Downloads {
     }
     boolean waits = false;
     for (Source source : List.copyOf(sources.values())) {
-      for (RequestWindow.Sent lost : source.window().expire(nowMillis)) {
+      for (RequestWindow.SentRequest lost : source.window().expire(nowMillis)) {
         if (all.get(lost.task).losses() == 0) {
-          source.window().hurry(nowMillis);
+          source.window().resetBackoff(nowMillis);
         }
         all.get(lost.task).onLoss(lost.round);
       }
@@ -151,7 +151,7 @@ final class Downloads {
       if (nextHop.isPresent()) {
         request(source, nextHop.get(), nowMillis);
       } else {
-        source.window().expect(nowMillis);
+        source.window().markActive(nowMillis);
         source.queue().forEach(Download::forgetRefusal);
       }
       waits |= !source.queue().isEmpty();
@@ -166,12 +166,12 @@ final class Downloads {
     source.window().setSlow(nextHop.slow());
     RequestWindow.Limit link =
         links.computeIfAbsent(nextHop.link(), any -> new RequestWindow.Limit());
-    if (source.window().next(link) == 0) {
+    if (source.window().nextLength(link) == 0) {
       return;
     }
     source.queue().sort(Download.PRIORITY);
     for (Download download : source.queue()) {
-      if (source.window().next(link) == 0) {
+      if (source.window().nextLength(link) == 0) {
         break;
       } else if (!download.isRefused(nextHop, nowMillis)) {
         if (download.needsFile() && !makeRoom(download, nowMillis)) {

@@ -36,7 +36,7 @@ public final class FileAccess {
   public static final int PRIVATE = 0600;
 
   /** Default mode of a new file, used if the sender's release does not send one. */
-  static final int USUAL = 0644;
+  static final int DEFAULT_MODE = 0644;
 
   private static final long PROGRAM_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
@@ -44,7 +44,7 @@ public final class FileAccess {
 
   /** Writes the bytes of a file. */
   public interface Writer {
-    void to(OutputStream out) throws IOException;
+    void writeTo(OutputStream out) throws IOException;
   }
 
   /** Returns the most permissive mode that a copy of this file may have. */
@@ -61,7 +61,7 @@ public final class FileAccess {
     file.resolveSibling(draft).toFile().deleteOnExit(); // Removes the draft after Ctrl-C.
     try (OpenFolder folder = OpenFolder.at(file.toAbsolutePath().getParent())) {
       try (FileChannel channel = open(folder, draft, name, mode)) {
-        content.to(Channels.newOutputStream(channel));
+        content.writeTo(Channels.newOutputStream(channel));
         String loss = finish(folder, draft, name, mode);
         channel.force(true);
         folder.rename(draft, name);
@@ -99,30 +99,31 @@ public final class FileAccess {
     }
     PosixFileAttributes old = found.get();
     setMode(view, PRIVATE);
-    attempt(() -> view.setGroup(old.group()));
-    attempt(() -> view.setOwner(old.owner()));
+    tryChange(() -> view.setGroup(old.group()));
+    tryChange(() -> view.setOwner(old.owner()));
     PosixFileAttributes now = view.readAttributes();
-    int kept = keptMode(FileModes.of(old.permissions()), now.group().equals(old.group()));
-    Path place = folder.path().resolve(name);
+    int kept = preservedMode(FileModes.of(old.permissions()), now.group().equals(old.group()));
+    Path target = folder.path().resolve(name);
     boolean acl =
-        (FileModes.of(old.permissions()) & 060) != 0 && hasAcl(place, place.resolveSibling(draft));
-    if (acl && (kept & 060) != 0 && !copyAcl(place, now.fileKey())) {
+        (FileModes.of(old.permissions()) & 060) != 0
+            && hasAcl(target, target.resolveSibling(draft));
+    if (acl && (kept & 060) != 0 && !copyAcl(target, now.fileKey())) {
       kept &= PRIVATE;
     }
     setMode(view, kept);
-    return loss(old, view.readAttributes(), acl);
+    return describeLostAccess(old, view.readAttributes(), acl);
   }
 
   /**
    * Returns the mode for a replacement file. If the group changes, the group and others both get
    * only the permissions that both had.
    */
-  static int keptMode(int old, boolean sameGroup) {
+  static int preservedMode(int old, boolean sameGroup) {
     return sameGroup ? old & 0666 : (old & PRIVATE) | (((old >> 3) & old & 6) * 011);
   }
 
   /** Returns a message clause that names who lost access when the file was replaced. */
-  static String loss(PosixFileAttributes old, PosixFileAttributes now, boolean acl) {
+  static String describeLostAccess(PosixFileAttributes old, PosixFileAttributes now, boolean acl) {
     int before = FileModes.of(old.permissions());
     int after = FileModes.of(now.permissions());
     List<String> losers = new ArrayList<>();
@@ -143,9 +144,9 @@ public final class FileAccess {
     } else if ((after & 040) != 0) {
       what = "the owner's rights";
     }
-    String runs = (before & ~after & 0111) == 0 ? "" : "; it is no longer executable";
+    String executableNote = (before & ~after & 0111) == 0 ? "" : "; it is no longer executable";
     return losers.isEmpty()
-        ? runs
+        ? executableNote
         : Texts.format(
             "; %s lost %s: it is now %s:%s, mode %03o%s",
             Texts.joinWithAnd(losers),
@@ -153,7 +154,7 @@ public final class FileAccess {
             now.owner().getName(),
             now.group().getName(),
             after,
-            runs);
+            executableNote);
   }
 
   /**
@@ -195,14 +196,14 @@ public final class FileAccess {
 
   /** Sets the modification time, unless the file is another user's. */
   public static void setModified(BasicFileAttributeView file, FileTime time) throws IOException {
-    attempt(() -> file.setTimes(time, null, null));
+    tryChange(() -> file.setTimes(time, null, null));
   }
 
   private static void setMode(PosixFileAttributeView file, int mode) throws IOException {
-    attempt(() -> file.setPermissions(FileModes.permissions(mode)));
+    tryChange(() -> file.setPermissions(FileModes.permissions(mode)));
   }
 
-  private static void attempt(FileStep change) throws IOException {
+  private static void tryChange(FileStep change) throws IOException {
     try {
       change.run();
     } catch (FileSystemException e) {

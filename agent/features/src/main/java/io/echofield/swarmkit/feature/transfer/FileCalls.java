@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * opens a caller's path, because the two may have different permissions.
  */
 final class FileCalls {
-  private static final int READ_BYTES = 512 * 1_024;
+  private static final int READ_CHUNK_BYTES = 512 * 1_024;
   private static final int ID_DIGITS = 32;
 
   private final FeatureContext node;
@@ -72,22 +72,22 @@ final class FileCalls {
   }
 
   FileRead read(Arguments arguments) throws IOException {
-    try (FileChannel file = FileChannel.open(fetched(arguments))) {
+    try (FileChannel file = FileChannel.open(fetchedFile(arguments))) {
       long offset = arguments.number("offset", 0, 0, file.size());
-      int length = (int) Math.min(READ_BYTES, file.size() - offset);
+      int length = (int) Math.min(READ_CHUNK_BYTES, file.size() - offset);
       byte[] bytes = Manifest.readable(file).read(offset, length).toArray();
       return new FileRead(file.size(), Base64.getEncoder().encodeToString(bytes));
     }
   }
 
   Row forget(Arguments arguments) throws IOException {
-    Files.deleteIfExists(fetched(arguments));
+    Files.deleteIfExists(fetchedFile(arguments));
     return Documents.of("file.forget");
   }
 
-  private Path fetched(Arguments arguments) {
-    return forgotten(arguments, Spool.FOLDER, Spool.FETCHED)
-        .or(() -> Transfer.of(task(arguments)).flatMap(this::fetched))
+  private Path fetchedFile(Arguments arguments) {
+    return fileOfForgottenTask(arguments, Spool.FOLDER, Spool.FETCHED_NAME_PATTERN)
+        .or(() -> Transfer.of(task(arguments)).flatMap(this::fetchedFile))
         .orElseThrow(
             () ->
                 new CallRefusal(
@@ -96,8 +96,8 @@ final class FileCalls {
                     "fetch it again: echofield file get NODE PATH"));
   }
 
-  private Optional<Path> fetched(Transfer transfer) {
-    return Optional.of(parts.spool().fetched(transfer))
+  private Optional<Path> fetchedFile(Transfer transfer) {
+    return Optional.of(parts.spool().fetchedPath(transfer))
         .filter(file -> !transfer.isText() && Files.exists(file));
   }
 
@@ -105,7 +105,7 @@ final class FileCalls {
    * Returns the newest file that a task has left in a folder, if the task is no longer in the
    * ledger.
    */
-  private Optional<Path> forgotten(Arguments arguments, String folder, String pattern) {
+  private Optional<Path> fileOfForgottenTask(Arguments arguments, String folder, String pattern) {
     String prefix = arguments.text("id").toLowerCase(Locale.ROOT);
     if (!prefix.matches("[0-9a-f]{4,32}")
         || node.client().query(core -> !new Lookup(core).tasks(prefix).isEmpty())) {
@@ -135,14 +135,15 @@ final class FileCalls {
 
   /** Handles {@code task.output} with all that this node has. */
   TaskOutput output(Arguments arguments) throws IOException {
-    Optional<Path> file = forgotten(arguments, Spool.FOLDER, Spool.FETCHED);
+    Optional<Path> file = fileOfForgottenTask(arguments, Spool.FOLDER, Spool.FETCHED_NAME_PATTERN);
     Optional<Path> left =
-        file.or(() -> forgotten(arguments, TaskOutputs.FOLDER, "[0-9a-f]{32}[0-9-]*\\.txt"));
+        file.or(
+            () -> fileOfForgottenTask(arguments, TaskOutputs.FOLDER, "[0-9a-f]{32}[0-9-]*\\.txt"));
     if (left.isEmpty()) {
       return output(task(arguments));
     }
     Optional<String> text =
-        parts.texts().stored(left.get().getFileName().toString().replace(".txt", ""));
+        parts.texts().storedOutput(left.get().getFileName().toString().replace(".txt", ""));
     return new TaskOutput(
         idOf(left.get()),
         ReportedStatus.FORGOTTEN,
@@ -163,17 +164,18 @@ final class FileCalls {
           "this is a group, and each machine has its own output",
           "list its tasks: echofield task show " + task.id().key().brief());
     }
-    Optional<String> stored = parts.texts().stored(task);
+    Optional<String> stored = parts.texts().storedOutput(task);
     Optional<Author> runner = task.target().or(task::holder);
     Optional<Transfer> transfer = Transfer.of(task);
     String result = OutputTexts.result(task);
     boolean isOwn = runner.filter(node.signer().author()::equals).isPresent();
     boolean hasMore =
-        (result.startsWith(OneLine.CUT) || task.remarks().stream().anyMatch(FileCalls::namesReport))
+        (result.startsWith(OneLine.CUT)
+                || task.remarks().stream().anyMatch(FileCalls::mayReferToReport))
             && !isOwn
             && transfer.isEmpty()
             && stored.filter(text -> parts.texts().isFinal(task, text)).isEmpty();
-    boolean hasFile = transfer.flatMap(this::fetched).isPresent();
+    boolean hasFile = transfer.flatMap(this::fetchedFile).isPresent();
     return node.client()
         .query(
             core ->
@@ -183,19 +185,19 @@ final class FileCalls {
                     runner.map(core::nameOf),
                     stored.orElse(result),
                     stored.isPresent(),
-                    hasMore && (stored.isEmpty() || answers(runner, core)),
+                    hasMore && (stored.isEmpty() || isReachable(runner, core)),
                     hasFile,
                     transfer.flatMap(Transfer::modified).map(Object::toString),
                     transfer.flatMap(Transfer::mode).map(bits -> Texts.format("%03o", bits)),
                     transfer.map(one -> new TransferList(node, parts).row(one, core))));
   }
 
-  private boolean answers(Optional<Author> machine, SwarmNode core) {
+  private boolean isReachable(Optional<Author> machine, SwarmNode core) {
     return machine.flatMap(one -> parts.router().hop(one, core)).isPresent();
   }
 
   /** Whether a remark may be about an action that wrote a report on its machine. */
-  private static boolean namesReport(Entry remark) {
+  private static boolean mayReferToReport(Entry remark) {
     String text = remark.body() instanceof Body.Result result ? result.text() : remark.noteText();
     return ReportTexts.suggestsReport(text);
   }

@@ -26,17 +26,17 @@ final class LiveSender implements AutoCloseable {
   private static final int HOLD_SECONDS_MAX = 60;
 
   /** Maximum number of pending requests. Further ones are dropped, and their watchers retry. */
-  private static final int HELD_MAX = 256;
+  private static final int PENDING_REQUESTS_MAX = 256;
 
   private final RunningOutputs outputs;
   private final TransferRouter router;
   private final Predicate<Author> mayWatch;
   private final OnDemandTimer timer = new OnDemandTimer("live-output", this::run);
-  private final Map<Position, Held> held = new ConcurrentHashMap<>();
+  private final Map<Position, PendingRequest> pendingByPosition = new ConcurrentHashMap<>();
 
   private record Position(Author watcher, Attempt attempt, long offset) {}
 
-  private record Held(TransferMessage message, Request request, long untilMillis) {}
+  private record PendingRequest(TransferMessage message, Request request, long untilMillis) {}
 
   LiveSender(RunningOutputs outputs, TransferRouter router, Predicate<Author> mayWatch) {
     this.outputs = outputs;
@@ -45,50 +45,56 @@ final class LiveSender implements AutoCloseable {
   }
 
   /** Handles a request. Never blocks. */
-  void take(TransferMessage message) {
-    if (message.content() instanceof Request request && held.size() < HELD_MAX) {
+  void onRequest(TransferMessage message) {
+    if (message.content() instanceof Request request
+        && pendingByPosition.size() < PENDING_REQUESTS_MAX) {
       long until = LinkThread.monoMillis() + 1_000L * Math.min(HOLD_SECONDS_MAX, request.round());
-      Held one = new Held(message, request, until);
-      held.put(new Position(message.from(), Attempt.of(message), request.offset()), one);
-      boolean isFull = available(one).size() == Math.min(request.length(), request.partBytes());
-      timer.plan(isFull || request.offset() == 0 ? 0 : COLLECT_MILLIS);
+      PendingRequest pending = new PendingRequest(message, request, until);
+      pendingByPosition.put(
+          new Position(message.from(), Attempt.of(message), request.offset()), pending);
+      boolean isFull = available(pending).size() == Math.min(request.length(), request.partBytes());
+      timer.schedule(isFull || request.offset() == 0 ? 0 : COLLECT_MILLIS);
     }
   }
 
-  private Bytes available(Held one) {
-    int length = Math.min(one.request().length(), one.request().partBytes());
+  private Bytes available(PendingRequest pending) {
+    int length = Math.min(pending.request().length(), pending.request().partBytes());
     return outputs
-        .of(Attempt.of(one.message()))
-        .map(output -> output.read(one.request().offset(), length))
+        .of(Attempt.of(pending.message()))
+        .map(output -> output.read(pending.request().offset(), length))
         .orElse(Bytes.EMPTY);
   }
 
   private void run() {
-    held.values().removeIf(one -> one.untilMillis() < LinkThread.monoMillis());
-    Map.copyOf(held)
+    pendingByPosition.values().removeIf(pending -> pending.untilMillis() < LinkThread.monoMillis());
+    Map.copyOf(pendingByPosition)
         .forEach(
-            (position, one) -> {
-              Bytes bytes = available(one);
+            (position, pending) -> {
+              Bytes bytes = available(pending);
               if (!bytes.isEmpty()
-                  && held.remove(position, one)
+                  && pendingByPosition.remove(position, pending)
                   && mayWatch.test(position.watcher())) {
-                router.back(position.watcher()).ifPresent(back -> answer(one, bytes, back));
+                router
+                    .returnRouteTo(position.watcher())
+                    .ifPresent(returnHop -> answer(pending, bytes, returnHop));
               }
             });
-    if (!held.isEmpty()) {
-      timer.plan(COLLECT_MILLIS);
+    if (!pendingByPosition.isEmpty()) {
+      timer.schedule(COLLECT_MILLIS);
     }
   }
 
-  private void answer(Held one, Bytes bytes, NextHop back) {
-    Request request = one.request();
-    Optional<Refusal> refusal = router.cost(back, request);
+  private void answer(PendingRequest pending, Bytes bytes, NextHop returnHop) {
+    Request request = pending.request();
+    Optional<Refusal> refusal = router.checkCost(returnHop, request);
     Part part =
         new Part(
             request.round(),
             request.offset(),
-            bytes.slice(0, Math.min(bytes.size(), back.partBytesMax())));
-    router.send(Optional.of(back), one.message().reply(refusal.isPresent() ? refusal.get() : part));
+            bytes.slice(0, Math.min(bytes.size(), returnHop.partBytesMax())));
+    router.send(
+        Optional.of(returnHop),
+        pending.message().reply(refusal.isPresent() ? refusal.get() : part));
   }
 
   @Override

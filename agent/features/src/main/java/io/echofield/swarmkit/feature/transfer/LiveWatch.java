@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class LiveWatch {
   /** Time without a poll after which read-ahead stops. */
-  static final long ACTIVE_MILLIS = 2_000;
+  static final long IDLE_TIMEOUT_MILLIS = 2_000;
 
   private static final int LENGTH_BYTES_MIN = 1_024;
 
@@ -24,7 +24,7 @@ final class LiveWatch {
    * Round-trip time below which the part size grows. The limit keeps parts from saturating a slow
    * link.
    */
-  private static final long QUICK_MILLIS = 500;
+  private static final long FAST_REPLY_MILLIS = 500;
 
   /** Approximate size of a request plus the headers of its reply. */
   private static final int OVERHEAD_BYTES = 400;
@@ -40,11 +40,11 @@ final class LiveWatch {
   private final TransferRouter router;
 
   // Output that the watcher has not confirmed yet.
-  private long start;
+  private long bufferOffset;
   private Bytes buffer = Bytes.EMPTY;
 
   // State from the watcher's last poll.
-  private long polledMillis;
+  private long lastPollMillis;
   private Optional<NextHop> nextHop = Optional.empty();
   private boolean costly;
   private int bufferBytesMax;
@@ -63,11 +63,11 @@ final class LiveWatch {
     this.runner = runner;
     this.attempt = attempt;
     this.router = router;
-    this.polledMillis = nowMillis;
+    this.lastPollMillis = nowMillis;
   }
 
   /** Sets the route to the machine. {@code isCostly} is true if it is metered or slow. */
-  synchronized void route(Optional<NextHop> hop, boolean isCostly) {
+  synchronized void setRoute(Optional<NextHop> hop, boolean isCostly) {
     nextHop = hop;
     costly = isCostly;
   }
@@ -77,10 +77,10 @@ final class LiveWatch {
    * bytesMax} bytes are buffered.
    */
   synchronized Bytes poll(long offset, int bytesMax, long nowMillis) {
-    boolean continues = start <= offset && offset <= end();
-    buffer = continues ? buffer.slice((int) (offset - start), buffer.size()) : Bytes.EMPTY;
-    start = offset;
-    polledMillis = nowMillis;
+    boolean continues = bufferOffset <= offset && offset <= bufferEnd();
+    buffer = continues ? buffer.slice((int) (offset - bufferOffset), buffer.size()) : Bytes.EMPTY;
+    bufferOffset = offset;
+    lastPollMillis = nowMillis;
     bufferBytesMax = bytesMax;
     if (retrySeconds == 0 || nowMillis - requestedMillis >= 1_000L * retrySeconds) {
       request(nowMillis);
@@ -89,25 +89,25 @@ final class LiveWatch {
   }
 
   /** Handles a live-output reply, ignoring those for other attempts. Never blocks. */
-  synchronized void take(TransferMessage message, long nowMillis) {
+  synchronized void onReply(TransferMessage message, long nowMillis) {
     if (!message.from().equals(runner) || !Attempt.of(message).equals(attempt)) {
       return;
     }
     if (message.content() instanceof Refusal why) {
       refusal = Optional.of(why);
     } else if (message.content() instanceof Part part
-        && part.offset() == end()
+        && part.offset() == bufferEnd()
         && retrySeconds > 0) {
       if (part.bytes().size() >= lengthBytes) {
         lengthBytes =
-            nowMillis - requestedMillis < QUICK_MILLIS
+            nowMillis - requestedMillis < FAST_REPLY_MILLIS
                 ? Math.min(TransferMessage.PART_BYTES_MAX, 2 * lengthBytes)
                 : Math.max(LENGTH_BYTES_MIN, lengthBytes / 2);
       }
       buffer = buffer.concat(part.bytes());
       refusal = Optional.empty();
       retrySeconds = 0;
-      if (nowMillis - polledMillis < ACTIVE_MILLIS) {
+      if (nowMillis - lastPollMillis < IDLE_TIMEOUT_MILLIS) {
         request(nowMillis);
       }
     }
@@ -123,20 +123,20 @@ final class LiveWatch {
             ? Math.min(COSTLY_RETRY_SECONDS_MAX, Math.max(RETRY_SECONDS_MAX, 2 * retrySeconds))
             : Math.min(RETRY_SECONDS_MAX, Math.max(1, 2 * retrySeconds));
     requests++;
-    boolean paid = end() + requests * OVERHEAD_BYTES < Transfer.UNASKED_BYTES_MAX;
+    boolean paid = bufferEnd() + requests * OVERHEAD_BYTES < Transfer.UNCONFIRMED_BYTES_MAX;
     // The sender holds the request until the retry arrives, which may have to wait for the next
     // poll.
-    int holdSeconds = retrySeconds + (int) (ACTIVE_MILLIS / 1_000);
+    int holdSeconds = retrySeconds + (int) (IDLE_TIMEOUT_MILLIS / 1_000);
     Request request =
         new Request(
             Bytes.EMPTY,
             holdSeconds,
-            end(),
+            bufferEnd(),
             lengthBytes,
             nextHop.get().partBytesMax(),
             lengthBytes,
             paid);
-    Optional<Refusal> own = router.cost(nextHop.get(), request);
+    Optional<Refusal> own = router.checkCost(nextHop.get(), request);
     if (own.isPresent()) {
       refusal = own;
     } else {
@@ -145,8 +145,8 @@ final class LiveWatch {
     }
   }
 
-  private long end() {
-    return start + buffer.size();
+  private long bufferEnd() {
+    return bufferOffset + buffer.size();
   }
 
   /** Whether a metered link on the route has refused to carry more output. */
@@ -154,7 +154,7 @@ final class LiveWatch {
     return refusal.filter(why -> why == Refusal.METERED || why == Refusal.BUDGET).isPresent();
   }
 
-  synchronized long polledMillis() {
-    return polledMillis;
+  synchronized long lastPollMillis() {
+    return lastPollMillis;
   }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Handles {@code task.live}, with a {@link LiveWatch} for each caller and task. Thread-safe. */
 final class LiveWatches {
-  private static final long FORGET_MILLIS = 15_000;
+  private static final long WATCH_EXPIRY_MILLIS = 15_000;
 
   /** Maximum number of watches. Further watchers get no live output. */
   private static final int WATCHES_MAX = 128;
@@ -92,22 +92,24 @@ final class LiveWatches {
         watches.computeIfAbsent(
             key,
             any -> new LiveWatch(self, runner, key.attempt(), router, LinkThread.monoMillis()));
-    Optional<NextHop> hop = router.to(runner);
+    Optional<NextHop> hop = router.routeTo(runner);
     boolean metered =
         node.client().query(core -> TransferCheck.route(runner, core, router))
             == TransferRoute.METERED;
-    watch.route(hop, metered || hop.filter(NextHop::slow).isPresent());
+    watch.setRoute(hop, metered || hop.filter(NextHop::slow).isPresent());
     return Optional.of(watch);
   }
 
   /** Passes a machine's reply to all watches. Never blocks. */
-  void take(TransferMessage message) {
-    watches.values().forEach(watch -> watch.take(message, LinkThread.monoMillis()));
+  void onReply(TransferMessage message) {
+    watches.values().forEach(watch -> watch.onReply(message, LinkThread.monoMillis()));
   }
 
   /** Removes inactive watchers, and returns whether any remain. */
-  boolean anyLeft() {
-    watches.values().removeIf(one -> LinkThread.monoMillis() - one.polledMillis() > FORGET_MILLIS);
+  boolean hasActiveWatchers() {
+    watches
+        .values()
+        .removeIf(one -> LinkThread.monoMillis() - one.lastPollMillis() > WATCH_EXPIRY_MILLIS);
     return !watches.isEmpty();
   }
 }

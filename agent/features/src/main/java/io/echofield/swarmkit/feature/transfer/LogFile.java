@@ -21,7 +21,8 @@ import java.util.zip.GZIPInputStream;
 
 /** Reads the last lines of a log file that the owner has named. */
 final class LogFile {
-  static final String CUT = "[... older lines are left out: a log has at most 1 MB ...]\n";
+  static final String TRUNCATION_NOTICE =
+      "[... older lines are left out: a log has at most 1 MB ...]\n";
 
   private static final int BYTES_MAX = Program.LONG_OUTPUT_BYTES_MAX;
 
@@ -29,7 +30,7 @@ final class LogFile {
    * Matches the suffix that logrotate appends: a number or a date, optionally followed by {@code
    * .gz}.
    */
-  private static final String ROTATED = "(\\.[01]|-[0-9][0-9-]{7,18})(\\.gz)?";
+  private static final String ROTATED_SUFFIX = "(\\.[01]|-[0-9][0-9-]{7,18})(\\.gz)?";
 
   private final AcceptedFolders folders;
 
@@ -41,16 +42,16 @@ final class LogFile {
    * Returns the last lines of a log. If the file has too few, lines of the latest rotated file are
    * prepended.
    */
-  String last(int lines, String path) throws IOException {
-    Optional<String> rotated = rotated(new File(path));
+  String tail(int lines, String path) throws IOException {
+    Optional<String> rotated = latestRotated(new File(path));
     if (rotated.isEmpty() && Files.isSymbolicLink(Path.of(path))) {
-      rotated = rotated(target(Path.of(path)).toFile());
+      rotated = latestRotated(target(Path.of(path)).toFile());
     }
     boolean isMoved = rotated.isPresent() && Files.notExists(Path.of(path));
-    Bytes end = isMoved ? Bytes.EMPTY : end(path, false);
+    Bytes end = isMoved ? Bytes.EMPTY : readTail(path, false);
     if (rotated.isPresent() && end.size() <= BYTES_MAX && text(end).lines().count() < lines) {
       try {
-        end = end(rotated.get(), rotated.get().endsWith(".gz")).concat(end);
+        end = readTail(rotated.get(), rotated.get().endsWith(".gz")).concat(end);
       } catch (IOException e) {
         String why = TransferRunner.reason(e);
         return "[... older lines are left out: " + why + " ...]\n" + text(end);
@@ -62,15 +63,15 @@ final class LogFile {
       return last;
     }
     int second = text.indexOf('\n') + 1;
-    return CUT + (second < text.length() ? text.substring(second) : text);
+    return TRUNCATION_NOTICE + (second < text.length() ? text.substring(second) : text);
   }
 
   private static String text(Bytes bytes) {
     return new String(bytes.toArray(), StandardCharsets.UTF_8);
   }
 
-  private static Optional<String> rotated(File log) {
-    String pattern = Pattern.quote(log.getName()) + ROTATED;
+  private static Optional<String> latestRotated(File log) {
+    String pattern = Pattern.quote(log.getName()) + ROTATED_SUFFIX;
     return Stream.ofNullable(log.getParentFile().listFiles((any, name) -> name.matches(pattern)))
         .flatMap(Stream::of)
         .max(Comparator.comparingLong(File::lastModified))
@@ -78,18 +79,18 @@ final class LogFile {
   }
 
   /** Reads the whole file or, if it is large, a tail longer than {@link #BYTES_MAX}. */
-  private Bytes end(String path, boolean packed) throws IOException {
+  private Bytes readTail(String path, boolean gzipped) throws IOException {
     try (FileChannel file = open(Path.of(path))) {
-      long start = packed ? 0 : Math.max(0, file.size() - BYTES_MAX - 1);
+      long start = gzipped ? 0 : Math.max(0, file.size() - BYTES_MAX - 1);
       InputStream raw = Channels.newInputStream(file.position(start));
-      try (InputStream in = packed ? new GZIPInputStream(raw) : raw) {
+      try (InputStream in = gzipped ? new GZIPInputStream(raw) : raw) {
         Bytes before = Bytes.EMPTY;
         Bytes last = Bytes.copyOf(in.readNBytes(BYTES_MAX + 1));
-        while (packed && last.size() > BYTES_MAX) {
+        while (gzipped && last.size() > BYTES_MAX) {
           before = last;
           last = Bytes.copyOf(in.readNBytes(BYTES_MAX + 1));
         }
-        return withoutHole(before.concat(last).toArray());
+        return stripLeadingZeros(before.concat(last).toArray());
       }
     }
   }
@@ -98,7 +99,7 @@ final class LogFile {
    * Strips leading zero bytes. After copytruncate, a program that does not append leaves zeros
    * where its old lines were.
    */
-  private static Bytes withoutHole(byte[] bytes) {
+  private static Bytes stripLeadingZeros(byte[] bytes) {
     int start = 0;
     while (start < bytes.length && bytes[start] == 0) {
       start++;
@@ -117,18 +118,18 @@ final class LogFile {
   }
 
   private static Path target(Path link) throws IOException {
-    return follow(link.getParent().toRealPath().resolve(link.getFileName()));
+    return resolveLinks(link.getParent().toRealPath().resolve(link.getFileName()));
   }
 
   /**
    * Resolves symbolic links. A link that leaves its folder must be controlled by root alone, or a
    * program could use it to expose any file.
    */
-  private static Path follow(Path path) throws IOException {
+  private static Path resolveLinks(Path path) throws IOException {
     if (path.getParent() == null) {
       return path;
     }
-    Path at = follow(path.getParent()).resolve(path.getFileName()).normalize();
+    Path at = resolveLinks(path.getParent()).resolve(path.getFileName()).normalize();
     if (!Files.isSymbolicLink(at)) {
       return at;
     } else if (!Files.exists(at)) {
@@ -139,15 +140,15 @@ final class LogFile {
       return real;
     }
     for (Path part = at; part != null; part = part.getParent()) {
-      Map<String, Object> its =
+      Map<String, Object> attributes =
           Files.readAttributes(part, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
-      int mode = (Integer) its.get("mode");
+      int mode = (Integer) attributes.get("mode");
       boolean isShared = !part.equals(at) && (mode & 022) != 0 && (mode & 01000) == 0;
-      if (isShared || !its.get("uid").equals(0)) {
+      if (isShared || !attributes.get("uid").equals(0)) {
         throw new IOException(
             at + " leads out of its folder, and not only root can change it; accept its target");
       }
     }
-    return follow(at.resolveSibling(Files.readSymbolicLink(at)));
+    return resolveLinks(at.resolveSibling(Files.readSymbolicLink(at)));
   }
 }

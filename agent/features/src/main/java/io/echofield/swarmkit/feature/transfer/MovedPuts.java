@@ -37,7 +37,7 @@ final class MovedPuts implements Feature {
    * Interval at which spooled copies are touched; much shorter than the time for which the spool
    * keeps an unused copy.
    */
-  private static final long KEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
+  private static final long TOUCH_INTERVAL_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   private final FeatureContext node;
   private final OnDemandTimer timer = new OnDemandTimer("moved-puts", this::run);
@@ -50,11 +50,11 @@ final class MovedPuts implements Feature {
   }
 
   /** Schedules a run if the roster has changed. Call after each commit, on the driver thread. */
-  void attend(SwarmNode core) {
+  void onCommit(SwarmNode core) {
     if (rosterVersion != core.roster().version()) {
       rosterVersion = core.roster().version();
       if (node.isLive() && Files.exists(node.dataDir().resolve(Spool.FOLDER))) {
-        timer.plan(0);
+        timer.schedule(0);
       }
     }
   }
@@ -73,7 +73,7 @@ final class MovedPuts implements Feature {
         .forEach(member -> move(client, member));
     // An open transfer may be about to move: the roster changes first.
     if (!names.isEmpty() || !client.query(SwarmNode::transfers).isEmpty()) {
-      timer.plan(KEEP_MILLIS);
+      timer.schedule(TOUCH_INTERVAL_MILLIS);
     }
   }
 
@@ -82,10 +82,10 @@ final class MovedPuts implements Feature {
    * after a crash.
    */
   private void move(NodeClient client, Member machine) {
-    Set<String> places =
+    Set<String> targets =
         Set.of(NodeSettings.NODE_LABEL + "=" + machine.name(), machine.author().toString());
     List<TaskView> tasks =
-        tasks(client, new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(places)));
+        tasks(client, new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(targets)));
     Map<Bytes, TaskId> added = new LinkedHashMap<>();
     tasks.stream()
         .filter(task -> task.target().isPresent())
@@ -129,7 +129,7 @@ final class MovedPuts implements Feature {
   }
 
   private static String pathOf(TaskView put) {
-    return new Transfer(put, TransferKind.PUT).text(Transfer.PATH);
+    return new Transfer(put, TransferKind.PUT).parameter(Transfer.PATH);
   }
 
   /** Returns this node's tasks, the oldest first. */

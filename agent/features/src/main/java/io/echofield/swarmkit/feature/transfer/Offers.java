@@ -47,14 +47,14 @@ final class Offers implements AutoCloseable {
    * Prepares texts such as logs. It is separate from the executor that hashes files, so that a
    * large file does not delay a log.
    */
-  private final ExecutorService textThread = Daemons.onDemand("transfer-texts");
+  private final ExecutorService textExecutor = Daemons.onDemand("transfer-texts");
 
-  private final ExecutorService fileThread = Daemons.onDemand("transfer-hashes");
+  private final ExecutorService fileExecutor = Daemons.onDemand("transfer-hashes");
 
   private final Map<TaskKey, Fetch> fetches = new ConcurrentHashMap<>();
 
   /** The open files of fetches without a snapshot, by task and attempt. */
-  private final Map<Transfer, FileChannel> held = new ConcurrentHashMap<>();
+  private final Map<Transfer, FileChannel> openFiles = new ConcurrentHashMap<>();
 
   private volatile Map<TaskKey, Transfer> puts = Map.of();
 
@@ -87,7 +87,7 @@ final class Offers implements AutoCloseable {
   }
 
   /** Sets the open transfers that this node is the source of, and forgets all others. */
-  void keep(List<Transfer> transfers) {
+  void retainOnly(List<Transfer> transfers) {
     lastPut = Optional.empty();
     puts =
         transfers.stream()
@@ -105,7 +105,7 @@ final class Offers implements AutoCloseable {
   }
 
   private void release(Predicate<Transfer> isOver) {
-    held.keySet().stream().filter(isOver).forEach(one -> close(held.remove(one)));
+    openFiles.keySet().stream().filter(isOver).forEach(one -> close(openFiles.remove(one)));
   }
 
   private static void close(FileChannel file) {
@@ -121,28 +121,28 @@ final class Offers implements AutoCloseable {
   /**
    * Starts preparing the content of a fetch, unless that has already started.
    *
-   * @param ended receives the result, on another thread
+   * @param onPrepared receives the result, on another thread
    * @throws IOException if the preparation has failed
    */
-  void prepare(Transfer transfer, Consumer<Optional<Source>> ended) throws IOException {
+  void prepare(Transfer transfer, Consumer<Optional<Source>> onPrepared) throws IOException {
     Fetch fetch = fetches.get(transfer.key());
     if (fetch != null) {
-      Optional<Source> unused = ready(fetch);
+      Optional<Source> unused = resultIfDone(fetch);
     } else if (!transfer.isText()
         || fetches.values().stream().filter(one -> one.transfer().isText()).count() < TEXTS_MAX) {
       FutureTask<Source> task =
-          new FutureTask<>(() -> transfer.isText() ? text(transfer) : file(transfer));
+          new FutureTask<>(() -> transfer.isText() ? prepareText(transfer) : prepareFile(transfer));
       fetches.put(transfer.key(), new Fetch(transfer, task));
-      (transfer.isText() ? textThread : fileThread)
+      (transfer.isText() ? textExecutor : fileExecutor)
           .execute(
               () -> {
                 task.run();
-                ended.accept(fetched(transfer.key()));
+                onPrepared.accept(preparedSource(transfer.key()));
               });
     }
   }
 
-  private static Optional<Source> ready(Fetch fetch) throws IOException {
+  private static Optional<Source> resultIfDone(Fetch fetch) throws IOException {
     try {
       return fetch.source().isDone() ? Optional.of(fetch.source().get()) : Optional.empty();
     } catch (ExecutionException e) {
@@ -157,7 +157,7 @@ final class Offers implements AutoCloseable {
     }
   }
 
-  private Source text(Transfer transfer) throws IOException, InterruptedException {
+  private Source prepareText(Transfer transfer) throws IOException, InterruptedException {
     Bytes packed = texts.pack(transfer);
     Manifest.Content content = (at, length) -> packed.slice((int) at, (int) at + length);
     return new Source(transfer, Manifest.of(packed.size(), content), content);
@@ -167,10 +167,10 @@ final class Offers implements AutoCloseable {
    * Prepares a file for a fetch. A file without a snapshot stays open, so it may grow or be
    * replaced meanwhile. Any other change fails the transfer.
    */
-  private Source file(Transfer transfer) throws IOException {
-    String path = transfer.text(Transfer.PATH);
+  private Source prepareFile(Transfer transfer) throws IOException {
+    String path = transfer.parameter(Transfer.PATH);
     FileChannel file = folders.read(path);
-    close(held.put(transfer, file));
+    close(openFiles.put(transfer, file));
     if (file.size() > TransferMessage.FILE_BYTES_MAX) {
       throw new IOException("it has " + Texts.size(file.size()) + ", and a transfer at most 4 GiB");
     }
@@ -181,12 +181,12 @@ final class Offers implements AutoCloseable {
     for (int i = 0; i < SNAPSHOT_TRIES && file.size() <= SNAPSHOT_BYTES_MAX; i++) {
       Optional<Manifest> copied = snapshot(transfer, file);
       if (copied.isPresent()) {
-        close(held.remove(transfer));
+        close(openFiles.remove(transfer));
         return new Source(
             transfer,
             copied.get(),
             copied.get().id(),
-            readable(spool.snapshot(transfer)),
+            readable(spool.snapshotPath(transfer)),
             attributes);
       }
     }
@@ -205,7 +205,7 @@ final class Offers implements AutoCloseable {
       Manifest manifest = Manifest.of(copied, Manifest.readable(copy));
       return Optional.of(manifest).filter(Manifest.of(size, Manifest.readable(file))::equals);
     } catch (IOException e) {
-      boolean unused = spool.snapshot(transfer).toFile().delete();
+      boolean unused = spool.snapshotPath(transfer).toFile().delete();
       return Optional.empty();
     }
   }
@@ -219,10 +219,10 @@ final class Offers implements AutoCloseable {
   }
 
   /** Returns what is prepared for a fetch. */
-  Optional<Source> fetched(TaskKey task) {
+  Optional<Source> preparedSource(TaskKey task) {
     try {
       Fetch fetch = fetches.get(task);
-      return fetch == null ? Optional.empty() : ready(fetch);
+      return fetch == null ? Optional.empty() : resultIfDone(fetch);
     } catch (IOException e) {
       return Optional.empty(); // The failure is reported through the transfer's task.
     }
@@ -233,10 +233,10 @@ final class Offers implements AutoCloseable {
    *
    * @throws IOException if the content no longer exists
    */
-  Optional<Source> of(TransferMessage request) throws IOException {
+  Optional<Source> sourceFor(TransferMessage request) throws IOException {
     Transfer put = puts.get(request.task().key());
     if (put == null || !put.task().target().orElse(request.from()).equals(request.from())) {
-      return fetched(request.task().key())
+      return preparedSource(request.task().key())
           .filter(source -> source.transfer().reader().equals(request.from()))
           .filter(source -> source.transfer().attempt() == request.attempt());
     }
@@ -244,22 +244,22 @@ final class Offers implements AutoCloseable {
     Optional<Manifest> known = lastPut.filter(last -> last.id().equals(file)).map(Source::manifest);
     Manifest manifest =
         known.or(() -> spool.manifest(file)).orElseThrow(() -> new IOException("it is gone"));
-    Source source = new Source(put, manifest, file, readable(spool.copy(file)), "");
+    Source source = new Source(put, manifest, file, readable(spool.copyPath(file)), "");
     lastPut = Optional.of(source);
     return Optional.of(source);
   }
 
   /** Returns the signed message that tells the reader which file it gets. */
   TransferMessage offer(Source source) {
-    Bytes statement = source.transfer().statement(node.swarmId(), source.id());
+    Bytes statement = source.transfer().bytesToSign(node.swarmId(), source.id());
     Offer offer = new Offer(source.manifest().size(), source.id(), node.signer().sign(statement));
     return source.transfer().toSource(offer).reply(offer);
   }
 
   @Override
   public void close() {
-    textThread.shutdownNow();
-    fileThread.shutdownNow();
+    textExecutor.shutdownNow();
+    fileExecutor.shutdownNow();
     release(any -> true);
   }
 }

@@ -29,11 +29,11 @@ import java.util.zip.GZIPOutputStream;
 
 /** Makes the texts that operators fetch from this node, and stores those that it fetched. */
 final class OutputTexts {
-  private static final int LINES_USUAL = 200;
-  private static final String UNIT = ".service";
+  private static final int DEFAULT_LINES = 200;
+  private static final String UNIT_SUFFIX = ".service";
 
   /** The API calls whose responses {@code doctor} evaluates. */
-  private static final List<String> DOCTOR =
+  private static final List<String> DOCTOR_CALLS =
       List.of("status", "health.show", "link.list", "node.list");
 
   private final FeatureContext node;
@@ -57,10 +57,11 @@ final class OutputTexts {
     String text =
         switch (transfer.kind()) {
           case LOGS -> log(transfer);
-          case OUTPUT -> output(transfer.text(Transfer.TASK));
+          case OUTPUT -> output(transfer.parameter(Transfer.TASK));
           case DOCTOR -> doctor();
           case GET ->
-              JSON.std.asString(JsonRecords.write(folders.list(transfer.text(Transfer.FOLDER))));
+              JSON.std.asString(
+                  JsonRecords.write(folders.list(transfer.parameter(Transfer.FOLDER))));
           case PUT -> throw new IllegalStateException("a put has no text");
         };
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
@@ -77,15 +78,15 @@ final class OutputTexts {
       TaskOutputs.Output text =
           new TaskOutputs.Output(
               new String(in.readNBytes(TaskOutputs.TEXT_BYTES_MAX), StandardCharsets.UTF_8));
-      outputs.write(TaskOutputs.ofLatestAttempt(transfer.task()), text);
-      String of = transfer.text(Transfer.TASK);
+      outputs.write(TaskOutputs.latestAttemptName(transfer.task()), text);
+      String taskId = transfer.parameter(Transfer.TASK);
       if (transfer.kind() == TransferKind.OUTPUT && !transfer.source().equals(transfer.reader())) {
 
         // Do not cache the output if the task has changed since the request, because it may be from
         // either attempt.
-        task(of)
+        task(taskId)
             .filter(task -> task.updated().compareTo(transfer.task().create().hlc()) < 0)
-            .ifPresent(task -> outputs.keep(TaskOutputs.ofLatestAttempt(task), text));
+            .ifPresent(task -> outputs.writeQuietly(TaskOutputs.latestAttemptName(task), text));
       }
     }
   }
@@ -98,22 +99,26 @@ final class OutputTexts {
    * Returns the name under which the owner has accepted a log. For systemd, nginx and nginx.service
    * are the same.
    */
-  private Optional<String> accepted(String log) {
-    String other = log.endsWith(UNIT) ? log.substring(0, log.length() - UNIT.length()) : log + UNIT;
+  private Optional<String> acceptedLogName(String log) {
+    String other =
+        log.endsWith(UNIT_SUFFIX)
+            ? log.substring(0, log.length() - UNIT_SUFFIX.length())
+            : log + UNIT_SUFFIX;
     return Stream.of(log, log.startsWith("/") ? log : other)
         .filter(name -> TransferModule.acceptsLog(node.setting(TransferModule.LOGS), name))
         .findFirst();
   }
 
   private String log(Transfer transfer) throws IOException, InterruptedException {
-    String asked = transfer.text(Transfer.LOG);
+    String requested = transfer.parameter(Transfer.LOG);
     String name =
-        accepted(asked).orElseThrow(() -> AcceptedFolders.notAccepted("that log", "logs=" + asked));
-    long since = transfer.number(Transfer.SINCE, 0, 999_999_999_999L);
-    int usual = since > 0 ? ServiceLog.LINES_MAX : LINES_USUAL;
-    int lines = (int) transfer.number(Transfer.LINES, usual, ServiceLog.LINES_MAX);
+        acceptedLogName(requested)
+            .orElseThrow(() -> AcceptedFolders.notAccepted("that log", "logs=" + requested));
+    long since = transfer.numberParameter(Transfer.SINCE, 0, 999_999_999_999L);
+    int defaultLines = since > 0 ? ServiceLog.LINES_MAX : DEFAULT_LINES;
+    int lines = (int) transfer.numberParameter(Transfer.LINES, defaultLines, ServiceLog.LINES_MAX);
     return name.startsWith("/")
-        ? new LogFile(folders).last(lines, name)
+        ? new LogFile(folders).tail(lines, name)
         : logs.lines(name, since, lines);
   }
 
@@ -127,7 +132,7 @@ final class OutputTexts {
   private String output(String id) throws IOException {
     TaskView known = task(id).orElseThrow(() -> new IOException("it does not know that task"));
     String gone = result(known).startsWith(OneLine.CUT) ? TransferTexts.NOT_KEPT : "";
-    return stored(known).orElse(gone + result(known));
+    return storedOutput(known).orElse(gone + result(known));
   }
 
   static String result(TaskView task) {
@@ -137,12 +142,12 @@ final class OutputTexts {
   /**
    * Returns a task's stored output, limited to what the machine's owner allows operators to read.
    */
-  Optional<String> stored(TaskView task) throws IOException {
-    return kept(task).map(output -> output.text() + serviceReport(output));
+  Optional<String> storedOutput(TaskView task) throws IOException {
+    return readOutput(task).map(output -> output.text() + serviceReport(output));
   }
 
   /** Returns the output that is stored under a name, whose task the ledger may have forgotten. */
-  Optional<String> stored(String name) throws IOException {
+  Optional<String> storedOutput(String name) throws IOException {
     return outputs.read(name).map(output -> output.text() + serviceReport(output));
   }
 
@@ -153,19 +158,20 @@ final class OutputTexts {
   boolean isFinal(TaskView task, String stored) {
     return task.isSettled()
         && !TransferTexts.hasLeftOut(stored)
-        && outputs.writtenMillis(TaskOutputs.ofLatestAttempt(task)) >= task.updated().wallMillis();
+        && outputs.writtenMillis(TaskOutputs.latestAttemptName(task))
+            >= task.updated().wallMillis();
   }
 
   private String serviceReport(TaskOutputs.Output output) {
-    if (output.serviceReport().isEmpty() || accepted(output.service()).isPresent()) {
+    if (output.serviceReport().isEmpty() || acceptedLogName(output.service()).isPresent()) {
       return output.serviceReport();
     }
     String why = AcceptedFolders.notAccepted("its log", "logs=" + output.service()).getMessage();
     return "--- service " + output.service() + TransferTexts.leftOut(why);
   }
 
-  private Optional<TaskOutputs.Output> kept(TaskView task) throws IOException {
-    Optional<TaskOutputs.Output> own = outputs.read(TaskOutputs.ofLatestAttempt(task));
+  private Optional<TaskOutputs.Output> readOutput(TaskView task) throws IOException {
+    Optional<TaskOutputs.Output> own = outputs.read(TaskOutputs.latestAttemptName(task));
     boolean scheduled =
         task.phase() == Phase.FAILED
             && task.gen() == 0
@@ -174,13 +180,13 @@ final class OutputTexts {
             && task.creator().equals(node.signer().author())
             && ScheduleNote.schedule(task).isPresent();
     return own.isEmpty() && scheduled
-        ? outputs.read(TaskOutputs.ofSchedule(task.body().action()))
+        ? outputs.read(TaskOutputs.scheduleName(task.body().action()))
         : own;
   }
 
   private String doctor() throws IOException {
     Row report = new Row().with("time", System.currentTimeMillis());
-    DOCTOR.forEach(call -> report.with(call, node.api().call(call, Map.of()).document()));
+    DOCTOR_CALLS.forEach(call -> report.with(call, node.api().call(call, Map.of()).document()));
     return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(report);
   }
 }

@@ -23,16 +23,16 @@ final class PartialFile implements Closeable {
   private final String name;
   private final Manifest manifest;
   private final int mode;
-  private final MessageDigest piece = SwarmHash.sha256();
+  private final MessageDigest pieceDigest = SwarmHash.sha256();
 
   /** The existing destination file while it may be identical; after that, the temporary file. */
   private FileChannel file;
 
-  private boolean inPlace;
+  private boolean usingExisting;
   private boolean checked;
 
   /** The end of the verified pieces. */
-  private long verified;
+  private long verifiedBytes;
 
   private long written;
   private String remark = "";
@@ -49,10 +49,10 @@ final class PartialFile implements Closeable {
     this.name = name;
     this.manifest = manifest;
     try {
-      inPlace =
+      usingExisting =
           folder.attributes(name).filter(old -> old.size() == manifest.size()).isPresent()
               && Files.isReadable(folder.path().resolve(name));
-      file = inPlace ? folder.read(name) : FileAccess.open(folder, partName, name, mode);
+      file = usingExisting ? folder.read(name) : FileAccess.open(folder, partName, name, mode);
     } catch (IOException e) {
       folder.close();
       throw e;
@@ -63,21 +63,21 @@ final class PartialFile implements Closeable {
   boolean check() throws IOException {
     if (checked) {
       return true;
-    } else if (!isComplete() && manifest.isIn(file, verified)) {
-      verified = manifest.pieceEnd(verified);
-    } else if (inPlace && !isComplete()) {
+    } else if (!isComplete() && manifest.hasValidPiece(file, verifiedBytes)) {
+      verifiedBytes = manifest.pieceEnd(verifiedBytes);
+    } else if (usingExisting && !isComplete()) {
       file.close();
       file = FileAccess.open(folder, partName, name, mode);
-      inPlace = false;
-      verified = 0;
+      usingExisting = false;
+      verifiedBytes = 0;
     } else {
-      if (!inPlace) {
-        file.truncate(verified);
+      if (!usingExisting) {
+        file.truncate(verifiedBytes);
       }
       requireRoom();
       checked = true;
     }
-    written = verified;
+    written = verifiedBytes;
     return checked;
   }
 
@@ -87,30 +87,30 @@ final class PartialFile implements Closeable {
   }
 
   boolean isComplete() {
-    return verified == manifest.size();
+    return verifiedBytes == manifest.size();
   }
 
   /** Whether the file was there already. */
   boolean isUnchanged() {
-    return inPlace;
+    return usingExisting;
   }
 
   /** Appends bytes. Returns false if they complete a piece that is wrong, which is then dropped. */
   boolean append(Bytes bytes) throws IOException {
     for (int at = 0; at < bytes.size() && !isComplete(); ) {
-      long end = manifest.pieceEnd(verified);
+      long end = manifest.pieceEnd(verifiedBytes);
       Bytes slice = bytes.slice(at, (int) Math.min(bytes.size(), at + end - written));
       OpenFolder.writeAt(file, written, slice);
-      slice.into(piece);
+      slice.into(pieceDigest);
       at += slice.size();
       written += slice.size();
       if (written == end) {
-        if (!manifest.matches(verified, piece.digest())) {
-          written = verified;
+        if (!manifest.matches(verifiedBytes, pieceDigest.digest())) {
+          written = verifiedBytes;
           return false;
         }
         file.force(false);
-        verified = end;
+        verifiedBytes = end;
         requireRoom();
       }
     }
@@ -118,16 +118,16 @@ final class PartialFile implements Closeable {
   }
 
   private void requireRoom() throws IOException {
-    OpenFolder.requireRoom(folder.path(), manifest.size(), manifest.size() - verified);
+    OpenFolder.requireSpace(folder.path(), manifest.size(), manifest.size() - verifiedBytes);
   }
 
   void setModified(FileTime time) throws IOException {
-    FileAccess.setModified(folder.view(inPlace ? name : partName), time);
+    FileAccess.setModified(folder.view(usingExisting ? name : partName), time);
   }
 
   /** Moves the complete file to its final name. */
   void publish() throws IOException {
-    if (inPlace) {
+    if (usingExisting) {
       folder.delete(partName);
     } else {
       remark = FileAccess.finish(folder, partName, name, mode);

@@ -13,13 +13,13 @@ import java.util.function.Predicate;
  * would cost a message and a flush of the disk. Not thread-safe.
  */
 final class PendingEnds {
-  static final long PAUSE_MILLIS = 1_000;
+  static final long BATCH_INTERVAL_MILLIS = 1_000;
 
   /** Writes results to the store, and returns whether it accepted them. */
   private final Predicate<List<End>> writer;
 
   private final Map<TaskKey, End> pending = new LinkedHashMap<>();
-  private List<End> written = List.of();
+  private List<End> lastWritten = List.of();
   private long dueMillis = Long.MIN_VALUE;
 
   PendingEnds(Predicate<List<End>> writer) {
@@ -28,22 +28,22 @@ final class PendingEnds {
 
   /** Queues a result. Callers repeat this until the ledger shows it. */
   void add(End end) {
-    if (!written.contains(end)) {
+    if (!lastWritten.contains(end)) {
       pending.putIfAbsent(end.task(), end);
     }
   }
 
   /**
-   * Writes the results that are due, and returns when to call again. {@code more} is true if
-   * further files are expected.
+   * Writes the results that are due, and returns when to call again. {@code moreExpected} is true
+   * if further files are expected.
    */
   @CanIgnoreReturnValue
-  long write(boolean more, long nowMillis) {
-    if (!pending.isEmpty() && (!more || nowMillis >= dueMillis)) {
+  long write(boolean moreExpected, long nowMillis) {
+    if (!pending.isEmpty() && (!moreExpected || nowMillis >= dueMillis)) {
       List<End> ends = List.copyOf(pending.values());
       pending.clear();
-      dueMillis = nowMillis + PAUSE_MILLIS;
-      written = writer.test(ends) ? ends : List.of();
+      dueMillis = nowMillis + BATCH_INTERVAL_MILLIS;
+      lastWritten = writer.test(ends) ? ends : List.of();
     }
     return pending.isEmpty() ? Long.MAX_VALUE : dueMillis;
   }

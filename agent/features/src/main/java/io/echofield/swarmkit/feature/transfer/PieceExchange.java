@@ -62,13 +62,13 @@ final class PieceExchange implements PieceTransport {
         sender.servePiece(message, piece.manifest(), piece.content());
       }
     } else {
-      runner.take(message);
+      runner.enqueue(message);
     }
   }
 
   @Override
   public void send(Author to, Bytes note) {
-    Optional<TransferRouter.NextHop> hop = router.to(to).or(() -> router.back(to));
+    Optional<TransferRouter.NextHop> hop = router.routeTo(to).or(() -> router.returnRouteTo(to));
     if (hop.isPresent()) {
       NoteFragments.split(self, to, note, hop.get().partBytesMax())
           .forEach(message -> router.send(hop, message));

@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Tracks the progress of the transfers that this node sends or receives. Thread-safe. */
 final class ProgressBoard {
   /** The speed is measured over at least this time. */
-  private static final long SPAN_MILLIS = 3_000;
+  private static final long SPEED_WINDOW_MILLIS = 3_000;
 
   /** Time without progress after which no remaining time is estimated. */
   private static final long STALE_MILLIS = 15_000;
 
-  private final Map<TaskKey, Progress> all = new ConcurrentHashMap<>();
+  private final Map<TaskKey, Progress> progressByTask = new ConcurrentHashMap<>();
 
   /**
    * The state of one transfer.
@@ -41,12 +41,12 @@ final class ProgressBoard {
 
   void update(TaskKey task, long bytes, long size, Optional<Refusal> refusal) {
     long now = LinkThread.monoMillis();
-    all.merge(
+    progressByTask.merge(
         task,
         new Progress(bytes, size, refusal, 0, bytes, now),
         (old, fresh) -> {
           long millis = now - old.markMillis();
-          if (millis < SPAN_MILLIS) {
+          if (millis < SPEED_WINDOW_MILLIS) {
             // The first bytes may have been on the disk already.
             long mark = old.markBytes() == 0 ? bytes : old.markBytes();
             return new Progress(bytes, size, refusal, old.bytesPerSecond(), mark, old.markMillis());
@@ -59,10 +59,10 @@ final class ProgressBoard {
   }
 
   Optional<Progress> of(TaskKey task) {
-    return Optional.ofNullable(all.get(task));
+    return Optional.ofNullable(progressByTask.get(task));
   }
 
-  void keep(Set<TaskKey> open) {
-    all.keySet().retainAll(open);
+  void retainOnly(Set<TaskKey> open) {
+    progressByTask.keySet().retainAll(open);
   }
 }

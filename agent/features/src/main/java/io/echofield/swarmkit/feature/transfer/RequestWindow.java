@@ -16,13 +16,13 @@ import java.util.List;
 final class RequestWindow {
   private static final long QUEUE_MILLIS = 300;
   private static final int BYTES_MIN = 2_048;
-  private static final int BYTES_FIRST = 8_192;
+  private static final int INITIAL_BYTES = 8_192;
   private static final int BYTES_MAX = 1 << 20;
   private static final int REQUESTS_MIN = 2;
   private static final int REQUESTS_MAX = 16;
 
   /** Number of requests that is always enough to fill the window. */
-  private static final int LONG_REQUESTS = 12;
+  private static final int REQUESTS_PER_WINDOW = 12;
 
   /** Longest delay that is attributed to a rate limit. */
   private static final long PACED_MILLIS_MAX = 1_000;
@@ -35,14 +35,14 @@ final class RequestWindow {
    * Divides the length of a silence to give the retry delay. Requests become rarer while nothing
    * arrives, because each may cost money.
    */
-  private static final int PATIENCE_PARTS = 4;
+  private static final int BACKOFF_DIVISOR = 4;
 
-  private static final long PAUSE_MILLIS_MAX = 600_000;
+  private static final long BACKOFF_MILLIS_MAX = 600_000;
 
-  private final Limit own = new Limit();
+  private final Limit sourceLimit = new Limit();
 
   /** Outstanding requests, oldest first, which is the order in which they are answered. */
-  private final List<Sent> sent = new ArrayList<>();
+  private final List<SentRequest> outstanding = new ArrayList<>();
 
   private long roundTripMillis = Long.MAX_VALUE;
 
@@ -55,44 +55,44 @@ final class RequestWindow {
 
   // Monotonic times of the last message, the last progress on the oldest request, and the last lost
   // request.
-  private long heardMillis;
-  private long movedMillis;
+  private long lastMessageMillis;
+  private long lastProgressMillis;
   private long lostMillis = Long.MAX_VALUE;
 
   /** How many bytes and requests may be unanswered. */
   static final class Limit {
-    private int bytes = BYTES_FIRST;
+    private int bytes = INITIAL_BYTES;
     private double requests = 2 * REQUESTS_MIN;
-    private long openBytes;
-    private int openRequests;
-    private long arrived;
+    private long outstandingBytes;
+    private int outstandingRequests;
+    private long receivedBytes;
     private long answers;
 
     private boolean hasRoom() {
-      return openRequests < requests && openBytes < bytes;
+      return outstandingRequests < requests && outstandingBytes < bytes;
     }
   }
 
   /** The part of a limit that a request uses, and the limit's totals when it was sent. */
-  private record Share(Limit limit, int length, long arrived, long answers) {
-    static Share take(Limit limit, int length) {
-      limit.openBytes += length;
-      limit.openRequests++;
-      return new Share(limit, length, limit.arrived, limit.answers);
+  private record Reservation(Limit limit, int length, long receivedBytes, long answers) {
+    static Reservation take(Limit limit, int length) {
+      limit.outstandingBytes += length;
+      limit.outstandingRequests++;
+      return new Reservation(limit, length, limit.receivedBytes, limit.answers);
     }
 
     void release(int missing) {
-      limit.openBytes -= missing;
-      limit.openRequests--;
+      limit.outstandingBytes -= missing;
+      limit.outstandingRequests--;
     }
 
     /**
      * Adapts the limit to an answer; {@code ratio} is below 1 if that was late. The number of
      * requests falls before their size does, because some brokers limit messages and not bytes.
      */
-    void answered(double ratio) {
+    void onAnswered(double ratio) {
       double requests = (++limit.answers - answers) * ratio;
-      double bytes = (limit.arrived - arrived) * ratio;
+      double bytes = (limit.receivedBytes - receivedBytes) * ratio;
       double floor = ratio < 1 ? 0.75 : 1;
       // At most what the answer brought is added, which doubles the window in each round trip.
       requests = Math.min(Math.min(REQUESTS_MAX, limit.requests + 1), requests);
@@ -104,16 +104,16 @@ final class RequestWindow {
   }
 
   /** A request that is not answered in full. */
-  static final class Sent {
+  static final class SentRequest {
     final TaskKey task;
     final int round;
     private final long offset;
     private final int length;
     private final long millis;
-    private final List<Share> shares = new ArrayList<>();
+    private final List<Reservation> reservations = new ArrayList<>();
     private int missing;
 
-    private Sent(TaskKey task, int round, long offset, int length, long millis) {
+    private SentRequest(TaskKey task, int round, long offset, int length, long millis) {
       this.task = task;
       this.round = round;
       this.offset = offset;
@@ -123,113 +123,114 @@ final class RequestWindow {
     }
   }
 
-  static long pauseMillis(long waitedMillis) {
-    return Math.max(SILENCE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, waitedMillis / PATIENCE_PARTS));
+  static long backoffMillis(long waitedMillis) {
+    return Math.max(
+        SILENCE_MILLIS_MIN, Math.min(BACKOFF_MILLIS_MAX, waitedMillis / BACKOFF_DIVISOR));
   }
 
   /** Sets whether the route includes a slow link, which repeated requests would only congest. */
   void setSlow(boolean slowLine) {
     if (slowLine && !slow) {
-      own.bytes = BYTES_MIN;
+      sourceLimit.bytes = BYTES_MIN;
     }
     slow = slowLine;
   }
 
   /** Returns the length of the next request; 0 if there is no room for one. */
-  int next(Limit link) {
-    if (silent || !own.hasRoom() || !link.hasRoom()) {
-      return silent && sent.isEmpty() ? BYTES_MIN / 2 : 0;
+  int nextLength(Limit link) {
+    if (silent || !sourceLimit.hasRoom() || !link.hasRoom()) {
+      return silent && outstanding.isEmpty() ? BYTES_MIN / 2 : 0;
     }
     // Request what the link carries in half the queueing delay, up to the normal part size.
-    int bytes = Math.min(own.bytes, link.bytes);
+    int bytes = Math.min(sourceLimit.bytes, link.bytes);
     boolean paced = baseMillis - roundTripMillis > QUEUE_MILLIS / 2;
     double half = bytes * QUEUE_MILLIS / 2.0 / ((paced ? 0.0 : roundTripMillis) + QUEUE_MILLIS);
-    int least = Math.max(BYTES_MIN / 2, bytes / LONG_REQUESTS);
+    int least = Math.max(BYTES_MIN / 2, bytes / REQUESTS_PER_WINDOW);
     return Math.max(least, Math.min(TransferMessage.PART_BYTES_MAX, (int) half));
   }
 
   /** Records a request. One to a silent source does not use the link's shared limit. */
-  void requested(Limit link, TaskKey task, int round, long offset, int length, long nowMillis) {
-    heardMillis = sent.isEmpty() && !silent ? nowMillis : heardMillis;
-    Sent request = new Sent(task, round, offset, length, nowMillis);
-    request.shares.add(Share.take(own, length));
-    request.shares.add(Share.take(silent ? new Limit() : link, length));
-    sent.add(request);
+  void onRequestSent(Limit link, TaskKey task, int round, long offset, int length, long nowMillis) {
+    lastMessageMillis = outstanding.isEmpty() && !silent ? nowMillis : lastMessageMillis;
+    SentRequest request = new SentRequest(task, round, offset, length, nowMillis);
+    request.reservations.add(Reservation.take(sourceLimit, length));
+    request.reservations.add(Reservation.take(silent ? new Limit() : link, length));
+    outstanding.add(request);
   }
 
-  /** Records a received part, even a duplicate. Also call {@link #expect}. */
-  void arrived(TaskKey task, int round, long offset, int length, long nowMillis) {
-    for (Sent one : sent) {
+  /** Records a received part, even a duplicate. Also call {@link #markActive}. */
+  void onPartReceived(TaskKey task, int round, long offset, int length, long nowMillis) {
+    for (SentRequest one : outstanding) {
       long within = offset - one.offset;
       if (one.task.equals(task) && one.round == round && within >= 0 && within < one.length) {
-        movedMillis = sent.indexOf(one) == 0 ? nowMillis : movedMillis;
-        arrived(one, Math.min(length, one.missing), Math.max(1, nowMillis - one.millis));
+        lastProgressMillis = outstanding.indexOf(one) == 0 ? nowMillis : lastProgressMillis;
+        onPartReceived(one, Math.min(length, one.missing), Math.max(1, nowMillis - one.millis));
         return;
       }
     }
     // No outstanding request matches, so one that was considered lost was only late.
-    movedMillis = nowMillis;
+    lastProgressMillis = nowMillis;
     answerMillis = Math.max(answerMillis, Math.min(LATE_MILLIS_MAX, nowMillis - lostMillis));
   }
 
-  private void arrived(Sent request, int length, long millis) {
+  private void onPartReceived(SentRequest request, int length, long millis) {
     roundTripMillis = Math.min(roundTripMillis, millis);
     baseMillis = Math.min(baseMillis, millis);
     request.missing -= length;
-    for (Share share : request.shares) {
-      share.limit().openBytes -= length;
-      share.limit().arrived += length;
+    for (Reservation reservation : request.reservations) {
+      reservation.limit().outstandingBytes -= length;
+      reservation.limit().receivedBytes += length;
     }
     if (request.missing == 0) {
       remove(request);
       answerMillis = millis;
       lostMillis = Long.MAX_VALUE;
-      boolean least = request.shares.stream().allMatch(one -> one.limit().bytes == BYTES_MIN);
+      boolean least = request.reservations.stream().allMatch(one -> one.limit().bytes == BYTES_MIN);
       if (least && millis > baseMillis + QUEUE_MILLIS) {
         // The smallest window has not reduced the delay, so bandwidth is not its cause.
         baseMillis = Math.max(baseMillis, Math.min(millis, PACED_MILLIS_MAX));
       }
       double ratio = (double) (baseMillis + QUEUE_MILLIS) / millis;
-      request.shares.forEach(share -> share.answered(ratio));
+      request.reservations.forEach(reservation -> reservation.onAnswered(ratio));
     }
   }
 
-  private void remove(Sent request) {
-    sent.remove(request);
-    request.shares.forEach(share -> share.release(request.missing));
+  private void remove(SentRequest request) {
+    outstanding.remove(request);
+    request.reservations.forEach(reservation -> reservation.release(request.missing));
   }
 
   /** Forgets the requests of a task. */
   void forget(TaskKey task) {
-    sent.stream().filter(one -> one.task.equals(task)).toList().forEach(this::remove);
+    outstanding.stream().filter(one -> one.task.equals(task)).toList().forEach(this::remove);
   }
 
   /** Ends a silence: the source was heard, or there is a reason to try it again soon. */
-  void expect(long nowMillis) {
+  void markActive(long nowMillis) {
     silent = false;
-    heardMillis = nowMillis;
+    lastMessageMillis = nowMillis;
   }
 
   /** Resets the backoff, because the source may have ignored only one task. */
-  void hurry(long nowMillis) {
-    heardMillis = nowMillis;
+  void resetBackoff(long nowMillis) {
+    lastMessageMillis = nowMillis;
   }
 
   /** Forgets and returns the requests that count as lost. */
-  List<Sent> expire(long nowMillis) {
-    List<Sent> lost = new ArrayList<>();
-    while (!sent.isEmpty()) {
-      Sent oldest = sent.get(0);
-      long timeout = Math.max(3 * answerMillis, pauseMillis(oldest.millis - heardMillis));
+  List<SentRequest> expire(long nowMillis) {
+    List<SentRequest> lost = new ArrayList<>();
+    while (!outstanding.isEmpty()) {
+      SentRequest oldest = outstanding.get(0);
+      long timeout = Math.max(3 * answerMillis, backoffMillis(oldest.millis - lastMessageMillis));
       if (slow) {
         timeout = Math.max(timeout, SLOW_SILENCE_MILLIS_MIN);
       }
-      if (nowMillis < Math.max(oldest.millis, movedMillis) + timeout) {
+      if (nowMillis < Math.max(oldest.millis, lastProgressMillis) + timeout) {
         break;
-      } else if (nowMillis >= heardMillis + timeout && !silent) {
+      } else if (nowMillis >= lastMessageMillis + timeout && !silent) {
         // Restart with a small window, because the route may have changed.
         silent = true;
-        own.bytes = Math.max(BYTES_MIN, Math.min(BYTES_FIRST, own.bytes / 2));
+        sourceLimit.bytes = Math.max(BYTES_MIN, Math.min(INITIAL_BYTES, sourceLimit.bytes / 2));
         roundTripMillis = Long.MAX_VALUE;
         baseMillis = Long.MAX_VALUE;
       }

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class RunningOutputs {
   private final Map<Attempt, LiveOutput> outputs = new ConcurrentHashMap<>();
-  private volatile Runnable opened = () -> {};
+  private volatile Runnable openListener = () -> {};
 
   /**
    * One run of a task. {@code number} is encoded as in messages, with the highest bit set (Y-9).
@@ -29,7 +29,7 @@ public final class RunningOutputs {
   }
 
   /** Whether a message is about live output, and not about a file. */
-  static boolean concern(TransferMessage message) {
+  static boolean isLiveOutput(TransferMessage message) {
     return message.attempt() < 0;
   }
 
@@ -40,7 +40,7 @@ public final class RunningOutputs {
     }
     LiveOutput output = new LiveOutput();
     outputs.put(Attempt.of(job.task(), job.gen(), job.term()), output);
-    opened.run();
+    openListener.run();
     return Optional.of(output);
   }
 
@@ -50,10 +50,10 @@ public final class RunningOutputs {
 
   /** Sets the listener that runs when an output is opened, replacing that of the previous node. */
   void onOpen(Runnable listener) {
-    opened = listener;
+    openListener = listener;
   }
 
-  boolean any() {
+  boolean hasAny() {
     return !outputs.isEmpty();
   }
 

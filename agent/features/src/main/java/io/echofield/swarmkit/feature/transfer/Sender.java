@@ -31,29 +31,29 @@ final class Sender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
 
   /** Maximum total size of the queued messages; further ones are dropped. */
-  private static final int WAITING_BYTES_MAX = 4 << 20;
+  private static final int QUEUED_BYTES_MAX = 4 << 20;
 
-  private static final int MESSAGE_BYTES = 1_024;
+  private static final int MESSAGE_OVERHEAD_BYTES = 1_024;
 
   /** Longest wait for room on a link. */
-  private static final long ROOM_MILLIS_MAX = 1_000;
+  private static final long SEND_TIMEOUT_MILLIS = 1_000;
 
-  private static final long ROOM_LOOK_MILLIS = 2;
+  private static final long SEND_RETRY_MILLIS = 2;
 
   private final TransferRouter router;
   private final Offers offers;
   private final ProgressBoard board;
-  private final ExecutorService thread = Daemons.onDemand("transfer-sender");
+  private final ExecutorService executor = Daemons.onDemand("transfer-sender");
 
   /** Reads pieces apart, so that a slow data disk delays neither logs nor forwarded packets. */
   private final ExecutorService pieceThread = Daemons.onDemand("piece-sender");
 
-  private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
+  private final Semaphore queueCapacity = new Semaphore(QUEUED_BYTES_MAX);
 
   /**
    * For each node, until when messages for it are dropped, so that its dead link delays no others.
    */
-  private final Map<Author, Long> stuck = new ConcurrentHashMap<>();
+  private final Map<Author, Long> blockedUntilByNode = new ConcurrentHashMap<>();
 
   private interface Work {
     void run() throws InterruptedException;
@@ -66,8 +66,8 @@ final class Sender implements AutoCloseable {
   }
 
   /** Queues a request for this node, or any message for another. Never blocks. */
-  void take(TransferMessage message) {
-    submit(thread, message, () -> handle(message));
+  void enqueue(TransferMessage message) {
+    submit(executor, message, () -> handle(message));
   }
 
   /** Queues a request for a piece. Never blocks. */
@@ -76,11 +76,12 @@ final class Sender implements AutoCloseable {
   }
 
   private void submit(Executor executor, TransferMessage message, Work work) {
-    int bytes = MESSAGE_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
-    if (room.tryAcquire(bytes)) {
+    int bytes =
+        MESSAGE_OVERHEAD_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
+    if (queueCapacity.tryAcquire(bytes)) {
       executor.execute(
           () -> {
-            room.release(bytes);
+            queueCapacity.release(bytes);
             run(work);
           });
     }
@@ -98,65 +99,66 @@ final class Sender implements AutoCloseable {
   }
 
   private void handle(TransferMessage message) throws InterruptedException {
-    if (router.isOwn(message)) {
+    if (router.isForThisNode(message)) {
       serve(message, (Request) message.content());
     } else if (message.hops() < HistoryWire.HOPS_MAX) {
-      pass(message);
+      forward(message);
     }
   }
 
   private void answerPiece(TransferMessage message, Manifest manifest, Manifest.Content content)
       throws InterruptedException {
-    Optional<NextHop> back = router.back(message.from());
+    Optional<NextHop> returnHop = router.returnRouteTo(message.from());
     try {
-      if (back.isPresent()) {
-        answer(message, manifest, content, back.get());
+      if (returnHop.isPresent()) {
+        answer(message, manifest, content, returnHop.get());
       }
     } catch (IOException e) {
-      refuseAsGone(message, back);
+      refuseAsGone(message, returnHop);
     }
   }
 
   private void serve(TransferMessage message, Request request) throws InterruptedException {
-    Optional<NextHop> back = router.back(message.from());
+    Optional<NextHop> returnHop = router.returnRouteTo(message.from());
     try {
-      Optional<Offers.Source> source = offers.of(message);
-      if (source.isEmpty() || back.isEmpty()) {
+      Optional<Offers.Source> source = offers.sourceFor(message);
+      if (source.isEmpty() || returnHop.isEmpty()) {
         return;
       } else if (request.file().isEmpty() || !source.get().id().startsWith(request.file())) {
-        router.send(back, offers.offer(source.get()));
+        router.send(returnHop, offers.offer(source.get()));
         return;
       }
       long size = source.get().manifest().size();
-      Optional<Refusal> refusal = router.cost(back.get(), request);
+      Optional<Refusal> refusal = router.checkCost(returnHop.get(), request);
       board.update(message.task().key(), size - Math.min(size, request.missing()), size, refusal);
-      answer(message, source.get().manifest(), source.get().content(), back.get());
+      answer(message, source.get().manifest(), source.get().content(), returnHop.get());
     } catch (IOException e) {
-      refuseAsGone(message, back);
+      refuseAsGone(message, returnHop);
     }
   }
 
-  private void refuseAsGone(TransferMessage message, Optional<NextHop> back) {
+  private void refuseAsGone(TransferMessage message, Optional<NextHop> returnHop) {
     if (!Thread.currentThread().isInterrupted()) {
-      router.send(back, message.reply(Refusal.GONE));
+      router.send(returnHop, message.reply(Refusal.GONE));
     }
   }
 
   /** Sends the requested parts, or the reason why the link may not carry them. */
   private void answer(
-      TransferMessage message, Manifest manifest, Manifest.Content content, NextHop back)
+      TransferMessage message, Manifest manifest, Manifest.Content content, NextHop returnHop)
       throws IOException, InterruptedException {
-    Request request = ((Request) message.content()).within(back.partBytesMax());
-    Optional<Refusal> refusal = router.cost(back, request);
+    Request request = ((Request) message.content()).within(returnHop.partBytesMax());
+    Optional<Refusal> refusal = router.checkCost(returnHop, request);
     if (refusal.isPresent()) {
-      router.send(Optional.of(back), message.reply(refusal.get()));
+      router.send(Optional.of(returnHop), message.reply(refusal.get()));
       return;
     }
     Bytes bytes = range(manifest, content, request.offset(), request.length());
     boolean sent = true;
     for (int at = 0; at < bytes.size() && sent; at += request.partBytes()) {
       Bytes slice = bytes.slice(at, Math.min(bytes.size(), at + request.partBytes()));
-      sent = send(back, message.reply(new Part(request.round(), request.offset() + at, slice)));
+      sent =
+          send(returnHop, message.reply(new Part(request.round(), request.offset() + at, slice)));
     }
   }
 
@@ -173,21 +175,25 @@ final class Sender implements AutoCloseable {
     return end <= from ? head : head.concat(content.read(from - hashes.size(), (int) (end - from)));
   }
 
-  private void pass(TransferMessage message) throws InterruptedException {
+  private void forward(TransferMessage message) throws InterruptedException {
     TransferMessage.Content content = message.content();
     boolean answers = content instanceof Part || content instanceof Refusal;
-    Optional<NextHop> nextHop = answers ? router.back(message.to()) : router.to(message.to());
+    Optional<NextHop> nextHop =
+        answers ? router.returnRouteTo(message.to()) : router.routeTo(message.to());
     if (content instanceof Request request) {
-      Optional<NextHop> back = router.back(message.from());
+      Optional<NextHop> returnHop = router.returnRouteTo(message.from());
       Optional<Refusal> refusal =
-          nextHop.isEmpty() || back.isEmpty()
+          nextHop.isEmpty() || returnHop.isEmpty()
               ? Optional.of(Refusal.UNREACHABLE)
-              : router.cost(nextHop.get(), request).or(() -> router.cost(back.get(), request));
+              : router
+                  .checkCost(nextHop.get(), request)
+                  .or(() -> router.checkCost(returnHop.get(), request));
       if (refusal.isPresent()) {
-        router.send(back, message.reply(refusal.get()));
+        router.send(returnHop, message.reply(refusal.get()));
         return;
       }
-      content = request.within(Math.min(nextHop.get().partBytesMax(), back.get().partBytesMax()));
+      content =
+          request.within(Math.min(nextHop.get().partBytesMax(), returnHop.get().partBytesMax()));
     }
     TransferMessage passed =
         new TransferMessage(
@@ -202,22 +208,22 @@ final class Sender implements AutoCloseable {
 
   private boolean send(NextHop nextHop, TransferMessage message) throws InterruptedException {
     long start = LinkThread.monoMillis();
-    stuck.values().removeIf(until -> until < start);
-    long end = stuck.containsKey(message.to()) ? start : start + ROOM_MILLIS_MAX;
-    BooleanSupplier attempt = router.sending(nextHop, message);
+    blockedUntilByNode.values().removeIf(until -> until < start);
+    long end = blockedUntilByNode.containsKey(message.to()) ? start : start + SEND_TIMEOUT_MILLIS;
+    BooleanSupplier attempt = router.sendAttempt(nextHop, message);
     while (!attempt.getAsBoolean()) {
       if (LinkThread.monoMillis() >= end) {
-        stuck.putIfAbsent(message.to(), end + ROOM_MILLIS_MAX);
+        blockedUntilByNode.putIfAbsent(message.to(), end + SEND_TIMEOUT_MILLIS);
         return false;
       }
-      TimeUnit.MILLISECONDS.sleep(ROOM_LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(SEND_RETRY_MILLIS);
     }
     return true;
   }
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    executor.shutdownNow();
     pieceThread.shutdownNow();
   }
 }

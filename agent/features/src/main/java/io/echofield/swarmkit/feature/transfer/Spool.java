@@ -31,19 +31,19 @@ final class Spool {
   static final String FOLDER = "transfers";
 
   /** How long the copy of a sent file is kept for a retry. */
-  private static final long PUT_MILLIS = TimeUnit.DAYS.toMillis(1);
+  private static final long PUT_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /** How long a fetched file is kept for its operator to collect. */
-  private static final long FETCHED_MILLIS = TimeUnit.DAYS.toMillis(7);
+  private static final long FETCHED_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(7);
 
   /** The name of a fetched file that is complete. */
-  static final String FETCHED = "[0-9a-f]{32}-[0-9]+";
+  static final String FETCHED_NAME_PATTERN = "[0-9a-f]{32}-[0-9]+";
 
-  private static final String MARK = ".put";
-  private static final String HASHES = ".hashes";
-  private static final String UPLOAD = "upload-";
-  private static final Pattern OF_TASK = Pattern.compile("([0-9a-f]{32})[.-].*");
-  private static final Pattern OF_FILE = Pattern.compile("[0-9a-f]{64}");
+  private static final String MARKER_SUFFIX = ".put";
+  private static final String HASHES_SUFFIX = ".hashes";
+  private static final String UPLOAD_PREFIX = "upload-";
+  private static final Pattern TASK_FILE_NAME = Pattern.compile("([0-9a-f]{32})[.-].*");
+  private static final Pattern COPY_FILE_NAME = Pattern.compile("[0-9a-f]{64}");
   private static final int UPLOADS_MAX = 16;
 
   private final Path folder;
@@ -68,7 +68,7 @@ final class Spool {
   }
 
   /** Returns where the bytes of a fetch are, once they are complete. */
-  Path fetched(Transfer transfer) {
+  Path fetchedPath(Transfer transfer) {
     if (transfer.isInput()) {
       return input(transfer.task().id(), CommandInput.of(transfer.task()).orElseThrow());
     }
@@ -81,33 +81,33 @@ final class Spool {
   }
 
   /** Notes where a task has a partial file, so that it is found even if the task is forgotten. */
-  synchronized void mark(Transfer transfer, String part) throws IOException {
-    try (OpenFolder here = open();
-        FileChannel mark = here.write(transfer.task().id() + MARK)) {
+  synchronized void recordPartialPath(Transfer transfer, String part) throws IOException {
+    try (OpenFolder directory = open();
+        FileChannel mark = directory.write(transfer.task().id() + MARKER_SUFFIX)) {
       OpenFolder.writeAt(mark, 0, Bytes.copyOf(part.getBytes(StandardCharsets.UTF_8)));
       mark.force(true);
       FolderSync.force(folder);
     }
   }
 
-  Optional<String> marked(TaskId task) throws IOException {
-    Path mark = folder.resolve(task + MARK);
+  Optional<String> partialPath(TaskId task) throws IOException {
+    Path mark = folder.resolve(task + MARKER_SUFFIX);
     return Optional.of(
             Files.exists(mark) ? new String(Files.readAllBytes(mark), StandardCharsets.UTF_8) : "")
         .filter(part -> part.endsWith("/.echofield-" + task.key() + ".part"));
   }
 
   /** Returns where the source of a fetch keeps the version that it sends. */
-  Path snapshot(Transfer transfer) {
+  Path snapshotPath(Transfer transfer) {
     return folder.resolve(transfer.task().id() + "-" + transfer.attempt() + ".copy");
   }
 
-  /** Creates an empty {@link #snapshot}; throws if the disk has no room for so many bytes. */
+  /** Creates an empty {@link #snapshotPath}; throws if the disk has no room for so many bytes. */
   synchronized FileChannel createSnapshot(Transfer transfer, long size) throws IOException {
-    try (OpenFolder here = open()) {
+    try (OpenFolder directory = open()) {
       // Unlike a log that must arrive, the copy is optional, so it always leaves the reserve.
-      OpenFolder.requireRoom(folder, Offers.SNAPSHOT_BYTES_MAX, size);
-      return here.write(snapshot(transfer).getFileName().toString()).truncate(0);
+      OpenFolder.requireSpace(folder, Offers.SNAPSHOT_BYTES_MAX, size);
+      return directory.write(snapshotPath(transfer).getFileName().toString()).truncate(0);
     }
   }
 
@@ -119,29 +119,29 @@ final class Spool {
    */
   synchronized Optional<Bytes> upload(
       String name, long size, long offset, Bytes bytes, Set<Bytes> needed) throws IOException {
-    Path part = folder.resolve(UPLOAD + name);
+    Path part = folder.resolve(UPLOAD_PREFIX + name);
     if (offset == 0) {
-      begin(name, size, needed);
+      beginUpload(name, size, needed);
     }
     Manifest.Builder builder = uploads.get(name);
-    if (builder == null || builder.offset() != offset || bytes.size() > builder.missing()) {
+    if (builder == null || builder.offset() != offset || bytes.size() > builder.remaining()) {
       throw new IOException("the copy was interrupted; run the command again");
     }
-    try (OpenFolder here = open();
-        FileChannel file = here.write(UPLOAD + name)) {
-      OpenFolder.requireRoom(folder, size, builder.missing());
+    try (OpenFolder directory = open();
+        FileChannel file = directory.write(UPLOAD_PREFIX + name)) {
+      OpenFolder.requireSpace(folder, size, builder.remaining());
       OpenFolder.writeAt(file, offset, bytes);
       builder.add(bytes);
-      if (builder.missing() > 0) {
+      if (builder.remaining() > 0) {
         return Optional.empty();
       }
       file.force(true);
       Manifest manifest = uploads.remove(name).build();
-      try (FileChannel hashes = here.write(manifest.id().hex() + HASHES)) {
+      try (FileChannel hashes = directory.write(manifest.id().hex() + HASHES_SUFFIX)) {
         OpenFolder.writeAt(hashes, 0, manifest.hashes());
         hashes.force(true);
       }
-      here.rename(UPLOAD + name, manifest.id().hex());
+      directory.rename(UPLOAD_PREFIX + name, manifest.id().hex());
       return Optional.of(manifest.id());
     } catch (IOException e) {
       uploads.remove(name);
@@ -150,10 +150,10 @@ final class Spool {
     }
   }
 
-  private void begin(String name, long size, Set<Bytes> needed) throws IOException {
+  private void beginUpload(String name, long size, Set<Bytes> needed) throws IOException {
     PrivateText.folder(folder);
     try {
-      OpenFolder.requireRoom(folder, size, size);
+      OpenFolder.requireSpace(folder, size, size);
     } catch (IOException e) {
       // Free some space, but keep copies from the last minute, whose tasks may be about to be
       // added.
@@ -163,15 +163,15 @@ final class Spool {
   }
 
   /** Returns where the copy of a file is. */
-  Path copy(Bytes file) {
+  Path copyPath(Bytes file) {
     return folder.resolve(file.hex());
   }
 
   /** Returns the manifest of a copy; empty if that is gone. */
   Optional<Manifest> manifest(Bytes file) {
     try {
-      Bytes hashes = Bytes.copyOf(Files.readAllBytes(folder.resolve(file.hex() + HASHES)));
-      return Optional.of(new Manifest(Files.size(copy(file)), hashes))
+      Bytes hashes = Bytes.copyOf(Files.readAllBytes(folder.resolve(file.hex() + HASHES_SUFFIX)));
+      return Optional.of(new Manifest(Files.size(copyPath(file)), hashes))
           .filter(manifest -> manifest.id().equals(file));
     } catch (IOException e) {
       return Optional.empty();
@@ -181,7 +181,7 @@ final class Spool {
   /** Returns the tasks that have files here. */
   Set<TaskId> tasks() throws IOException {
     return FolderListing.orEmpty(folder).stream()
-        .map(file -> OF_TASK.matcher(file.getFileName().toString()))
+        .map(file -> TASK_FILE_NAME.matcher(file.getFileName().toString()))
         .filter(Matcher::matches)
         .map(name -> new TaskId(Bytes.ofHex(name.group(1))))
         .collect(Collectors.toSet());
@@ -192,15 +192,17 @@ final class Spool {
     for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();
       if (name.startsWith(task.toString())
-          && !(name.matches(FETCHED) && awaited.test(file) && !isOlder(file, FETCHED_MILLIS))) {
+          && !(name.matches(FETCHED_NAME_PATTERN)
+              && awaited.test(file)
+              && !isOlder(file, FETCHED_RETENTION_MILLIS))) {
         Files.deleteIfExists(file);
       }
     }
   }
 
   /** Deletes the copies that no task has needed for a day, and the folder if nothing is left. */
-  synchronized void tidy(Set<Bytes> needed) throws IOException {
-    dropUnneeded(needed, PUT_MILLIS);
+  synchronized void cleanUp(Set<Bytes> needed) throws IOException {
+    dropUnneeded(needed, PUT_RETENTION_MILLIS);
     if (uploads.isEmpty() && FolderListing.orEmpty(folder).isEmpty()) {
       Files.deleteIfExists(folder);
     }
@@ -208,22 +210,22 @@ final class Spool {
 
   /** Restarts the retention period of a copy. */
   void touch(Bytes file) {
-    boolean unused = copy(file).toFile().setLastModified(System.currentTimeMillis());
+    boolean unused = copyPath(file).toFile().setLastModified(System.currentTimeMillis());
   }
 
   private void dropUnneeded(Set<Bytes> needed, long millis) throws IOException {
     for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();
-      if (OF_FILE.matcher(name).matches()) {
+      if (COPY_FILE_NAME.matcher(name).matches()) {
         if (!needed.contains(Bytes.ofHex(name)) && isOlder(file, millis)) {
-          Files.deleteIfExists(folder.resolve(name + HASHES));
+          Files.deleteIfExists(folder.resolve(name + HASHES_SUFFIX));
           Files.delete(file);
         }
-      } else if (name.startsWith(UPLOAD) && isOlder(file, TimeUnit.MINUTES.toMillis(10))) {
-        uploads.remove(name.substring(UPLOAD.length()));
+      } else if (name.startsWith(UPLOAD_PREFIX) && isOlder(file, TimeUnit.MINUTES.toMillis(10))) {
+        uploads.remove(name.substring(UPLOAD_PREFIX.length()));
         Files.delete(file);
-      } else if (name.endsWith(HASHES)
-          && Files.notExists(folder.resolve(name.replace(HASHES, "")))) {
+      } else if (name.endsWith(HASHES_SUFFIX)
+          && Files.notExists(folder.resolve(name.replace(HASHES_SUFFIX, "")))) {
         Files.deleteIfExists(file); // A crash left these hashes without their file.
       }
     }

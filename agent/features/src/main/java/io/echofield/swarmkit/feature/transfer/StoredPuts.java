@@ -32,10 +32,10 @@ final class StoredPuts {
       Pattern.compile("([0-9]{1,15}) (\\w+) ([0-9]{1,18}) (\\w+) (/[^\t]*)\t");
 
   private final Path file;
-  private Map<String, Stamp> paths = BoundedMap.fifo(PATHS_MAX);
+  private Map<String, Stamp> stampByPath = BoundedMap.fifo(PATHS_MAX);
 
   /** Number of lines in the file; -1 until it is loaded. */
-  private int lines = -1;
+  private int lineCount = -1;
 
   /**
    * Orders puts by the time and log position of their entries. {@code task} is the task ID shown to
@@ -68,24 +68,24 @@ final class StoredPuts {
   }
 
   /** Returns the later put that is stored at a path. One from a wrong clock blocks no others. */
-  Optional<Stamp> later(String path, Stamp put) throws IOException {
-    read();
-    return Optional.ofNullable(paths.get(path))
+  Optional<Stamp> findLater(String path, Stamp put) throws IOException {
+    load();
+    return Optional.ofNullable(stampByPath.get(path))
         .filter(stored -> stored.isAfter(put))
         .filter(stored -> stored.log.equals(put.log) || !stored.isAhead() || put.isAhead());
   }
 
   /** Records a stored put, blocking until the record is durable. */
   void add(String path, Stamp put) throws IOException {
-    read();
+    load();
     remember(path, put);
-    if (lines++ == 0 || lines > 2 * paths.size()) {
+    if (lineCount++ == 0 || lineCount > 2 * stampByPath.size()) {
       PrivateText.write(
           file,
-          paths.keySet().stream()
-              .map(one -> line(one, paths.get(one)))
+          stampByPath.keySet().stream()
+              .map(one -> line(one, stampByPath.get(one)))
               .collect(Collectors.joining()));
-      lines = paths.size();
+      lineCount = stampByPath.size();
     } else {
       Files.writeString(
           file,
@@ -104,17 +104,17 @@ final class StoredPuts {
     return "\n" + put.time + " " + put.log + " " + put.seq + " " + put.task + " " + path + "\t";
   }
 
-  private void read() throws IOException {
-    if (lines < 0) {
+  private void load() throws IOException {
+    if (lineCount < 0) {
       byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-      lines = 0;
-      new String(bytes, StandardCharsets.UTF_8).lines().map(LINE::matcher).forEach(this::take);
+      lineCount = 0;
+      new String(bytes, StandardCharsets.UTF_8).lines().map(LINE::matcher).forEach(this::parseLine);
     }
   }
 
-  private void take(Matcher line) {
+  private void parseLine(Matcher line) {
     if (line.matches()) {
-      lines++;
+      lineCount++;
       long time = Long.parseLong(line.group(1));
       long seq = Long.parseLong(line.group(3));
       remember(line.group(5), new Stamp(time, line.group(2), seq, line.group(4)));
@@ -122,13 +122,13 @@ final class StoredPuts {
   }
 
   private void remember(String path, Stamp put) {
-    paths.remove(path);
-    paths.put(path, put);
+    stampByPath.remove(path);
+    stampByPath.put(path, put);
   }
 
   /** Frees the memory until the next put. */
   void unload() {
-    paths = BoundedMap.fifo(PATHS_MAX);
-    lines = -1;
+    stampByPath = BoundedMap.fifo(PATHS_MAX);
+    lineCount = -1;
   }
 }

@@ -48,9 +48,9 @@ final class TaskDownload extends Download {
     if (transfer.kind() == TransferKind.PUT) {
       expect(
           transfer.file().orElseThrow(() -> new IOException("the task names no file")),
-          transfer.number(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX));
-    } else if (destinations.has(transfer)) {
-      destinations.completed(transfer);
+          transfer.numberParameter(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX));
+    } else if (destinations.isFetched(transfer)) {
+      destinations.onComplete(transfer);
       endWith(new End(true, ""));
     }
   }
@@ -82,14 +82,15 @@ final class TaskDownload extends Download {
       return Optional.empty();
     }
     return storedPuts
-        .later(destination, stamp)
+        .findLater(destination, stamp)
         .map(later -> new End(true, TransferTexts.replacedBy(later.task() + " of " + destination)));
   }
 
   /** Reports the end of a fetch to its source, which then ends the task. */
   void sendReceipt() {
     End result = end().orElseThrow();
-    router.send(router.to(source()), toSource(new Receipt(result.done() ? "" : result.text())));
+    router.send(
+        router.routeTo(source()), toSource(new Receipt(result.done() ? "" : result.text())));
   }
 
   @Override
@@ -104,7 +105,7 @@ final class TaskDownload extends Download {
 
   @Override
   boolean mayUseMeteredLinks() {
-    return transfer.isPaid() || size() <= Transfer.UNASKED_BYTES_MAX;
+    return transfer.allowsMetered() || size() <= Transfer.UNCONFIRMED_BYTES_MAX;
   }
 
   @Override
@@ -137,7 +138,7 @@ final class TaskDownload extends Download {
       complete.setModified(transfer.modified().get());
     }
     complete.publish();
-    destinations.completed(transfer);
+    destinations.onComplete(transfer);
     if (transfer.isPutToPath()) {
       storedPuts.add(destination, stamp);
     }

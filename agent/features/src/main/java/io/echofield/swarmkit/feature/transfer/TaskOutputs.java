@@ -56,20 +56,22 @@ public final class TaskOutputs {
   }
 
   /** Returns the name under which an attempt of a task is stored. */
-  public static String ofAttempt(TaskId task, int gen, int term) {
+  public static String attemptName(TaskId task, int gen, int term) {
     return task + (gen == 0 && term == 1 ? "" : "-" + gen + "-" + term);
   }
 
-  static String ofLatestAttempt(TaskView task) {
-    return ofAttempt(task.id(), task.gen(), task.term());
+  static String latestAttemptName(TaskView task) {
+    return attemptName(task.id(), task.gen(), task.term());
   }
 
   /** Returns the name under which the latest failed run of a schedule is stored. */
-  public static String ofSchedule(ActionName action) {
+  public static String scheduleName(ActionName action) {
     return "schedule-" + action;
   }
 
-  /** Replaces what is stored under a name, which is {@link #ofAttempt} or {@link #ofSchedule}. */
+  /**
+   * Replaces what is stored under a name, which is {@link #attemptName} or {@link #scheduleName}.
+   */
   public void write(String name, Output output) throws IOException {
     synchronized (TaskOutputs.class) {
       PrivateText.folder(folder);
@@ -84,7 +86,7 @@ public final class TaskOutputs {
   }
 
   /** Like {@link #write}, but only logs a failure: the action itself has worked. */
-  public void keep(String name, Output output) {
+  public void writeQuietly(String name, Output output) {
     try {
       write(name, output);
     } catch (IOException e) {

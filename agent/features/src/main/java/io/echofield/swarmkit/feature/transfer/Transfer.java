@@ -51,14 +51,14 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   public static final String PAID = "paid";
 
   /** Up to this size a transfer uses metered links without the operator's confirmation. */
-  public static final long UNASKED_BYTES_MAX = 100_000;
+  public static final long UNCONFIRMED_BYTES_MAX = 100_000;
 
   Transfer(TaskView task, TransferKind kind) {
     this(task, kind, Optional.empty());
   }
 
   /** Like {@link #of}, and also for a command with input. */
-  static Optional<Transfer> orInputOf(TaskView task, Author self) {
+  static Optional<Transfer> ofTaskOrInput(TaskView task, Author self) {
     return CommandInput.of(task).isPresent()
         ? Optional.of(new Transfer(task, TransferKind.PUT, Optional.of(task.target().orElse(self))))
         : of(task);
@@ -97,7 +97,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
 
   /** Whether the transferred bytes are compressed text. */
   boolean isText() {
-    return kind != TransferKind.PUT && (kind != TransferKind.GET || !text(FOLDER).isEmpty());
+    return kind != TransferKind.PUT && (kind != TransferKind.GET || !parameter(FOLDER).isEmpty());
   }
 
   /**
@@ -106,10 +106,10 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
    */
   Optional<Integer> mode() {
     String digits =
-        kind == TransferKind.PUT ? text(MODE) : TransferTexts.modeIn(task.result().orElse(""));
+        kind == TransferKind.PUT ? parameter(MODE) : TransferTexts.modeIn(task.result().orElse(""));
     return Optional.of(digits)
-        .filter(any -> any.matches("[0-7]{3}"))
-        .map(any -> Integer.parseInt(any, 8));
+        .filter(octal -> octal.matches("[0-7]{3}"))
+        .map(octal -> Integer.parseInt(octal, 8));
   }
 
   /** Returns when the source was modified, once that is known. A fetch has it in its result. */
@@ -117,7 +117,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     try {
       return Optional.of(
           kind == TransferKind.PUT
-              ? FileTime.fromMillis(Long.parseLong(text(MODIFIED)))
+              ? FileTime.fromMillis(Long.parseLong(parameter(MODIFIED)))
               : FileTime.from(Instant.parse(TransferTexts.modifiedIn(task.result().orElse("")))));
     } catch (NumberFormatException | DateTimeParseException e) {
       return Optional.empty(); // releases up to 0.2.0 send none
@@ -128,7 +128,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return (task.gen() << 16) | task.term();
   }
 
-  boolean runs() {
+  boolean isRunning() {
     return isInput() || task.status() == TaskStatus.RUNNING;
   }
 
@@ -136,12 +136,12 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return task.spec().isExpired(wallMillis);
   }
 
-  boolean isPaid() {
-    return text(PAID).equals("true");
+  boolean allowsMetered() {
+    return parameter(PAID).equals("true");
   }
 
   /** Returns a parameter; empty if it is missing. */
-  String text(String name) {
+  String parameter(String name) {
     return CommandInput.of(task)
         .map(
             input ->
@@ -157,24 +157,26 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   }
 
   /** Returns a parameter that is a number up to {@code max}, or else the default. */
-  long number(String name, long byDefault, long max) {
-    return text(name).matches("[0-9]{1,18}")
-        ? Math.min(max, Long.parseLong(text(name)))
-        : byDefault;
+  long numberParameter(String name, long defaultValue, long max) {
+    return parameter(name).matches("[0-9]{1,18}")
+        ? Math.min(max, Long.parseLong(parameter(name)))
+        : defaultValue;
   }
 
   /** Returns the ID of the file that is put; empty if the task names none. */
   Optional<Bytes> file() {
-    return Optional.of(text(FILE)).filter(hex -> hex.matches("[0-9a-f]{64}")).map(Bytes::ofHex);
+    return Optional.of(parameter(FILE))
+        .filter(hex -> hex.matches("[0-9a-f]{64}"))
+        .map(Bytes::ofHex);
   }
 
   /** Describes what is transferred, for display. */
   String subject() {
     return switch (kind) {
-      case LOGS -> "log of " + text(LOG);
-      case OUTPUT -> "output of " + Utf8.clip(text(TASK), 8);
+      case LOGS -> "log of " + parameter(LOG);
+      case OUTPUT -> "output of " + Utf8.clip(parameter(TASK), 8);
       case DOCTOR -> "doctor's report";
-      case GET, PUT -> isText() ? "listing of " + text(FOLDER) : text(PATH);
+      case GET, PUT -> isText() ? "listing of " + parameter(FOLDER) : parameter(PATH);
     };
   }
 
@@ -183,7 +185,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   }
 
   /** Returns what the source signs to name the file of this attempt. */
-  Bytes statement(SwarmId swarm, Bytes file) {
+  Bytes bytesToSign(SwarmId swarm, Bytes file) {
     Bytes attempt = Bytes.copyOf(ByteBuffer.allocate(Integer.BYTES).putInt(attempt()).array());
     return new SwarmHash(swarm).offerSignInput(task.id().bytes().concat(attempt).concat(file));
   }

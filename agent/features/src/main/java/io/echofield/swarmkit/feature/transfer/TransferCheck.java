@@ -49,7 +49,7 @@ final class TransferCheck {
     if (choice.isSeveral()
         && machines.size() > 1
         && !choice.names().contains(node.name().text())
-        && parts.folders().accepted(path).isEmpty()) {
+        && parts.folders().acceptedFolderOf(path).isEmpty()) {
       machines.remove(core.self());
     }
     boolean operator =
@@ -64,9 +64,9 @@ final class TransferCheck {
           "run it on an operator's machine; echofield swarm members lists them");
     }
     List<FileCheck.Machine> rows =
-        machines.stream().map(machine -> machine(machine, path, core)).toList();
+        machines.stream().map(machine -> machineRow(machine, path, core)).toList();
     Optional<String> same =
-        parts.runner().open().stream()
+        parts.runner().openTransfers().stream()
             .filter(one -> one.task().creator().equals(core.self()))
             .filter(one -> machines.equals(List.of(one.target())))
             .filter(one -> one.kind().action().text().equals(arguments.text("action")))
@@ -86,14 +86,14 @@ final class TransferCheck {
   private static Optional<List<String>> otherFolders(Author machine, String path, SwarmNode core) {
     return core.profile(machine)
         .flatMap(NodeProfile::consent)
-        .map(told -> told.accepts().stream().filter(word -> word.startsWith("files=")))
+        .map(consent -> consent.accepts().stream().filter(word -> word.startsWith("files=")))
         .map(words -> words.flatMap(word -> Stream.of(word.split("[=,]")).skip(1)).toList())
         .filter(
             all ->
                 all.stream().noneMatch(one -> path.startsWith(one + "/") || one.endsWith("...")));
   }
 
-  private FileCheck.Machine machine(Author machine, String path, SwarmNode core) {
+  private FileCheck.Machine machineRow(Author machine, String path, SwarmNode core) {
     PeerAbilities peer = new PeerAbilities(core, machine);
     Optional<Boolean> isEarlier =
         peer.version().isEmpty() ? Optional.empty() : Optional.of(peer.isFirstRelease());
@@ -110,12 +110,12 @@ final class TransferCheck {
       return TransferRoute.FREE;
     }
     Optional<PeerView> view = core.board().view(machine, core.now().wallMillis());
-    boolean heard =
+    boolean reachable =
         view.filter(core::needsNoReport).isPresent()
-            || Hops.first(machine, core, member -> core.hopTo(member, any -> true)).isPresent();
+            || Hops.firstHop(machine, core, member -> core.hopTo(member, any -> true)).isPresent();
     return router
         .hop(machine, core)
         .map(hop -> hop.cost() == Hop.Cost.MONEY ? TransferRoute.METERED : TransferRoute.FREE)
-        .orElse(heard ? TransferRoute.NARROW : TransferRoute.AWAY);
+        .orElse(reachable ? TransferRoute.NARROW : TransferRoute.AWAY);
   }
 }

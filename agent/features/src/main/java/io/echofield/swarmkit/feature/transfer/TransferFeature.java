@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 /** Connects file transfers to the node. Their components are created on first use. */
 final class TransferFeature implements Feature, TransferProgress, ExecutionHook, TransferServices {
   private final FeatureContext node;
-  private final RunningOutputs running;
-  private final Supplier<TransferParts> maker;
+  private final RunningOutputs runningOutputs;
+  private final Supplier<TransferParts> partsFactory;
   private volatile Supplier<List<SourceRow>> sourceRows = List::of;
   private volatile Optional<BiConsumer<Author, Bytes>> noteListener = Optional.empty();
 
@@ -50,7 +50,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   private boolean expectsFiles;
 
   // Confined to the driver thread.
-  private List<TaskView> seen = List.of();
+  private List<TaskView> lastOpenTransfers = List.of();
 
   TransferFeature(
       FeatureContext node,
@@ -58,18 +58,18 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
       DataUseSource dataUse,
       LogSource logs,
       SecretFiles secrets,
-      RunningOutputs running) {
-    this.running = running;
+      RunningOutputs runningOutputs) {
+    this.runningOutputs = runningOutputs;
     this.node = node;
-    this.maker =
+    this.partsFactory =
         () ->
             TransferParts.of(
-                node, frames.transfers(), dataUse, logs, secrets, running, this::onNote);
+                node, frames.transfers(), dataUse, logs, secrets, runningOutputs, this::onNote);
   }
 
   private synchronized TransferParts parts() {
     if (parts.isEmpty()) {
-      parts = Optional.of(maker.get());
+      parts = Optional.of(partsFactory.get());
       if (stopped || !node.isLive()) {
         parts.get().close();
       }
@@ -79,36 +79,36 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
 
   @Override
   public void start() {
-    running.onOpen(this::subscribe);
+    runningOutputs.onOpen(this::subscribe);
     if (node.isLive() && node.dataDir().resolve(Spool.FOLDER).toFile().exists()) {
       parts().runner().wake();
     }
   }
 
   /** Tracks the open transfers. Call on the driver thread; never blocks. */
-  void attend(NodeDriver driver, SwarmNode core) {
+  void onCommit(NodeDriver driver, SwarmNode core) {
     List<TaskView> open = core.transfers();
     List<Link> links = driver.links();
     // A gateway and a node that sends a feed pass on the packets of others.
-    boolean passesOn =
+    boolean forwards =
         links.size() > 1 || (links.size() == 1 && core.publishesFeed(links.get(0).name()));
     synchronized (this) {
       knownLinks = links;
-      expectsFiles = !open.isEmpty() || (passesOn && !core.roster().isOpen());
+      expectsFiles = !open.isEmpty() || (forwards && !core.roster().isOpen());
       subscribe();
     }
-    if (!open.equals(seen)) {
-      parts().runner().follow(open);
+    if (!open.equals(lastOpenTransfers)) {
+      parts().runner().setOpenTransfers(open);
     }
-    seen = open;
+    lastOpenTransfers = open;
   }
 
   /** Enables packet reception on the links only while packets are expected. */
   private synchronized void subscribe() {
-    boolean watches = parts.isPresent() && parts.get().watches().anyLeft();
+    boolean watches = parts.isPresent() && parts.get().watches().hasActiveWatchers();
     boolean expected =
         expectsFiles
-            || ((watches || running.any() || noteListener.isPresent())
+            || ((watches || runningOutputs.hasAny() || noteListener.isPresent())
                 && node.swarmTitle().isPresent());
     knownLinks.forEach(link -> link.expectPackets(expected));
   }
@@ -157,20 +157,20 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
 
   @Override
   public Set<Object> protectedFileKeys() throws IOException {
-    return parts().folders().closedKeys();
+    return parts().folders().protectedKeys();
   }
 
   @Override
-  public Optional<ExecutionGate.Verdict> inputMissing(TaskView command) {
+  public Optional<ExecutionGate.Verdict> checkInput(TaskView command) {
     return CommandInput.isRequired(command.spec().parameters())
-        ? parts().runner().inputs().missing(command)
+        ? parts().runner().inputs().checkInput(command)
         : Optional.empty();
   }
 
   /** Handles an incoming frame if it is a transfer packet. Never blocks. */
-  void coming(LinkName link, Incoming incoming) {
+  void onFrame(LinkName link, Incoming incoming) {
     if (FrameCipher.isTransfer(incoming.payload()) && node.swarmTitle().isPresent()) {
-      parts().router().received(link, incoming);
+      parts().router().onPacket(link, incoming);
     }
   }
 
@@ -210,8 +210,9 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   }
 
   @Override
-  public Optional<Record> addition(Record answer) {
-    boolean any = answer instanceof Overview && used().filter(TransferParts::hasTasks).isPresent();
+  public Optional<Record> extraFields(Record answer) {
+    boolean any =
+        answer instanceof Overview && partsIfCreated().filter(TransferParts::hasTasks).isPresent();
     return any ? Optional.of(new InUse(true)) : Optional.empty();
   }
 
@@ -220,10 +221,10 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
 
   @Override
   public Optional<String> progress(TaskView task, SwarmNode core) {
-    return used().flatMap(made -> new TransferList(node, made).progress(task, core));
+    return partsIfCreated().flatMap(made -> new TransferList(node, made).progress(task, core));
   }
 
-  private synchronized Optional<TransferParts> used() {
+  private synchronized Optional<TransferParts> partsIfCreated() {
     return parts;
   }
 
@@ -232,6 +233,6 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
     synchronized (this) {
       stopped = true;
     }
-    used().ifPresent(TransferParts::close);
+    partsIfCreated().ifPresent(TransferParts::close);
   }
 }

@@ -65,17 +65,17 @@ final class TransferList {
         parts.board().of(transfer.key()).filter(known -> open && known.size() > 0);
     Optional<Long> size =
         transfer.kind() == TransferKind.PUT
-            ? Optional.of(transfer.number(Transfer.SIZE, 0, Long.MAX_VALUE))
+            ? Optional.of(transfer.numberParameter(Transfer.SIZE, 0, Long.MAX_VALUE))
             : progress.map(ProgressBoard.Progress::size);
     ReportedStatus status = expired ? ReportedStatus.EXPIRED : ReportedStatus.of(task.status());
     Optional<Long> bytes = progress.map(ProgressBoard.Progress::bytes);
     Optional<Long> secondsLeft = progress.flatMap(ProgressBoard.Progress::secondsLeft);
-    Optional<Obstacle> waits = open ? waits(transfer, core) : Optional.empty();
+    Optional<Obstacle> waits = open ? waitReason(transfer, core) : Optional.empty();
     String percent =
         bytes.isPresent() && size.orElse(0L) > 0
             ? 100 * bytes.get() / size.get() / step * step + " %"
             : "";
-    String text = text(status, waits, percent, step == 1 ? secondsLeft : Optional.empty());
+    String text = statusText(status, waits, percent, step == 1 ? secondsLeft : Optional.empty());
     boolean replaced = task.result().filter(TransferTexts::isReplaced).isPresent();
     return new TransferRow(
         task.id().toString(),
@@ -95,7 +95,7 @@ final class TransferList {
   }
 
   /** Returns why a transfer cannot move. */
-  private Optional<Obstacle> waits(Transfer transfer, SwarmNode core) {
+  private Optional<Obstacle> waitReason(Transfer transfer, SwarmNode core) {
     Author other =
         transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();
     TransferRoute way = TransferCheck.route(other, core, parts.router());
@@ -107,8 +107,9 @@ final class TransferList {
     // A receiver on a metered link reports that only once, possibly before this process started.
     boolean unpaid =
         transfer.kind() == TransferKind.PUT
-            && !transfer.isPaid()
-            && transfer.number(Transfer.SIZE, 0, Long.MAX_VALUE) > Transfer.UNASKED_BYTES_MAX;
+            && !transfer.allowsMetered()
+            && transfer.numberParameter(Transfer.SIZE, 0, Long.MAX_VALUE)
+                > Transfer.UNCONFIRMED_BYTES_MAX;
     return parts
         .board()
         .of(transfer.key())
@@ -131,7 +132,7 @@ final class TransferList {
   }
 
   /** Returns the state in a few words. */
-  private static String text(
+  private static String statusText(
       ReportedStatus status, Optional<Obstacle> waits, String percent, Optional<Long> secondsLeft) {
     if (waits.isPresent()) {
       String why =
@@ -155,8 +156,8 @@ final class TransferList {
    * every change.
    */
   Optional<String> progress(TaskView task, SwarmNode core) {
-    return parts.runner().open().stream()
-        .filter(one -> one.runs() && one.task().id().equals(task.id()))
+    return parts.runner().openTransfers().stream()
+        .filter(one -> one.isRunning() && one.task().id().equals(task.id()))
         .filter(one -> !one.isInput() || delaysCommand(one, core))
         .findFirst()
         .map(transfer -> row(transfer, core, 10).text());
@@ -169,7 +170,7 @@ final class TransferList {
   private boolean delaysCommand(Transfer input, SwarmNode core) {
     return !input.task().isTaken()
         && !input.isExpired(System.currentTimeMillis())
-        && waits(input, core)
+        && waitReason(input, core)
             .map(why -> why != Obstacle.AWAY)
             .orElseGet(
                 () ->

@@ -63,7 +63,7 @@ public final class TransferModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followTasks(FeatureContext context, TransferFeature transfers) {
-    return AfterCommitHook.following((node, now) -> transfers.attend(context.driver(), node));
+    return AfterCommitHook.following((node, now) -> transfers.onCommit(context.driver(), node));
   }
 
   @Provides
@@ -79,11 +79,11 @@ public final class TransferModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followMembers(MovedPuts puts) {
-    return AfterCommitHook.following((node, now) -> puts.attend(node));
+    return AfterCommitHook.following((node, now) -> puts.onCommit(node));
   }
 
   @ProvidesIntoSet
-  FrameInterceptor takePackets(TransferFeature transfers) {
-    return transfers::coming;
+  FrameInterceptor frameInterceptor(TransferFeature transfers) {
+    return transfers::onFrame;
   }
 }

@@ -88,12 +88,15 @@ final class TransferParts {
       SecretFiles secrets,
       RunningOutputs running,
       BiConsumer<Author, Bytes> noteListener) {
-    List<Path> closed = new ArrayList<>(secrets.all());
-    closed.addAll(node.setting(TransferModule.CONFIGURATION));
-    closed.add(node.dataDir());
-    closed.add(Path.of(Orders.FOLDER).getParent());
-    Optional.ofNullable(System.getProperty("echofield.home")).map(Path::of).ifPresent(closed::add);
-    AcceptedFolders folders = new AcceptedFolders(node.setting(TransferModule.FILES), closed);
+    List<Path> protectedPaths = new ArrayList<>(secrets.all());
+    protectedPaths.addAll(node.setting(TransferModule.CONFIGURATION));
+    protectedPaths.add(node.dataDir());
+    protectedPaths.add(Path.of(Orders.FOLDER).getParent());
+    Optional.ofNullable(System.getProperty("echofield.home"))
+        .map(Path::of)
+        .ifPresent(protectedPaths::add);
+    AcceptedFolders folders =
+        new AcceptedFolders(node.setting(TransferModule.FILES), protectedPaths);
     Spool spool = new Spool(node.dataDir());
     OutputTexts texts = new OutputTexts(node, logs, folders);
     ProgressBoard board = new ProgressBoard();
@@ -102,14 +105,14 @@ final class TransferParts {
     Sender sender = new Sender(router, offers, board);
     TransferRunner runner =
         new TransferRunner(node, router, offers, new Destinations(folders, spool, texts), board);
-    router.deliverTo(sender::take, runner::take);
+    router.deliverTo(sender::enqueue, runner::enqueue);
     LiveSender liveSender =
         new LiveSender(
             running,
             router,
             watcher -> LiveWatches.mayWatch(node, watcher, node.signer().author()));
     LiveWatches watches = new LiveWatches(node, router);
-    router.deliverLiveTo(liveSender::take, watches::take);
+    router.deliverLiveTo(liveSender::onRequest, watches::onReply);
     PieceExchange pieces =
         new PieceExchange(node.signer().author(), router, sender, runner, noteListener);
     router.deliverPiecesTo(pieces::receive);
@@ -119,7 +122,7 @@ final class TransferParts {
 
   /** Whether this process has taken part in a transfer. */
   boolean hasTasks() {
-    return runner.hasFollowed();
+    return runner.hasSeenTransfers();
   }
 
   void close() {

@@ -29,18 +29,18 @@ import java.util.function.Consumer;
  */
 final class TransferRouter {
   /** How long a route is cached. */
-  private static final long HOP_MILLIS = 500;
+  private static final long ROUTE_CACHE_MILLIS = 500;
 
   /** Minimum part size that a link must support to carry transfers. */
   private static final int PART_BYTES_MIN = 128;
 
   /** Maximum number of cached routes. Beyond it, the cache is cleared. */
-  private static final int WAYS_MAX = 2_048;
+  private static final int CACHED_ROUTES_MAX = 2_048;
 
   /** A transfer leaves a tenth of a link's budget, and needs an eighth more than its size. */
-  private static final int BUDGET_RESERVE_PARTS = 10;
+  private static final int BUDGET_RESERVE_DIVISOR = 10;
 
-  private static final int OVERHEAD_PARTS = 8;
+  private static final int OVERHEAD_DIVISOR = 8;
 
   // Set at construction.
   private final FeatureContext node;
@@ -55,8 +55,8 @@ final class TransferRouter {
   private Consumer<TransferMessage> watches = message -> {};
   private Consumer<TransferMessage> pieces = message -> {};
 
-  private final Map<Author, Found> nextHops = new ConcurrentHashMap<>();
-  private final Map<Author, NextHop> waysBack = new ConcurrentHashMap<>();
+  private final Map<Author, CachedRoute> routeByNode = new ConcurrentHashMap<>();
+  private final Map<Author, NextHop> returnHopByNode = new ConcurrentHashMap<>();
 
   /**
    * The next hop of a message. An empty link means this node itself.
@@ -70,7 +70,7 @@ final class TransferRouter {
     }
   }
 
-  private record Found(Optional<NextHop> nextHop, long monoMillis) {}
+  private record CachedRoute(Optional<NextHop> nextHop, long monoMillis) {}
 
   TransferRouter(FeatureContext node, TransferWire wire, DataUseSource dataUse) {
     this.node = node;
@@ -82,12 +82,12 @@ final class TransferRouter {
   /**
    * Sets the message handlers. Neither may block.
    *
-   * @param sending handles requests, and all messages for other nodes
-   * @param running handles all other messages
+   * @param requestHandler handles requests, and all messages for other nodes
+   * @param replyHandler handles all other messages
    */
-  void deliverTo(Consumer<TransferMessage> sending, Consumer<TransferMessage> running) {
-    sender = sending;
-    runner = running;
+  void deliverTo(Consumer<TransferMessage> requestHandler, Consumer<TransferMessage> replyHandler) {
+    sender = requestHandler;
+    runner = replyHandler;
   }
 
   /** Sets the handlers for live-output requests and replies. Neither may block. */
@@ -101,12 +101,12 @@ final class TransferRouter {
     pieces = handler;
   }
 
-  boolean isOwn(TransferMessage message) {
+  boolean isForThisNode(TransferMessage message) {
     return message.to().equals(self);
   }
 
   /** Handles a packet from a link. Never blocks. */
-  void received(LinkName link, Incoming packet) {
+  void onPacket(LinkName link, Incoming packet) {
     if (!packet.retained()
         && packet.writer().isPresent()
         && wire.decode(packet.payload()) instanceof Decoded.Accepted<TransferMessage> decoded) {
@@ -115,7 +115,7 @@ final class TransferRouter {
           .ifPresent(
               from ->
                   put(
-                      waysBack,
+                      returnHopByNode,
                       message.from(),
                       new NextHop(Optional.of(from), packet.writer().get(), false)));
       deliver(message);
@@ -124,12 +124,12 @@ final class TransferRouter {
 
   private void deliver(TransferMessage message) {
     boolean isRequest = message.content() instanceof Request;
-    if (isOwn(message) && PieceExchange.concerns(message)) {
+    if (isForThisNode(message) && PieceExchange.concerns(message)) {
       pieces.accept(message);
-    } else if (isOwn(message) && RunningOutputs.concern(message)) {
+    } else if (isForThisNode(message) && RunningOutputs.isLiveOutput(message)) {
       (isRequest ? liveSender : watches).accept(message);
     } else {
-      (isOwn(message) && !isRequest ? runner : sender).accept(message);
+      (isForThisNode(message) && !isRequest ? runner : sender).accept(message);
     }
   }
 
@@ -148,7 +148,7 @@ final class TransferRouter {
    */
   Optional<Hop> hop(Author to, SwarmNode core) {
     // A packet reaches a metered member by its own topic, not by a feed.
-    return Hops.first(
+    return Hops.firstHop(
         to,
         core,
         member ->
@@ -157,15 +157,15 @@ final class TransferRouter {
   }
 
   /** Returns the route to a member; empty if no broker or HTTP link leads there. */
-  Optional<NextHop> to(Author member) {
+  Optional<NextHop> routeTo(Author member) {
     if (member.equals(self)) {
       return Optional.of(new NextHop(Optional.empty(), node.name(), false));
     }
     long now = LinkThread.monoMillis();
-    Found known = nextHops.get(member);
-    if (known == null || now - known.monoMillis() > HOP_MILLIS) {
-      known = new Found(node.client().query(core -> nextHop(member, core)), now);
-      put(nextHops, member, known);
+    CachedRoute known = routeByNode.get(member);
+    if (known == null || now - known.monoMillis() > ROUTE_CACHE_MILLIS) {
+      known = new CachedRoute(node.client().query(core -> nextHop(member, core)), now);
+      put(routeByNode, member, known);
     }
     return known.nextHop();
   }
@@ -182,28 +182,28 @@ final class TransferRouter {
   }
 
   /** Returns the route for a reply to a member. */
-  Optional<NextHop> back(Author member) {
+  Optional<NextHop> returnRouteTo(Author member) {
     if (member.equals(self)) {
-      return to(member);
+      return routeTo(member);
     }
-    return Optional.ofNullable(waysBack.get(member)).or(() -> to(member));
+    return Optional.ofNullable(returnHopByNode.get(member)).or(() -> routeTo(member));
   }
 
   private static <T> void put(Map<Author, T> map, Author key, T value) {
-    if (map.size() > WAYS_MAX) {
+    if (map.size() > CACHED_ROUTES_MAX) {
       map.clear();
     }
     map.put(key, value);
   }
 
   /** Returns the refusal if the reply to a request may not use a metered link; empty if it may. */
-  Optional<Refusal> cost(NextHop nextHop, Request request) {
+  Optional<Refusal> checkCost(NextHop nextHop, Request request) {
     if (request.length() == 0 || nextHop.link().filter(link -> link.limits().paid()).isEmpty()) {
       return Optional.empty();
     } else if (!request.paid()) {
       return Optional.of(Refusal.METERED);
     }
-    long needed = request.missing() + request.missing() / OVERHEAD_PARTS;
+    long needed = request.missing() + request.missing() / OVERHEAD_DIVISOR;
     boolean overBudget =
         dataUse
             .usageOf(nextHop.link().get().name())
@@ -211,7 +211,7 @@ final class TransferRouter {
             .filter(
                 use ->
                     use.leftBytes().getAsLong() - needed
-                        < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_PARTS)
+                        < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_DIVISOR)
             .isPresent();
     return overBudget ? Optional.of(Refusal.BUDGET) : Optional.empty();
   }
@@ -220,7 +220,7 @@ final class TransferRouter {
    * Returns an action that tries to send the message, and returns false if the link's queue is
    * full.
    */
-  BooleanSupplier sending(NextHop nextHop, TransferMessage message) {
+  BooleanSupplier sendAttempt(NextHop nextHop, TransferMessage message) {
     if (nextHop.link().isEmpty()) {
       return () -> {
         deliver(message);
@@ -233,6 +233,6 @@ final class TransferRouter {
 
   /** Sends a short message that is repeated if it is lost. */
   void send(Optional<NextHop> nextHop, TransferMessage message) {
-    boolean unused = nextHop.isPresent() && sending(nextHop.get(), message).getAsBoolean();
+    boolean unused = nextHop.isPresent() && sendAttempt(nextHop.get(), message).getAsBoolean();
   }
 }

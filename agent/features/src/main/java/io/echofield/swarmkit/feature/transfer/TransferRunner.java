@@ -55,7 +55,7 @@ final class TransferRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TransferRunner.class);
 
   /** Interval at which running transfers are re-evaluated, to notice a pause or expiry. */
-  private static final long JUDGE_MILLIS = 2_000;
+  private static final long EVALUATE_INTERVAL_MILLIS = 2_000;
 
   /**
    * Number of open transfers per millisecond of delay between passes. Each change costs a pass over
@@ -64,12 +64,12 @@ final class TransferRunner implements AutoCloseable {
   private static final int TRANSFERS_PER_MILLI = 4;
 
   private static final long RECEIPT_MILLIS_MAX = 600_000;
-  private static final long TIDY_MILLIS = 600_000;
+  private static final long CLEANUP_INTERVAL_MILLIS = 600_000;
 
   /** Maximum total size of the queued messages; further ones are dropped and requested again. */
-  private static final int WAITING_BYTES_MAX = 4 << 20;
+  private static final int QUEUED_BYTES_MAX = 4 << 20;
 
-  private static final int MESSAGE_BYTES = 256;
+  private static final int MESSAGE_OVERHEAD_BYTES = 256;
 
   // Set at construction.
   private final FeatureContext node;
@@ -84,23 +84,23 @@ final class TransferRunner implements AutoCloseable {
 
   // Accessed from any thread.
   private final Queue<TransferMessage> inbox = new ConcurrentLinkedQueue<>();
-  private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
+  private final Semaphore inboxCapacity = new Semaphore(QUEUED_BYTES_MAX);
   private final AtomicBoolean changed = new AtomicBoolean(true);
-  private volatile List<Transfer> open = List.of();
-  private volatile boolean followed;
+  private volatile List<Transfer> openTransfers = List.of();
+  private volatile boolean sawTransfers;
   private final Map<Path, PieceDownload> pieceByFolder = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Downloads downloads;
-  private final StoredPuts stored;
-  private final PendingEnds ends = new PendingEnds(this::write);
+  private final StoredPuts storedPuts;
+  private final PendingEnds pendingEnds = new PendingEnds(this::write);
   private final IdentityHashMap<TaskView, ExecutionGate.Verdict> verdicts = new IdentityHashMap<>();
-  private final Map<TaskKey, Integer> receipts = new HashMap<>();
-  private Set<Bytes> needed = Set.of();
-  private long judgeMillis;
-  private long gateMillis = Long.MIN_VALUE;
-  private long newsMillis = Long.MIN_VALUE;
-  private long tidyMillis = LinkThread.monoMillis() + TIDY_MILLIS;
+  private final Map<TaskKey, Integer> receiptCountByTask = new HashMap<>();
+  private Set<Bytes> lastNeededFiles = Set.of();
+  private long nextEvaluationMillis;
+  private long nextGateCheckMillis = Long.MIN_VALUE;
+  private long nextChangePassMillis = Long.MIN_VALUE;
+  private long nextCleanupMillis = LinkThread.monoMillis() + CLEANUP_INTERVAL_MILLIS;
   private boolean closed;
 
   TransferRunner(
@@ -117,16 +117,17 @@ final class TransferRunner implements AutoCloseable {
     this.spool = destinations.spool();
     this.board = board;
     this.inputs = new CommandInputs(node.dataDir());
-    this.downloads = new Downloads(router::to, this::moved);
-    this.stored = new StoredPuts(node.dataDir());
+    this.downloads = new Downloads(router::routeTo, this::onProgress);
+    this.storedPuts = new StoredPuts(node.dataDir());
   }
 
   /** Sets the open transfers. Never blocks. */
-  void follow(List<TaskView> tasks) {
-    open = tasks.stream().flatMap(task -> Transfer.orInputOf(task, self).stream()).toList();
-    inputs.keep(open);
-    if (!open.stream().allMatch(Transfer::isInput)) {
-      followed = true;
+  void setOpenTransfers(List<TaskView> tasks) {
+    openTransfers =
+        tasks.stream().flatMap(task -> Transfer.ofTaskOrInput(task, self).stream()).toList();
+    inputs.retainOnly(openTransfers);
+    if (!openTransfers.stream().allMatch(Transfer::isInput)) {
+      sawTransfers = true;
     }
     wake();
   }
@@ -145,40 +146,41 @@ final class TransferRunner implements AutoCloseable {
 
   void wake() {
     changed.set(true);
-    timer.plan(0);
+    timer.schedule(0);
   }
 
   CommandInputs inputs() {
     return inputs;
   }
 
-  boolean hasFollowed() {
-    return followed;
+  boolean hasSeenTransfers() {
+    return sawTransfers;
   }
 
-  List<Transfer> open() {
-    return open;
+  List<Transfer> openTransfers() {
+    return openTransfers;
   }
 
   /** Returns the files that this node still has to send. */
   Set<Bytes> neededFiles() {
     long now = System.currentTimeMillis();
-    return open.stream()
+    return openTransfers.stream()
         .filter(transfer -> transfer.source().equals(self) && !transfer.isExpired(now))
         .flatMap(transfer -> transfer.file().stream())
         .collect(Collectors.toSet());
   }
 
   /** Queues a message for this node, other than a request. Never blocks. */
-  void take(TransferMessage message) {
-    if (room.tryAcquire(bytes(message))) {
+  void enqueue(TransferMessage message) {
+    if (inboxCapacity.tryAcquire(bytes(message))) {
       inbox.add(message);
-      timer.plan(0);
+      timer.schedule(0);
     }
   }
 
   private static int bytes(TransferMessage message) {
-    return MESSAGE_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
+    return MESSAGE_OVERHEAD_BYTES
+        + (message.content() instanceof Part part ? part.bytes().size() : 0);
   }
 
   private synchronized void run() throws IOException {
@@ -186,41 +188,42 @@ final class TransferRunner implements AutoCloseable {
       return;
     }
     long now = LinkThread.monoMillis();
-    boolean news = now >= newsMillis && changed.getAndSet(false);
-    if (news || now >= judgeMillis) {
-      news |= judge();
-      newsMillis = LinkThread.monoMillis() + open.size() / TRANSFERS_PER_MILLI;
+    boolean hasChanges = now >= nextChangePassMillis && changed.getAndSet(false);
+    if (hasChanges || now >= nextEvaluationMillis) {
+      hasChanges |= evaluate();
+      nextChangePassMillis = LinkThread.monoMillis() + openTransfers.size() / TRANSFERS_PER_MILLI;
     }
     for (int left = inbox.size(); left > 0; left--) {
       TransferMessage message = inbox.remove();
-      room.release(bytes(message));
+      inboxCapacity.release(bytes(message));
       deliver(message);
     }
-    long wakeMillis = Math.min(judgeMillis, downloads.step(LinkThread.monoMillis()));
-    wakeMillis = Math.min(wakeMillis, ends.write(downloads.anyWaits(), LinkThread.monoMillis()));
-    if (news || LinkThread.monoMillis() >= tidyMillis) {
-      tidy();
+    long wakeMillis = Math.min(nextEvaluationMillis, downloads.step(LinkThread.monoMillis()));
+    wakeMillis =
+        Math.min(wakeMillis, pendingEnds.write(downloads.anyWaits(), LinkThread.monoMillis()));
+    if (hasChanges || LinkThread.monoMillis() >= nextCleanupMillis) {
+      cleanUp();
     }
-    wakeMillis = changed.get() ? Math.min(wakeMillis, newsMillis) : wakeMillis;
-    wakeMillis = spool.exists() ? Math.min(wakeMillis, tidyMillis) : wakeMillis;
+    wakeMillis = changed.get() ? Math.min(wakeMillis, nextChangePassMillis) : wakeMillis;
+    wakeMillis = spool.exists() ? Math.min(wakeMillis, nextCleanupMillis) : wakeMillis;
     if (wakeMillis != Long.MAX_VALUE) {
-      timer.plan(Math.max(0, wakeMillis - LinkThread.monoMillis()));
+      timer.schedule(Math.max(0, wakeMillis - LinkThread.monoMillis()));
     }
   }
 
   /**
    * Starts the transfers that may run and stops all others. Returns whether a download was stopped.
    */
-  private boolean judge() {
+  private boolean evaluate() {
     long wallMillis = System.currentTimeMillis();
-    List<Transfer> all = open;
-    askGate(all);
+    List<Transfer> all = openTransfers;
+    refreshVerdicts(all);
     cancelReplacedPuts(all);
     List<Transfer> allowed = all.stream().filter(one -> isAllowed(one, wallMillis)).toList();
-    offers.keep(allowed.stream().filter(one -> one.source().equals(self)).toList());
-    board.keep(all.stream().map(Transfer::key).collect(Collectors.toSet()));
+    offers.retainOnly(allowed.stream().filter(one -> one.source().equals(self)).toList());
+    board.retainOnly(all.stream().map(Transfer::key).collect(Collectors.toSet()));
     List<TaskDownload> reading = new ArrayList<>();
-    for (Transfer transfer : allowed.stream().filter(Transfer::runs).toList()) {
+    for (Transfer transfer : allowed.stream().filter(Transfer::isRunning).toList()) {
       if (transfer.source().equals(self) && transfer.kind() != TransferKind.PUT) {
         prepare(transfer);
       }
@@ -228,24 +231,25 @@ final class TransferRunner implements AutoCloseable {
         reading.add(
             taskDownload(transfer.key())
                 .filter(old -> old.transfer().attempt() == transfer.attempt())
-                .orElseGet(() -> begin(transfer)));
+                .orElseGet(() -> newDownload(transfer)));
       }
     }
     List<Download> stopped = downloads.keep(withPieces(reading), LinkThread.monoMillis());
-    stopped.forEach(one -> receipts.remove(one.key()));
+    stopped.forEach(one -> receiptCountByTask.remove(one.key()));
     reading.stream().filter(one -> one.end().isPresent()).forEach(this::finish);
     if (reading.isEmpty()) {
-      stored.unload();
+      storedPuts.unload();
     }
-    boolean runs = all.stream().anyMatch(one -> one.runs() && !isExpired(one, wallMillis));
+    boolean runs = all.stream().anyMatch(one -> one.isRunning() && !isExpired(one, wallMillis));
     boolean mustEnd = all.stream().anyMatch(this::endsHere);
-    judgeMillis = runs || mustEnd ? LinkThread.monoMillis() + JUDGE_MILLIS : Long.MAX_VALUE;
+    nextEvaluationMillis =
+        runs || mustEnd ? LinkThread.monoMillis() + EVALUATE_INTERVAL_MILLIS : Long.MAX_VALUE;
     return !stopped.isEmpty();
   }
 
   /** Whether a transfer is running, and this node must end its task. */
   private boolean endsHere(Transfer transfer) {
-    return transfer.runs() && !transfer.isInput() && transfer.target().equals(self);
+    return transfer.isRunning() && !transfer.isInput() && transfer.target().equals(self);
   }
 
   /** Whether the gate would let a command start here if it had its input. */
@@ -268,7 +272,7 @@ final class TransferRunner implements AutoCloseable {
             .sorted(Comparator.comparing((Transfer one) -> one.task().create().hlc()).reversed())
             .toList();
     for (Transfer put : newestFirst) {
-      Transfer later = last.putIfAbsent(List.of(put.target(), put.text(Transfer.PATH)), put);
+      Transfer later = last.putIfAbsent(List.of(put.target(), put.parameter(Transfer.PATH)), put);
       if (later != null
           && later.task().body().after().isEmpty()
           && !later.file().equals(put.file())
@@ -283,9 +287,9 @@ final class TransferRunner implements AutoCloseable {
    * Refreshes the execution gate's verdicts. The target checks for itself, because any member can
    * write RUNNING in another's name.
    */
-  private void askGate(List<Transfer> all) {
-    if (LinkThread.monoMillis() >= gateMillis || all.size() <= NodeClient.SLICE_TASKS) {
-      gateMillis = LinkThread.monoMillis() + JUDGE_MILLIS;
+  private void refreshVerdicts(List<Transfer> all) {
+    if (LinkThread.monoMillis() >= nextGateCheckMillis || all.size() <= NodeClient.SLICE_TASKS) {
+      nextGateCheckMillis = LinkThread.monoMillis() + EVALUATE_INTERVAL_MILLIS;
       verdicts.clear();
     }
     node.client()
@@ -311,7 +315,7 @@ final class TransferRunner implements AutoCloseable {
   private boolean isAllowed(Transfer transfer, long wallMillis) {
     if (transfer.isInput() || !transfer.target().equals(self)) {
       return !isExpired(transfer, wallMillis);
-    } else if (!transfer.runs()) {
+    } else if (!transfer.isRunning()) {
       return transfer.kind() == TransferKind.PUT;
     }
     ExecutionGate.Verdict verdict = verdicts.get(transfer.task());
@@ -340,7 +344,7 @@ final class TransferRunner implements AutoCloseable {
    */
   private void announce(Offers.Source source) {
     try {
-      router.send(router.back(source.transfer().reader()), offers.offer(source));
+      router.send(router.returnRouteTo(source.transfer().reader()), offers.offer(source));
     } catch (RuntimeException e) {
       LOG.debug("transfer=not-offered reason=\"{}\"", e.toString()); // The node is stopping.
     }
@@ -360,10 +364,10 @@ final class TransferRunner implements AutoCloseable {
     return downloads.of(task).filter(TaskDownload.class::isInstance).map(TaskDownload.class::cast);
   }
 
-  private TaskDownload begin(Transfer transfer) {
+  private TaskDownload newDownload(Transfer transfer) {
     Predicate<Offer> isSigned =
         offer -> {
-          Bytes statement = transfer.statement(node.swarmId(), offer.file());
+          Bytes statement = transfer.bytesToSign(node.swarmId(), offer.file());
           return node.client()
               .query(core -> core.roster().member(transfer.source()))
               .filter(
@@ -379,7 +383,7 @@ final class TransferRunner implements AutoCloseable {
             ? task
             : node.client().query(core -> GroupTasks.head(task, core.ledger()::task)).orElse(task);
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(first.create(), first.id().key().brief());
-    return new TaskDownload(transfer, stamp, router, destinations, stored, isSigned);
+    return new TaskDownload(transfer, stamp, router, destinations, storedPuts, isSigned);
   }
 
   private void deliver(TransferMessage message) {
@@ -398,15 +402,15 @@ final class TransferRunner implements AutoCloseable {
     if (message.content() instanceof Receipt receipt) {
       // Accept a receipt even without a prepared source: the receiver may have got everything from
       // an earlier process.
-      open.stream()
+      openTransfers.stream()
           .filter(one -> one.key().equals(task) && one.attempt() == message.attempt())
           .filter(one -> one.kind() != TransferKind.PUT && one.reader().equals(message.from()))
           .filter(one -> one.target().equals(self))
-          .forEach(one -> end(one, received(one, receipt)));
+          .forEach(one -> end(one, resultOfReceipt(one, receipt)));
     } else if (download.isPresent()) {
       downloads.take(download.get(), message.content(), LinkThread.monoMillis());
     } else if (message.content() instanceof TransferMessage.Refusal why
-        && open.stream()
+        && openTransfers.stream()
             .anyMatch(one -> one.key().equals(task) && one.reader().equals(message.from()))) {
       Optional<ProgressBoard.Progress> known = board.of(task);
       board.update(
@@ -417,17 +421,17 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  private Download.End received(Transfer transfer, Receipt receipt) {
+  private Download.End resultOfReceipt(Transfer transfer, Receipt receipt) {
     if (!receipt.fault().isEmpty()) {
       return new Download.End(false, "its reader gave up: " + receipt.fault());
     }
-    Optional<Offers.Source> source = offers.fetched(transfer.key());
+    Optional<Offers.Source> source = offers.preparedSource(transfer.key());
     String size = source.map(Offers.Source::summary).orElse("");
     return new Download.End(
         true, (transfer.isText() ? "sent the " : "sent ") + transfer.subject() + size);
   }
 
-  private void moved(Download download) {
+  private void onProgress(Download download) {
     if (download instanceof TaskDownload task) {
       reportProgress(task);
     } else if (download instanceof PieceDownload piece) {
@@ -438,7 +442,7 @@ final class TransferRunner implements AutoCloseable {
   private void reportProgress(TaskDownload download) {
     if (download.end().isEmpty()) {
       download.report(board);
-    } else if (!receipts.containsKey(download.transfer().key())) {
+    } else if (!receiptCountByTask.containsKey(download.transfer().key())) {
       finish(download);
     }
   }
@@ -446,19 +450,20 @@ final class TransferRunner implements AutoCloseable {
   /** Reports the end of a download. Repeated at each evaluation until its task has ended. */
   private void finish(TaskDownload download) {
     Transfer transfer = download.transfer();
-    if (!download.end().orElseThrow().done() && !receipts.containsKey(transfer.key())) {
+    if (!download.end().orElseThrow().done() && !receiptCountByTask.containsKey(transfer.key())) {
       // Delete the files now, because the task may stay open for a long time.
       drop(transfer.task().id(), Optional.of(transfer));
     }
     if (transfer.kind() == TransferKind.PUT) {
-      receipts.put(transfer.key(), 1);
+      receiptCountByTask.put(transfer.key(), 1);
       end(transfer, download.end().orElseThrow());
-    } else if (router.to(transfer.source()).isEmpty()) {
-      receipts.put(transfer.key(), 0);
+    } else if (router.routeTo(transfer.source()).isEmpty()) {
+      receiptCountByTask.put(transfer.key(), 0);
     } else {
       // Resend with exponential backoff, because each receipt may cost money.
-      int times = receipts.merge(transfer.key(), 1, Integer::sum);
-      if (Integer.bitCount(times) == 1 || times % (RECEIPT_MILLIS_MAX / JUDGE_MILLIS) == 0) {
+      int times = receiptCountByTask.merge(transfer.key(), 1, Integer::sum);
+      if (Integer.bitCount(times) == 1
+          || times % (RECEIPT_MILLIS_MAX / EVALUATE_INTERVAL_MILLIS) == 0) {
         download.sendReceipt();
       }
     }
@@ -468,9 +473,9 @@ final class TransferRunner implements AutoCloseable {
     TaskView task = transfer.task();
     String text = end.text().replaceAll("[\\p{Cc}\\p{Cf}]", " ");
     if (!transfer.isInput()) {
-      ends.add(new End(transfer.key(), task.gen(), task.term(), end.done(), text));
+      pendingEnds.add(new End(transfer.key(), task.gen(), task.term(), end.done(), text));
     } else if (!end.done()) {
-      inputs.failed(transfer.key(), text);
+      inputs.recordFailure(transfer.key(), text);
     }
   }
 
@@ -489,13 +494,13 @@ final class TransferRunner implements AutoCloseable {
   }
 
   /** Deletes the files of tasks that have ended. */
-  private void tidy() throws IOException {
+  private void cleanUp() throws IOException {
     long wallMillis = System.currentTimeMillis();
     for (TaskId id : spool.tasks()) {
       Optional<Transfer> task =
           node.client()
               .query(core -> core.ledger().task(id.key()))
-              .flatMap(one -> Transfer.orInputOf(one, self));
+              .flatMap(one -> Transfer.ofTaskOrInput(one, self));
       if (task.filter(one -> one.task().accepted() && !one.task().isSettled())
           .filter(one -> !isExpired(one, wallMillis))
           .isEmpty()) {
@@ -503,19 +508,19 @@ final class TransferRunner implements AutoCloseable {
       }
     }
     Set<Bytes> now = neededFiles();
-    needed.stream().filter(file -> !now.contains(file)).forEach(spool::touch);
-    needed = now;
+    lastNeededFiles.stream().filter(file -> !now.contains(file)).forEach(spool::touch);
+    lastNeededFiles = now;
     // Do not clean the spool soon after a start, when the node may not have found all open
     // transfers yet.
-    if (LinkThread.monoMillis() >= tidyMillis) {
-      tidyMillis = LinkThread.monoMillis() + TIDY_MILLIS;
-      spool.tidy(now);
+    if (LinkThread.monoMillis() >= nextCleanupMillis) {
+      nextCleanupMillis = LinkThread.monoMillis() + CLEANUP_INTERVAL_MILLIS;
+      spool.cleanUp(now);
     }
   }
 
   private void drop(TaskId id, Optional<Transfer> task) {
     try {
-      destinations.drop(id, task);
+      destinations.cleanUp(id, task);
     } catch (IOException e) {
       LOG.debug("task={} files=kept reason=\"{}\"", id, reason(e)); // The next clean-up retries.
     }
@@ -534,7 +539,7 @@ final class TransferRunner implements AutoCloseable {
     offers.close();
     synchronized (this) {
       closed = true;
-      ends.write(false, 0);
+      pendingEnds.write(false, 0);
       List<Download> unused = downloads.keep(List.of(), 0);
     }
   }

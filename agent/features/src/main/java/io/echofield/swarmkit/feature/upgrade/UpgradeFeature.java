@@ -42,13 +42,13 @@ final class UpgradeFeature implements Feature, OrderCommands {
   public void start() {
     if (isService) {
       report.start();
-      publisher.plan(PUBLISH_DELAY_MILLIS);
+      publisher.schedule(PUBLISH_DELAY_MILLIS);
     }
   }
 
   private void beginTrial(Job.RunAction job) {
     trial = Optional.of(Installations.trial(job.task().key(), job.gen(), job.term()));
-    publisher.plan(0);
+    publisher.schedule(0);
   }
 
   private void publish() {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * survives the root process and a power failure, and may belong to an earlier version. Thread-safe.
  */
 public final class UpgradeGuard {
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   /**
    * Maximum wait for the guard's result, so that a stopped guard does not block all later orders.
@@ -27,7 +27,7 @@ public final class UpgradeGuard {
   }
 
   /** Whether the guard has taken over this attempt. */
-  public boolean has(String attempt) {
+  public boolean ownsJob(String attempt) {
     return read("attempt").filter(attempt::equals).isPresent();
   }
 
@@ -46,12 +46,12 @@ public final class UpgradeGuard {
   public String await(String attempt) throws RemedyException {
     long start = System.nanoTime();
     try {
-      while (has(attempt) && System.nanoTime() - start < WAIT_NANOS_MAX) {
+      while (ownsJob(attempt) && System.nanoTime() - start < WAIT_NANOS_MAX) {
         Optional<String> result = read("result");
         if (result.isPresent()) {
           return result.get();
         }
-        Thread.sleep(LOOK_MILLIS);
+        Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UpgradeReport {
   private static final Path FILE = Path.of("/run/echofield/upgrade-report");
-  private static final long LOOK_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
   private static final int ENTRIES_MAX = 4_096;
   private static final long ROOT_CALL_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeReport.class);
@@ -43,10 +43,10 @@ final class UpgradeReport {
   private final NodeDriver driver;
   private final NodeClient client;
   private final UpgradeGuard guard;
-  private final OnDemandTimer timer = new OnDemandTimer("upgrade", this::look);
+  private final OnDemandTimer timer = new OnDemandTimer("upgrade", this::writeReport);
 
   // The checks that this node has passed during an upgrade trial. Confined to the timer's thread.
-  private Optional<StoredEntry> note = Optional.empty();
+  private Optional<StoredEntry> trialNote = Optional.empty();
   private boolean confirmed;
   private boolean reachedRoot;
   private long nextRootCallNanos = System.nanoTime();
@@ -64,30 +64,30 @@ final class UpgradeReport {
   void start() {
     driver.addHook(
         (any, node, now) -> {
-          upgrade(node).ifPresent(job -> timer.plan(LOOK_MILLIS));
+          runningUpgrade(node).ifPresent(job -> timer.schedule(POLL_MILLIS));
           return Long.MAX_VALUE;
         });
   }
 
-  private Optional<Job.RunAction> upgrade(SwarmNode node) {
+  private Optional<Job.RunAction> runningUpgrade(SwarmNode node) {
     return host.scripts().stream()
         .filter(job -> job.action().equals(UpgradeConsent.ACTION) && node.isRunning(job.task()))
         .findFirst();
   }
 
-  private void look() throws IOException {
-    Optional<Job.RunAction> job = client.query(this::upgrade);
+  private void writeReport() throws IOException {
+    Optional<Job.RunAction> job = client.query(this::runningUpgrade);
     if (job.isEmpty()) {
       Files.deleteIfExists(FILE);
       return;
     }
-    timer.plan(LOOK_MILLIS);
+    timer.schedule(POLL_MILLIS);
     boolean trial = guard.isTrial();
     if (trial) {
-      prove(job.get());
+      runTrialChecks(job.get());
     }
     boolean writes =
-        client.query(node -> node.readOnly().isEmpty()) && (!trial || note.isPresent());
+        client.query(node -> node.readOnly().isEmpty()) && (!trial || trialNote.isPresent());
     List<String> lines =
         List.of(
             // The changing timestamp shows the guard that the agent is not hung.
@@ -95,11 +95,11 @@ final class UpgradeReport {
             "build=" + client.query(SwarmNode::version),
             "format=" + host.storeFormat(),
             "store=" + host.storeFolder().toAbsolutePath(),
-            fact("writes", writes),
-            fact("health", client.query(SwarmNode::hasChecked)),
-            fact("root", !trial || reachedRoot),
-            fact("broker", host.brokerListens()),
-            fact("contact", trial ? confirmed : client.query(host::isLinked)));
+            yesNoLine("writes", writes),
+            yesNoLine("health", client.query(SwarmNode::hasChecked)),
+            yesNoLine("root", !trial || reachedRoot),
+            yesNoLine("broker", host.brokerListens()),
+            yesNoLine("contact", trial ? confirmed : client.query(host::isLinked)));
     Path draft = FILE.resolveSibling(FILE.getFileName() + ".new");
     AtomicFile.write(draft, FILE, (String.join("\n", lines) + "\n").getBytes(UTF_8));
   }
@@ -108,19 +108,20 @@ final class UpgradeReport {
    * Runs the trial checks: writes an entry, checks that a peer has confirmed it (X-2), and calls
    * the root process.
    */
-  private void prove(Job.RunAction job) {
+  private void runTrialChecks(Job.RunAction job) {
     TaskKey task = job.task().key();
     String text = UpgradeTexts.trialNote(client.query(SwarmNode::version));
-    if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
+    if (trialNote.isEmpty()
+        && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
       onTrial.accept(job);
-      note =
+      trialNote =
           client.query(
               node ->
                   node.ledger().reader().history(task, 0, ENTRIES_MAX).stream()
                       .filter(stored -> stored.entry().author().equals(node.self()))
                       .reduce((earlier, later) -> later));
     }
-    confirmed = confirmed || (note.isPresent() && client.query(this::isConfirmed));
+    confirmed = confirmed || (trialNote.isPresent() && client.query(this::isConfirmed));
     if (!reachedRoot && System.nanoTime() - nextRootCallNanos >= 0) {
       reachedRoot = reachesRoot();
       nextRootCallNanos = System.nanoTime() + ROOT_CALL_NANOS;
@@ -144,10 +145,11 @@ final class UpgradeReport {
   private boolean isConfirmed(SwarmNode node) {
     return node.links().stream()
         .flatMap(link -> link.peers().stream())
-        .anyMatch(peer -> host.hears(node, peer) && node.hasConfirmed(peer, note.orElseThrow()));
+        .anyMatch(
+            peer -> host.hears(node, peer) && node.hasConfirmed(peer, trialNote.orElseThrow()));
   }
 
-  private static String fact(String name, boolean holds) {
+  private static String yesNoLine(String name, boolean holds) {
     return name + (holds ? "=yes" : "=no");
   }
 

@@ -89,7 +89,7 @@ class AlertDispatcherTest {
   }
 
   private boolean tell(String text) {
-    return Futures.getUnchecked(dispatcher.tell(alert(text)));
+    return Futures.getUnchecked(dispatcher.sendToDefaults(alert(text)));
   }
 
   private Alert alert(String text) {
@@ -153,11 +153,14 @@ class AlertDispatcherTest {
       var unused = dispatcher.send(PHONE, alert("alarm " + i), "", FAR);
       dispatcher.deliver(action -> false);
     }
-    assertThat(arrived).hasSize(DestinationWorker.HOUR_MAX).last().isEqualTo("phone: alarm 20");
+    assertThat(arrived)
+        .hasSize(DestinationWorker.MESSAGES_PER_HOUR_MAX)
+        .last()
+        .isEqualTo("phone: alarm 20");
     pass(Duration.ofHours(1));
     dispatcher.deliver(action -> false);
-    assertThat(arrived).hasSize(DestinationWorker.HOUR_MAX + 1);
-    assertThat(arrived.get(DestinationWorker.HOUR_MAX))
+    assertThat(arrived).hasSize(DestinationWorker.MESSAGES_PER_HOUR_MAX + 1);
+    assertThat(arrived.get(DestinationWorker.MESSAGES_PER_HOUR_MAX))
         .startsWith("phone: 10 messages waited since ")
         .contains("alarm 21; alarm 22; ");
   }
@@ -166,7 +169,9 @@ class AlertDispatcherTest {
   @Needs.Time
   void textsOfRulesNeitherUseUpTheLimitOfIncidentsNorPushThemOutOfTheQueue() throws Exception {
     closed.add("mail");
-    assertThat(Futures.getUnchecked(dispatcher.tell(new Alert("base", "silent", "a1", now, true))))
+    assertThat(
+            Futures.getUnchecked(
+                dispatcher.sendToDefaults(new Alert("base", "silent", "a1", now, true))))
         .isTrue();
     for (int i = 1; i <= 210; i++) {
       var unused = dispatcher.send(PHONE, alert("rule " + i), "", FAR);
@@ -174,9 +179,13 @@ class AlertDispatcherTest {
     }
     assertThat(tell("one more")).isFalse();
     assertThat(dispatcher.isReady()).isTrue();
-    assertThat(Futures.getUnchecked(dispatcher.tell(new Alert("base", "back", "a1", now, false))))
+    assertThat(
+            Futures.getUnchecked(
+                dispatcher.sendToDefaults(new Alert("base", "back", "a1", now, false))))
         .isTrue();
-    assertThat(arrived).hasSize(DestinationWorker.HOUR_MAX + 2).endsWith("phone: back");
+    assertThat(arrived)
+        .hasSize(DestinationWorker.MESSAGES_PER_HOUR_MAX + 2)
+        .endsWith("phone: back");
     arrived.clear();
     closed.clear();
     pass(Duration.ofMinutes(10));

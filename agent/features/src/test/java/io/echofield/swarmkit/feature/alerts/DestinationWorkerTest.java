@@ -50,17 +50,17 @@ class DestinationWorkerTest {
   void aPersonIsNeededAfterAnHourWithoutDelivery() {
     fault = Optional.of(new DeliveryException("no route", null));
     for (int minute = 0; minute < 60; minute += 5) {
-      outlet.look(0);
-      assertThat(outlet.needsSomebody()).as("after %d min", minute).isFalse();
+      outlet.probe(0);
+      assertThat(outlet.needsAttention()).as("after %d min", minute).isFalse();
       minutes(5);
     }
-    outlet.look(0);
-    assertThat(outlet.needsSomebody()).isTrue();
-    assertThat(outlet.refuses()).isFalse();
-    assertThat(outlet.fault()).contains("ntfy at here cannot be reached");
+    outlet.probe(0);
+    assertThat(outlet.needsAttention()).isTrue();
+    assertThat(outlet.hasPermanentError()).isFalse();
+    assertThat(outlet.lastError()).contains("ntfy at here cannot be reached");
 
     minutes(30);
-    assertThat(outlet.needsSomebody()).as("nothing waits any more").isFalse();
+    assertThat(outlet.needsAttention()).as("nothing waits any more").isFalse();
   }
 
   @Test
@@ -68,13 +68,13 @@ class DestinationWorkerTest {
     fault = Optional.of(new DeliveryException("wrong password", true, null));
     assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("wrong password");
     minutes(600);
-    assertThat(outlet.needsSomebody()).isTrue();
-    assertThat(outlet.refuses()).isTrue();
+    assertThat(outlet.needsAttention()).isTrue();
+    assertThat(outlet.hasPermanentError()).isTrue();
 
     fault = Optional.empty();
     assertThat(outlet.send(NOTICE, 0)).isEqualTo("fine");
-    assertThat(outlet.needsSomebody()).isFalse();
-    assertThat(outlet.fault()).isEmpty();
+    assertThat(outlet.needsAttention()).isFalse();
+    assertThat(outlet.lastError()).isEmpty();
   }
 
   @Test
@@ -83,7 +83,7 @@ class DestinationWorkerTest {
       fault =
           Optional.of(
               unknown ? DeliveryException.unknown("no", null) : new DeliveryException("no", null));
-      for (int i = 0; i < DestinationWorker.HOUR_MAX; i++) {
+      for (int i = 0; i < DestinationWorker.MESSAGES_PER_HOUR_MAX; i++) {
         assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("no");
       }
       minutes(10);
@@ -101,7 +101,7 @@ class DestinationWorkerTest {
     minutes(119);
     outlet.endBackoff();
     assertThat(outlet.isReady()).isFalse();
-    assertThat(outlet.needsSomebody()).isTrue();
+    assertThat(outlet.needsAttention()).isTrue();
     assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("too many");
     minutes(1);
     assertThat(outlet.isReady()).isTrue();
@@ -115,8 +115,8 @@ class DestinationWorkerTest {
     assertThatThrownBy(() -> outlet.send(NOTICE, 0)).hasMessage("answered 500");
     fault = Optional.empty();
     minutes(1);
-    outlet.look(0);
-    assertThat(outlet.openNanos()).isPresent();
+    outlet.probe(0);
+    assertThat(outlet.reachableSinceNanos()).isPresent();
     assertThat(outlet.isWorking()).isFalse();
     minutes(1);
     assertThat(outlet.isWorking()).as("nothing waits any more").isTrue();
@@ -162,11 +162,11 @@ class DestinationWorkerTest {
             });
     sender.start();
     begun.await();
-    assertThat(busy.needsSomebody()).isFalse();
+    assertThat(busy.needsAttention()).isFalse();
     assertThat(busy.isReady()).isTrue();
-    assertThat(busy.openNanos()).isEmpty();
+    assertThat(busy.reachableSinceNanos()).isEmpty();
     end.countDown();
     sender.join();
-    assertThat(busy.openNanos()).isPresent();
+    assertThat(busy.reachableSinceNanos()).isPresent();
   }
 }

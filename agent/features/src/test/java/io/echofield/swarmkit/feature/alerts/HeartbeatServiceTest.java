@@ -44,14 +44,14 @@ class HeartbeatServiceTest {
   void aRefusedCallIsAProblemUntilOneIsAccepted(int status, String body, String answer) {
     service.answer(status, body);
     String cause = "webhook at 127.0.0.1 answered " + answer;
-    assertThat(duty.work()).hasMinutes(5);
-    assertThat(AlertReport.aliveProblem(duty.row()))
+    assertThat(duty.sendHeartbeat()).hasMinutes(5);
+    assertThat(AlertReport.heartbeatProblem(duty.row()))
         .contains(AlertProblem.ALIVE_REFUSED.reason().with("cause", cause));
     assertThat(duty.test()).containsEntry("accepted", false).containsEntry("answer", cause);
 
     service.answer(200, "OK");
     assertThat(duty.test()).containsEntry("accepted", true);
-    assertThat(AlertReport.aliveProblem(duty.row())).isEmpty();
+    assertThat(AlertReport.heartbeatProblem(duty.row())).isEmpty();
   }
 
   @Test
@@ -59,31 +59,31 @@ class HeartbeatServiceTest {
     service.answer(503, "");
     List<Long> delays = new ArrayList<>();
     while (nanos < Duration.ofMinutes(5).toNanos()) {
-      Duration delay = duty.work();
+      Duration delay = duty.sendHeartbeat();
       assertThat(duty.row()).containsKey("fault").containsEntry("needs_you", false);
       delays.add(delay.toSeconds());
       nanos += delay.toNanos();
     }
     assertThat(delays).containsExactly(10L, 20L, 40L, 60L, 60L, 60L, 60L);
-    assertThat(AlertReport.aliveProblem(duty.row()))
+    assertThat(AlertReport.heartbeatProblem(duty.row()))
         .contains(
             AlertProblem.ALIVE_MISSED.reason().with("cause", "webhook at 127.0.0.1 answered 503"));
 
     service.busy(429, "600");
-    assertThat(duty.work()).hasMinutes(10);
+    assertThat(duty.sendHeartbeat()).hasMinutes(10);
     service.answer(200, "");
-    assertThat(duty.work()).hasMinutes(5);
+    assertThat(duty.sendHeartbeat()).hasMinutes(5);
     assertThat(duty.row()).doesNotContainKey("fault");
   }
 
   @Test
   void aNodeThatCannotSendAlertsMakesNoCall() {
     works = false;
-    assertThat(duty.work()).hasMinutes(1);
+    assertThat(duty.sendHeartbeat()).hasMinutes(1);
     assertThat(service.requests()).isEmpty();
     assertThat(duty.row()).containsEntry("held_back", true);
     works = true;
-    assertThat(duty.work()).hasMinutes(5);
+    assertThat(duty.sendHeartbeat()).hasMinutes(5);
     assertThat(service.only().line()).isEqualTo("GET /ping/K3Y");
   }
 }

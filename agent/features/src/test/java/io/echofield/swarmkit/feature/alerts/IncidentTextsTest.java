@@ -54,7 +54,7 @@ class IncidentTextsTest {
       long until,
       int times) {
     String over = link.isEmpty() && stage == Stage.BEGUN ? "ridge" : "";
-    return texts.of(
+    return texts.format(
         new DueAlert(
             stage,
             Optional.empty(),
@@ -85,7 +85,7 @@ class IncidentTextsTest {
             SINCE,
             0,
             1);
-    assertThat(texts.of(silent, NOW)).isEqualTo("mast-4 has been silent since 02:10");
+    assertThat(texts.format(silent, NOW)).isEqualTo("mast-4 has been silent since 02:10");
   }
 
   @Test

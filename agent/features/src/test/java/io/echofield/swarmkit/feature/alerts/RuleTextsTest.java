@@ -35,7 +35,7 @@ class RuleTextsTest {
 
   private static String text(long minutesLater, List<RuleAlert> alerts) {
     return new RuleTexts("base", new AlertTimes(ZoneOffset.UTC))
-        .of(alerts, machine -> "van", AT.plus(Duration.ofMinutes(minutesLater)))
+        .format(alerts, machine -> "van", AT.plus(Duration.ofMinutes(minutesLater)))
         .text();
   }
 

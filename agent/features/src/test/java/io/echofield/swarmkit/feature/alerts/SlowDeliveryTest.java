@@ -88,7 +88,7 @@ class SlowDeliveryTest {
   }
 
   private Future<Boolean> tell(String text) {
-    return dispatcher.tell(new Alert("base", text, "", now, true));
+    return dispatcher.sendToDefaults(new Alert("base", text, "", now, true));
   }
 
   private void endAll() {
@@ -205,7 +205,7 @@ class SlowDeliveryTest {
     assertThat(dispatcher.rows().get(0))
         .containsEntry("fault", "no such user")
         .containsEntry("needs_you", true);
-    assertThat(dispatcher.isHeard()).isTrue();
+    assertThat(dispatcher.probeDestinations()).isTrue();
     faults.clear();
     assertThat(told("b")).isTrue();
     assertThat(dispatcher.rows().get(0)).doesNotContainKey("fault");

@@ -55,7 +55,7 @@ final class BundleFilesTest {
   void entriesThatDoNotFitOneFileContinueInAnother() throws Exception {
     Path first = folder.resolve("a.bundle");
     SeqRanges wanted = new SeqRanges(List.of(range(1, 700), range(900, 4_000)));
-    BundleFiles.Written written = write(first, wanted);
+    BundleFiles.WriteResult written = write(first, wanted);
     assertThat(written.files())
         .hasSizeGreaterThan(2)
         .startsWith(first, folder.resolve("a.bundle.2"));
@@ -72,7 +72,7 @@ final class BundleFilesTest {
                 .filter(stored -> wanted.contains(stored.arrival()))
                 .map(StoredEntry::entry)
                 .toList());
-    BundleFiles.removeFurther(first, 1);
+    BundleFiles.removeExtraVolumes(first, 1);
     assertThat(names()).containsExactly("a.bundle");
   }
 
@@ -104,7 +104,7 @@ final class BundleFilesTest {
             .files()
             .get(0);
     BundleImporter taker = new BundleImporter(node, Optional.empty(), (doing, done, total) -> {});
-    assertThat(taker.check(file, false).maker()).isEqualTo(shown.equals("key") ? key : shown);
+    assertThat(taker.check(file, false).authorName()).isEqualTo(shown.equals("key") ? key : shown);
   }
 
   /** {@code maker}: the name that the node returns for a file's author. */
@@ -126,14 +126,14 @@ final class BundleFilesTest {
   void anUnfinishedFileLeavesTheExistingOneIntact() throws Exception {
     Path file = folder.resolve("a.bundle");
     Files.writeString(file, "the one before");
-    Files.writeString(BundleVolume.hidden(file), "of a process that was killed");
+    Files.writeString(BundleVolume.temporaryPath(file), "of a process that was killed");
     fails = true;
     assertThatThrownBy(() -> write(file, SeqRanges.upTo(10))).hasMessage("pulled out");
     assertThat(names()).containsExactly("a.bundle");
     assertThat(file).hasContent("the one before");
   }
 
-  private BundleFiles.Written write(Path first, SeqRanges wanted) throws IOException {
+  private BundleFiles.WriteResult write(Path first, SeqRanges wanted) throws IOException {
     return files(MAKER).write(wanted, number -> BundleFiles.volume(first, number));
   }
 
@@ -146,7 +146,7 @@ final class BundleFilesTest {
           }
 
           @Override
-          public List<StoredEntry> after(long arrival) throws IOException {
+          public List<StoredEntry> entriesAfter(long arrival) throws IOException {
             if (fails) {
               throw new IOException("pulled out");
             }

@@ -42,6 +42,7 @@ final class MediumFinderTest {
       table.append("36 21 8:2 / %s rw - vfat /dev/sdb1 rw\n".formatted(point));
     }
     Files.writeString(folder.resolve("self/mountinfo"), table);
-    return new MediumFinder(place, folder).look().stream().map(MediumFinder.Medium::place).toList();
+    return new MediumFinder(place, folder)
+        .findMedia().stream().map(MediumFinder.Medium::mountPoint).toList();
   }
 }

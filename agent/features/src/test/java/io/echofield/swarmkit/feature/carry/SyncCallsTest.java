@@ -22,7 +22,7 @@ final class SyncCallsTest {
                 new LinkName("stick"),
                 Path.of("/media/stick")));
     String stopped = "kind=inbox, address=/media/%s, state=down, reason=no agent runs";
-    assertThat(SyncCalls.stopped(stored, List.of(Map.of("name", "stick", "owed", 3))))
+    assertThat(SyncCalls.stoppedRows(stored, List.of(Map.of("name", "stick", "owed", 3))))
         .satisfiesExactly(
             fresh -> assertThat(fresh.toString()).contains(stopped.formatted("new")),
             used -> assertThat(used.toString()).contains(stopped.formatted("stick"), "owed=3"));

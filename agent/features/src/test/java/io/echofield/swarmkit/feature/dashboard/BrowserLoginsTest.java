@@ -23,18 +23,18 @@ class BrowserLoginsTest {
   }
 
   private static String token(BrowserLogins logins, String name) {
-    return logins.logIn(logins.invite(name)).orElseThrow().token();
+    return logins.logIn(logins.createCode(name)).orElseThrow().token();
   }
 
   @Test
   void aCodeServesOnceAndForMinutes() {
     BrowserLogins logins = started();
-    String used = logins.invite("phone");
-    String late = logins.invite("tablet");
-    assertThat(logins.of(used)).as("a code is no token").isEmpty();
+    String used = logins.createCode("phone");
+    String late = logins.createCode("tablet");
+    assertThat(logins.findByToken(used)).as("a code is no token").isEmpty();
     assertThat(logins.logIn(used).orElseThrow().login().name()).isEqualTo("phone");
     assertThat(logins.logIn(used)).isEmpty();
-    now = now.plus(BrowserLogins.CODE_LIFE).plusSeconds(1);
+    now = now.plus(BrowserLogins.CODE_LIFETIME).plusSeconds(1);
     assertThat(logins.logIn(late)).isEmpty();
   }
 
@@ -43,13 +43,13 @@ class BrowserLoginsTest {
     BrowserLogins logins = started();
     String kept = token(logins, "Wache Süd");
     String ended = token(logins, "phone");
-    String unused = logins.invite("phone");
-    assertThat(logins.end(Optional.of("phone"))).hasSize(1);
+    String unused = logins.createCode("phone");
+    assertThat(logins.revoke(Optional.of("phone"))).hasSize(1);
     assertThat(logins.logIn(unused)).isEmpty();
     assertThat(Files.readString(folder.resolve("page-logins"))).doesNotContain(kept);
 
-    assertThat(started().of(kept).orElseThrow().name()).isEqualTo("Wache Süd");
-    assertThat(started().of(ended)).isEmpty();
+    assertThat(started().findByToken(kept).orElseThrow().name()).isEqualTo("Wache Süd");
+    assertThat(started().findByToken(ended)).isEmpty();
   }
 
   @Test
@@ -57,10 +57,10 @@ class BrowserLoginsTest {
     BrowserLogins logins = started();
     String used = token(logins, "phone");
     String unused = token(logins, "tablet");
-    now = now.plus(BrowserLogins.UNUSED_MAX);
-    assertThat(logins.of(used)).isPresent();
+    now = now.plus(BrowserLogins.IDLE_TIMEOUT);
+    assertThat(logins.findByToken(used)).isPresent();
     now = now.plusSeconds(1);
-    assertThat(logins.of(unused)).isEmpty();
+    assertThat(logins.findByToken(unused)).isEmpty();
     assertThat(started().all()).extracting(BrowserLogins.Login::name).containsExactly("phone");
   }
 
@@ -69,7 +69,7 @@ class BrowserLoginsTest {
     String token = token(started(), "phone");
     Path file = folder.resolve("page-logins");
     Files.writeString(file, "junk 1 2\n" + Files.readString(file));
-    assertThat(started().of(token)).isPresent();
+    assertThat(started().findByToken(token)).isPresent();
   }
 
   @Test
@@ -78,7 +78,7 @@ class BrowserLoginsTest {
     for (int i = 0; i < BrowserLogins.LOGINS_MAX; i++) {
       assertThat(token(logins, "phone")).isNotEmpty();
     }
-    assertThatThrownBy(() -> logins.invite("phone")).hasMessageContaining("64 browsers");
+    assertThatThrownBy(() -> logins.createCode("phone")).hasMessageContaining("64 browsers");
   }
 
   @ParameterizedTest
@@ -92,7 +92,7 @@ class BrowserLoginsTest {
         "an operator whose name is longer than forty letters"
       })
   void aNameCannotForgeALine(String name) {
-    assertThatThrownBy(() -> started().invite(name)).hasMessageContaining("1 to 40 letters");
+    assertThatThrownBy(() -> started().createCode(name)).hasMessageContaining("1 to 40 letters");
   }
 
   @Test
@@ -100,10 +100,10 @@ class BrowserLoginsTest {
     BrowserLogins logins = started();
     String before = token(logins, "phone");
     epoch++;
-    assertThat(logins.of(before)).isEmpty();
+    assertThat(logins.findByToken(before)).isEmpty();
     String after = token(logins, "tablet");
-    assertThat(started().of(before)).isEmpty();
-    assertThat(started().of(after)).isPresent();
+    assertThat(started().findByToken(before)).isEmpty();
+    assertThat(started().findByToken(after)).isPresent();
   }
 
   @Test
@@ -112,8 +112,9 @@ class BrowserLoginsTest {
     Path file = folder.resolve("page-logins");
     String released = Files.readString(file).replace("epoch 1\n", "");
     Files.writeString(file, released);
-    assertThat(started().of(token)).isPresent();
+    assertThat(started().findByToken(token)).isPresent();
     Files.writeString(file, released);
-    assertThat(new BrowserLogins(folder, () -> now, () -> epoch, true).of(token)).isEmpty();
+    assertThat(new BrowserLogins(folder, () -> now, () -> epoch, true).findByToken(token))
+        .isEmpty();
   }
 }

@@ -28,7 +28,7 @@ class RequestOriginTest {
     headers.set("Host", host);
     Optional.ofNullable(origin).ifPresent(value -> headers.set("Origin", value));
     Optional.ofNullable(site).ifPresent(value -> headers.set("Sec-Fetch-Site", value));
-    Optional<String> found = RequestOrigin.fault(headers, isPrivate);
+    Optional<String> found = RequestOrigin.refusalReason(headers, isPrivate);
     assertThat(found.isEmpty()).isEqualTo(fault.isEmpty());
     assertThat(found.orElse("")).endsWith(fault);
   }

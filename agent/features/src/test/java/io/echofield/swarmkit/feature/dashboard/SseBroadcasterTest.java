@@ -43,7 +43,7 @@ class SseBroadcasterTest {
       assertThat(news.admit()).isPresent();
     }
     assertThat(news.admit()).isEmpty();
-    news.leave(first);
+    news.release(first);
     assertThat(news.admit()).isPresent();
   }
 }

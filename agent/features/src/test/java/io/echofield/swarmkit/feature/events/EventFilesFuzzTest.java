@@ -43,7 +43,7 @@ class EventFilesFuzzTest {
     files.append(
         List.of(
             FleetEvent.of(1_790_000_000_000L, "critical", List.of("a", "b"), "disk is full", false)
-                .byRule("disk_pct > 90"),
+                .withRule("disk_pct > 90"),
             FleetEvent.of(1_790_000_100_000L, "ok", List.of("a"), "disk is fine", true)));
     Path file = folder.resolve("events.jsonl");
     assertThat(files.read()).hasSize(2);

@@ -31,10 +31,10 @@ class EventLoggerTest {
     int rests = 0;
     for (long now = start; now < start + 3_600_000; now += STEP_MILLIS) {
       boolean stays = true;
-      for (long ahead = 0; ahead <= EventLogger.STILL_MILLIS; ahead += STEP_MILLIS) {
+      for (long ahead = 0; ahead <= EventLogger.IDLE_SCAN_INTERVAL_MILLIS; ahead += STEP_MILLIS) {
         stays &= states(board, now + ahead).equals(states(board, now));
       }
-      assertThat(EventLogger.staysAsItIs(board, now))
+      assertThat(EventLogger.arePeerStatesStable(board, now))
           .as("after %s ms", now - start)
           .isEqualTo(stays);
       changes += stays ? 0 : 1;

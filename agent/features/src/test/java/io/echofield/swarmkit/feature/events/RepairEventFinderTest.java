@@ -51,13 +51,13 @@ class RepairEventFinderTest {
     RepairEventFinder repairs = new RepairEventFinder();
     assertThat(repairs.next(van.core())).isEmpty();
     swarm.run(1_200_000);
-    assertThat(repairs.isCurrent(van.core())).isFalse();
+    assertThat(repairs.isCaughtUp(van.core())).isFalse();
     assertThat(repairs.next(van.core()))
         .extracting(FleetEvent::text)
         .containsExactly(
             "van has a problem: web is down. It tries restart.",
             "van repaired itself: web is up. It used restart.");
-    assertThat(repairs.isCurrent(van.core())).isTrue();
+    assertThat(repairs.isCaughtUp(van.core())).isTrue();
   }
 
   @Test
@@ -80,8 +80,8 @@ class RepairEventFinderTest {
     van.machine = VirtualMachine.WELL;
     swarm.run(1_200_000);
     assertThat(repairs.next(van.core()))
-        .extracting(FleetEvent::state, FleetEvent::over)
-        .containsExactly(tuple(RepairEventFinder.SPARED, true));
+        .extracting(FleetEvent::state, FleetEvent::resolved)
+        .containsExactly(tuple(RepairEventFinder.CANCELLED_STATE, true));
   }
 
   @ParameterizedTest(name = "machine in mode {0}, rule simulated: {1}")
@@ -103,6 +103,6 @@ class RepairEventFinderTest {
     assertThat(repairs.next(van.core()))
         .extracting(FleetEvent::state)
         .isEqualTo(
-            simulated ? List.of("running", RepairEventFinder.REHEARSED) : List.of("running"));
+            simulated ? List.of("running", RepairEventFinder.DRY_RUN_STATE) : List.of("running"));
   }
 }

@@ -107,9 +107,9 @@ class ReleasedGroupsTest {
     assertThat(RollStop.Cause.EXPIRED.matches("it expired before the turn of van")).isTrue();
     assertThat(RollStop.Cause.UNTRIED.matches("van fell silent")).isFalse();
     assertThat(new GroupNote.Cancelled("late").text()).isEqualTo("cancelled: late");
-    assertThat(notes.stopping(RollStop.Cause.FAILED.of("van")))
+    assertThat(notes.stopNote(RollStop.Cause.FAILED.of("van")))
         .isEqualTo("stopped 1: it failed on van");
-    assertThat(notes.continuing(List.of(3, 7)))
+    assertThat(notes.resumeNotes(List.of(3, 7)))
         .extracting(GroupNote::text)
         .containsExactly("continued 0 without 3 7", "continued 0");
   }
@@ -156,7 +156,7 @@ class ReleasedGroupsTest {
             "van fell silent",
             "van would run an untried text of the script");
     assertThat(
-            RebootReport.back(
+            RebootReport.confirmation(
                 RecordTasks.of(
                     new ActionName("reboot"), Map.of(), "back after the reboot, attempt 1")))
         .isPresent();

@@ -88,14 +88,14 @@ class RollTest {
   void theRulesOfARoll(
       String rule, int batch, int present, String machines, String next, String missing) {
     Roll roll = roll(batch, present, machines);
-    assertThat(indexes(roll.next())).as(rule).isEqualTo(next);
-    assertThat(indexes(roll.missing())).as(rule).isEqualTo(missing);
+    assertThat(indexes(roll.nextBatch())).as(rule).isEqualTo(next);
+    assertThat(indexes(roll.missingMembers())).as(rule).isEqualTo(missing);
   }
 
   @Test
   void retrySkipsWhatItCannotRunAgain() {
     Roll roll = roll(6, 6, "failed cancelled removed done:away unconfirmed done due:away");
-    assertThat(roll.toSkip()).containsExactlyInAnyOrder(1, 2, 3, 4);
+    assertThat(roll.indexesToSkip()).containsExactlyInAnyOrder(1, 2, 3, 4);
   }
 
   @Test

@@ -52,7 +52,7 @@ class HealthHistoryTest {
     feed(history, web(false));
     assertThat(bytes()).isLessThan(3_500_000);
     Map<String, Object> document = new LinkedHashMap<>();
-    assertThat(report(history).points("load1", 21 * DAY, 21, document)).isEmpty();
+    assertThat(report(history).addPoints("load1", 21 * DAY, 21, document)).isEmpty();
     List<Map<String, Object>> points = rows(document, "points");
     assertThat(points.get(0)).containsEntry("from", Instant.ofEpochMilli(START + CYCLE).toString());
     assertThat(points.stream().mapToLong(point -> (int) point.get("looks")).sum())
@@ -130,7 +130,7 @@ class HealthHistoryTest {
     next.close();
     List<Sample> samples = samples(new HealthHistory(folder));
     assertThat(samples).hasSizeBetween(990, 1_000);
-    assertThat(samples).extracting(Sample::number).isSorted().doesNotHaveDuplicates();
+    assertThat(samples).extracting(Sample::lastCycle).isSorted().doesNotHaveDuplicates();
     killed.close();
   }
 
@@ -150,9 +150,9 @@ class HealthHistoryTest {
     }
     history.close();
     List<Sample> samples = samples(new HealthHistory(there));
-    assertThat(samples.stream().filter(each -> each.first() == each.number()).count())
-        .isBetween((long) HealthHistory.WAITING_CYCLES_MAX, 1_020L);
-    assertThat(samples.get(samples.size() - 1).number()).isEqualTo(3_020);
+    assertThat(samples.stream().filter(each -> each.firstCycle() == each.lastCycle()).count())
+        .isBetween((long) HealthHistory.BUFFERED_CYCLES_MAX, 1_020L);
+    assertThat(samples.get(samples.size() - 1).lastCycle()).isEqualTo(3_020);
   }
 
   @Test
@@ -257,7 +257,7 @@ class HealthHistoryTest {
 
   private List<Map<String, Object>> periods(HealthHistory history, long span) throws IOException {
     Map<String, Object> document = new LinkedHashMap<>();
-    report(history).periods(span, document);
+    report(history).addPeriods(span, document);
     return rows(document, "periods");
   }
 

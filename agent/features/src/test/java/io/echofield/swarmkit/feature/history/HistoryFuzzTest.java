@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Test;
 class HistoryFuzzTest {
   @Test
   void aDamagedHistoryIsReadOrRefused() throws IOException {
-    byte[] file = SampleCodec.encoded(samples());
-    Fuzzer.test(new Target("a history", List.of(file), IOException.class, SampleCodec::decoded));
+    byte[] file = SampleCodec.encode(samples());
+    Fuzzer.test(new Target("a history", List.of(file), IOException.class, SampleCodec::decode));
     Fuzzer.test(
         new Target(
             "the content of a history",
             List.of(inflated(file)),
             IOException.class,
-            input -> SampleCodec.decoded(deflated(input))));
+            input -> SampleCodec.decode(deflated(input))));
   }
 
   private static List<Sample> samples() {

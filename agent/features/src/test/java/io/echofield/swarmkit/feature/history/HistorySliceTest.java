@@ -66,7 +66,7 @@ class HistorySliceTest {
           return 0;
         });
     assertThat(samples()).hasSize(144 * days).isEqualTo(own);
-    assertThat(bytes / days).isLessThan(CopyReport.DAY_BYTES);
+    assertThat(bytes / days).isLessThan(CopyReport.BYTES_PER_DAY);
   }
 
   /** The last clock was never set. */
@@ -122,9 +122,9 @@ class HistorySliceTest {
   @Test
   void aCopyFetchedWithAClockFarAheadIsFetchedAgain() throws IOException {
     fetch(NOW, 16_384);
-    copy.forgetIfAfter(NOW);
+    copy.clearIfAfter(NOW);
     assertThat(copy.missing(WEEK)).isEmpty();
-    copy.forgetIfAfter(NOW - HOUR);
+    copy.clearIfAfter(NOW - HOUR);
     assertThat(copy.missing(WEEK)).containsExactly(WEEK);
   }
 
@@ -133,16 +133,16 @@ class HistorySliceTest {
     byte[] large = new byte[30_000];
     for (int i = 1; i <= 40; i++) {
       copy.add(new HistorySlice(new Window(i, i + 1), Bytes.copyOf(large)));
-      copy.returned(new Window(i, i + 1));
+      copy.recordAbsence(new Window(i, i + 1));
     }
     assertThat(files(1).stream().mapToLong(file -> file.toFile().length()).sum())
         .isBetween(HistoryCopy.BYTES_MAX - 30_000L, (long) HistoryCopy.BYTES_MAX);
     assertThat(copy.missing(new Window(1, 41))).containsExactly(new Window(1, 7));
     assertThat(copy.absences()).hasSize(HistoryCopy.ABSENCES_MAX);
     for (int i = 2; i < HistoryCopy.NODES_MAX + 5; i++) {
-      copy(i).returned(WEEK);
+      copy(i).recordAbsence(WEEK);
     }
-    assertThat(HistoryCopy.wanted(folder.resolve("others"))).hasSize(HistoryCopy.NODES_MAX);
+    assertThat(HistoryCopy.pendingNodes(folder.resolve("others"))).hasSize(HistoryCopy.NODES_MAX);
   }
 
   @Shows("P-3")
@@ -150,13 +150,13 @@ class HistorySliceTest {
   void summariesThatBreakALimitAreRefused() throws IOException {
     Sample good = sample(NOW - HOUR, "load1");
     assertThat(excerpt(WEEK, List.of(good)).isValid()).isTrue();
-    ReadingSummary span = good.spans().get(0);
+    ReadingSummary span = good.summaries().get(0);
     Sample full =
         new Sample(1, 1, 1, NOW - 1, NOW - 1, 0, Collections.nCopies(256, span), new TreeMap<>());
     assertThat(
             List.of(
                 excerpt(WEEK, List.of(sample(NOW, "load1"))),
-                excerpt(WEEK, List.of(good, good.at(NOW - DAY))),
+                excerpt(WEEK, List.of(good, good.startingAt(NOW - DAY))),
                 excerpt(WEEK, List.of(sample(NOW - HOUR, "\u001b[2J"))),
                 excerpt(WEEK, Collections.nCopies(289, good)),
                 excerpt(WEEK, Collections.nCopies(200, full))))
@@ -183,7 +183,7 @@ class HistorySliceTest {
                 periods.add(sample);
                 points.add(sample);
               }
-              periods.all(true, NOW).forEach(Period::document);
+              periods.all(true, NOW).forEach(Period::toDocument);
               assertThat(points.documents()).hasSizeLessThanOrEqualTo(20);
             }));
   }
@@ -228,7 +228,7 @@ class HistorySliceTest {
 
   private List<Map<Object, Object>> periods() throws IOException {
     Map<String, Object> document = new LinkedHashMap<>();
-    new HistoryReport(copy, true, NOW, 180_000).periods(7 * DAY, document);
+    new HistoryReport(copy, true, NOW, 180_000).addPeriods(7 * DAY, document);
     return ((List<?>) document.get("periods"))
         .stream().<Map<Object, Object>>map(row -> Map.copyOf((Map<?, ?>) row)).toList();
   }
@@ -239,7 +239,7 @@ class HistorySliceTest {
   }
 
   private static HistorySlice excerpt(Window window, List<Sample> samples) throws IOException {
-    return new HistorySlice(window, Bytes.copyOf(SampleCodec.encoded(samples)));
+    return new HistorySlice(window, Bytes.copyOf(SampleCodec.encode(samples)));
   }
 
   private static void feed(HealthHistory history, int days, long endMillis) throws IOException {

@@ -36,8 +36,8 @@ class HomeDevicesTest {
   private HomeDevices publisher() {
     HomeDevices made = new HomeDevices("homeassistant", "swarm", 900);
     all.add(made);
-    made.connected(now);
-    broker.forEach((topic, payload) -> made.arrived(topic, payload, now));
+    made.onConnected(now);
+    broker.forEach((topic, payload) -> made.onMessage(topic, payload, now));
     return made;
   }
 
@@ -48,7 +48,7 @@ class HomeDevicesTest {
     } else {
       broker.put(topic, payload);
     }
-    all.forEach(each -> each.arrived(topic, payload, now));
+    all.forEach(each -> each.onMessage(topic, payload, now));
   }
 
   private void tell(String readings) {
@@ -63,7 +63,7 @@ class HomeDevicesTest {
   /** Publishes the messages of a publisher after a while, and returns them. */
   private List<Retained> look(HomeDevices publisher) {
     now += HomeDevices.SETTLE_MILLIS;
-    List<Retained> said = publisher.look(known, gone::contains, now);
+    List<Retained> said = publisher.poll(known, gone::contains, now);
     said.forEach(each -> publish(each.topic(), each.payload()));
     return said;
   }
@@ -133,7 +133,7 @@ class HomeDevicesTest {
     assertThat(look()).hasSize(1);
     tell(",\"disk_pct\":42");
     assertThat(look()).isEmpty();
-    devices.born();
+    devices.onHomeAssistantStarted();
     assertThat(look()).hasSize(1);
     assertThat(look()).isEmpty();
   }
@@ -145,7 +145,7 @@ class HomeDevicesTest {
     tell(",\"disk_pct\":41");
     HomeDevices second = publisher();
     assertThat(look(second)).isEmpty();
-    second.born();
+    second.onHomeAssistantStarted();
     assertThat(look(second)).hasSize(1);
     assertThat(look()).isEmpty();
   }

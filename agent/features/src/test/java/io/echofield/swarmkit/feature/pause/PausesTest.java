@@ -30,11 +30,11 @@ class PausesTest {
   void aPauseEndsAutomatically() throws Exception {
     Pause pause = new Pause(Optional.of(NOON.plusSeconds(7_200)), "new pump");
     pauses.begin(Optional.empty(), pause);
-    assertThat(new Pauses(folder, () -> now).ofNode()).contains(pause);
+    assertThat(new Pauses(folder, () -> now).nodePause()).contains(pause);
     now = NOON.plusSeconds(7_199);
-    assertThat(pauses.ofNode()).isPresent();
+    assertThat(pauses.nodePause()).isPresent();
     now = NOON.plusSeconds(7_200);
-    assertThat(pauses.ofNode()).isEmpty();
+    assertThat(pauses.nodePause()).isEmpty();
     assertThat(folder).isEmptyDirectory();
   }
 
@@ -42,11 +42,11 @@ class PausesTest {
   void anyFileMadeByHandPausesUntilItIsRemoved() throws Exception {
     Files.createFile(folder.resolve("STOP"));
     now = NOON.plusSeconds(1_000_000_000);
-    assertThat(pauses.ofNode()).contains(new Pause(Optional.empty(), ""));
+    assertThat(pauses.nodePause()).contains(new Pause(Optional.empty(), ""));
     Files.writeString(folder.resolve("STOP"), "until next week\n\0");
-    assertThat(pauses.ofNode()).isPresent();
+    assertThat(pauses.nodePause()).isPresent();
     assertThat(pauses.end(Optional.empty())).isTrue();
-    assertThat(pauses.ofNode()).isEmpty();
+    assertThat(pauses.nodePause()).isEmpty();
   }
 
   @Test
@@ -59,20 +59,20 @@ class PausesTest {
     Findings found = check.look(0);
     assertThat(found.readings()).containsExactly(new Reading("web_pause", 2_000, HealthState.OK));
     assertThat(found.reasons().get("web_pause")).endsWith(": new certificate");
-    assertThat(pauses.ofChecks()).containsOnlyKeys("web");
-    assertThat(pauses.ofNode()).isEmpty();
+    assertThat(pauses.checkPauses()).containsOnlyKeys("web");
+    assertThat(pauses.nodePause()).isEmpty();
     now = NOON.plusSeconds(90);
     assertThat(check.run(0)).containsExactly(down);
   }
 
   @Test
   void aPauseIsDescribedWithItsEndAndReasonIfKnown() {
-    assertThat(new Pause(Optional.empty(), "").said("web is paused", NOON))
+    assertThat(new Pause(Optional.empty(), "").describe("web is paused", NOON))
         .isEqualTo("web is paused");
     Pause open = new Pause(Optional.empty(), "new pump");
-    assertThat(open.said("web is paused", NOON)).isEqualTo("web is paused: new pump");
-    assertThat(open.words(NOON)).isEqualTo("new pump");
-    assertThat(new Pause(Optional.of(NOON), "new pump").said("it is paused", NOON))
+    assertThat(open.describe("web is paused", NOON)).isEqualTo("web is paused: new pump");
+    assertThat(open.details(NOON)).isEqualTo("new pump");
+    assertThat(new Pause(Optional.of(NOON), "new pump").describe("it is paused", NOON))
         .matches("it is paused until \\d\\d:\\d\\d: new pump");
   }
 }

@@ -48,7 +48,7 @@ class ReleasedPausesTest {
   private static void assertStoredAs(PauseRequest request, Map<String, String> parameters) {
     ActionName action = new ActionName("swarm-pause");
 
-    assertThat(request.record())
+    assertThat(request.toCommand())
         .isEqualTo(new Command.RecordTask(action, new TreeMap<>(parameters)));
     assertThat(
             PauseRequest.TYPE

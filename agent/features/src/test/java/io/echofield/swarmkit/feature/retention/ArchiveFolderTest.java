@@ -58,7 +58,7 @@ class ArchiveFolderTest {
   }
 
   private void store(long floor, Entry... creates) throws IOException {
-    try (Archive.Volume volume = archive.begin(floor)) {
+    try (Archive.Volume volume = archive.newVolume(floor)) {
       for (Entry create : creates) {
         volume.add(List.of(create));
       }
@@ -84,7 +84,7 @@ class ArchiveFolderTest {
     store(1, first, second);
 
     Path volume = archive.volumes().get(0);
-    assertThat(ArchiveFolder.in(data).toFile().listFiles())
+    assertThat(ArchiveFolder.pathIn(data).toFile().listFiles())
         .containsExactlyInAnyOrder(volume.toFile(), keysOf(volume).toFile());
     assertThat(all()).containsExactly(first, second);
   }
@@ -102,7 +102,7 @@ class ArchiveFolderTest {
     store(1, first);
     store(3, first, second);
 
-    assertThat(archive.missing(4))
+    assertThat(archive.missingVolumes(4))
         .containsExactly(new SeqRanges.Range(2, 2), new SeqRanges.Range(4, 4));
   }
 
@@ -120,20 +120,20 @@ class ArchiveFolderTest {
 
     store(1, second);
 
-    assertThat(archive.creates(taskOf(first))).containsExactly(first);
-    assertThat(archive.creates(taskOf(second))).containsExactly(second);
+    assertThat(archive.findCreateEntries(taskOf(first))).containsExactly(first);
+    assertThat(archive.findCreateEntries(taskOf(second))).containsExactly(second);
   }
 
   @Test
   void anUnfinishedVolumeLeavesNothingAndRemovesNothing() throws IOException {
     store(1, first);
-    try (Archive.Volume volume = archive.begin(1)) {
+    try (Archive.Volume volume = archive.newVolume(1)) {
       volume.add(List.of(first));
       volume.add(List.of(second));
     }
 
     assertThat(all()).containsExactly(first);
-    assertThat(ArchiveFolder.in(data).toFile().list()).hasSize(2);
+    assertThat(ArchiveFolder.pathIn(data).toFile().list()).hasSize(2);
   }
 
   @Test
@@ -143,12 +143,12 @@ class ArchiveFolderTest {
     store(2, second);
     Files.write(damaged, Arrays.copyOf(Files.readAllBytes(damaged), 40));
 
-    assertThat(archive.faults(Progress.NONE))
+    assertThat(archive.verify(Progress.NONE))
         .singleElement()
         .asString()
         .startsWith(damaged + " is damaged");
     assertThatThrownBy(this::all).hasMessageContaining("is damaged");
-    assertThat(archive.creates(taskOf(first))).isEmpty();
-    assertThat(archive.creates(taskOf(second))).containsExactly(second);
+    assertThat(archive.findCreateEntries(taskOf(first))).isEmpty();
+    assertThat(archive.findCreateEntries(taskOf(second))).containsExactly(second);
   }
 }

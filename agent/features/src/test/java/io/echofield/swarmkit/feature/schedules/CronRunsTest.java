@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a machine starts of cron lines, and of schedules that are not made up. */
 class CronRunsTest {
   private static ScheduledAction schedule(String action, Timetable when, boolean catchUp) {
-    return ScheduledAction.among(
+    return ScheduledAction.withUniqueName(
         List.of(), new ActionName(action), new TreeMap<>(), when, false, true, catchUp);
   }
 
@@ -87,7 +87,7 @@ class CronRunsTest {
     machine.restartAgent();
     machine.runFor(HOUR);
     assertThat(machine.starts).hasSize(1);
-    assertThat(machine.status().nextMillis()).isEqualTo(ScheduleStatus.AT_BOOT_MILLIS);
+    assertThat(machine.status().nextRunMillis()).isEqualTo(ScheduleStatus.AT_BOOT_MILLIS);
 
     machine.bootIn1970After(MINUTE);
     machine.runFor(3 * MINUTE);
@@ -140,7 +140,7 @@ class CronRunsTest {
       machine.bootAfter(2 * DAY);
       machine.runFor(5 * MINUTE);
       assertThat(machine.starts).as(when.text()).hasSize(catchUp ? 1 : 0);
-      assertThat(machine.status().leftOut()).isEmpty();
+      assertThat(machine.status().skippedRuns()).isEmpty();
 
       machine.runFor(DAY);
       assertThat(machine.starts).as(when.text()).hasSize(catchUp ? 2 : 1);

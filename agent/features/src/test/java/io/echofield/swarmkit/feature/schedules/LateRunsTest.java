@@ -33,7 +33,7 @@ class LateRunsTest {
   }
 
   private static ScheduledAction beside(String action, Timetable when) {
-    return ScheduledAction.among(
+    return ScheduledAction.withUniqueName(
         List.of(), new ActionName(action), new TreeMap<>(), when, false, true, true);
   }
 
@@ -51,12 +51,13 @@ class LateRunsTest {
             beside("off", at("06:00")),
             schedule(
                 "on",
-                new Timetable(evening.at(), 0, evening.weekdays(), 5 * MINUTE, Optional.empty())));
+                new Timetable(
+                    evening.timesOfDay(), 0, evening.weekdays(), 5 * MINUTE, Optional.empty())));
     machine.runMillis = 3 * MINUTE;
     if (paused) {
       machine.verdict = new ExecutionGate.Wait(WaitCode.WAIT_SWARM_PAUSED.reason());
       machine.runFor(hours * HOUR);
-      assertThat(machine.status().leftOut()).as("a pause is no problem").isEmpty();
+      assertThat(machine.status().skippedRuns()).as("a pause is no problem").isEmpty();
       machine.verdict = SimulatedMachine.RUN;
     } else {
       machine.bootAfter(hours * HOUR);
@@ -76,7 +77,8 @@ class LateRunsTest {
             schedule("off", at("06:00")),
             schedule(
                 "on",
-                new Timetable(evening.at(), 0, evening.weekdays(), 5 * MINUTE, Optional.empty())));
+                new Timetable(
+                    evening.timesOfDay(), 0, evening.weekdays(), 5 * MINUTE, Optional.empty())));
     machine.bootAfter(18 * HOUR - 2 * MINUTE);
     machine.runFor(HOUR);
 
@@ -106,16 +108,16 @@ class LateRunsTest {
     machine.runMillis = HOUR;
     machine.runFor(HOUR + 12 * MINUTE);
     assertThat(machine.shown).containsExactly("schedule backup: at 13:00");
-    assertThat(machine.status().leftOut()).isEmpty();
+    assertThat(machine.status().skippedRuns()).isEmpty();
     machine.runFor(5 * MINUTE);
-    assertThat(machine.status().leftOut()).hasValue(0);
+    assertThat(machine.status().skippedRuns()).hasValue(0);
     machine.runFor(20 * MINUTE);
     assertThat(machine.status().findings().readings())
         .contains(new Reading("sample_left_out", 2_000, HealthState.DEGRADED));
 
     machine.runMillis = MINUTE;
     machine.runFor(HOUR);
-    assertThat(machine.status().leftOut()).isEmpty();
+    assertThat(machine.status().skippedRuns()).isEmpty();
   }
 
   @Test
@@ -125,8 +127,8 @@ class LateRunsTest {
     machine.runMillis = HOUR;
     machine.runFor(DAY + HOUR + 50 * MINUTE);
 
-    assertThat(machine.status().waits()).isPresent();
-    assertThat(machine.status().leftOut()).isEmpty();
+    assertThat(machine.status().waitReason()).isPresent();
+    assertThat(machine.status().skippedRuns()).isEmpty();
   }
 
   @Test
@@ -138,7 +140,7 @@ class LateRunsTest {
     machine.bootAfter(0);
 
     assertThat(started(machine)).containsExactly("backup");
-    assertThat(machine.status().leftOut()).hasValue(1);
+    assertThat(machine.status().skippedRuns()).hasValue(1);
   }
 
   @Test
@@ -180,7 +182,7 @@ class LateRunsTest {
     machine.runMillis = 1_000 * HOUR;
     machine.runFor(HOUR);
     assertThat(machine.starts).hasSize(1);
-    assertThat(machine.status().leftOut()).isEmpty();
+    assertThat(machine.status().skippedRuns()).isEmpty();
 
     machine.restartAgent();
     machine.runFor(MINUTE);

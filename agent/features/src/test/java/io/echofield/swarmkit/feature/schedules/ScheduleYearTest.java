@@ -66,7 +66,9 @@ class ScheduleYearTest {
 
   private static ScheduledAction timed(String action, Set<DayOfWeek> days, String... times) {
     return schedule(
-        action, new Timetable(at(times).at(), 0, days, Timetable.SPREAD_MILLIS, Optional.empty()));
+        action,
+        new Timetable(
+            at(times).timesOfDay(), 0, days, Timetable.DEFAULT_SPREAD_MILLIS, Optional.empty()));
   }
 
   static Stream<Arguments> years() {
@@ -208,7 +210,7 @@ class ScheduleYearTest {
       LocalDateTime shown = LocalDateTime.ofInstant(Instant.ofEpochMilli(millis), zone);
       while (seen.isBefore(shown)) {
         seen = seen.plusMinutes(1);
-        if (when.at().contains(seen.toLocalTime())
+        if (when.timesOfDay().contains(seen.toLocalTime())
             && when.weekdays().contains(seen.getDayOfWeek())) {
           due.add(millis + when.delayMillis(NAME));
         }

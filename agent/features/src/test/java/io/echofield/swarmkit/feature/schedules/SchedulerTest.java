@@ -70,7 +70,7 @@ class SchedulerTest {
     machine.runFor(7 * DAY);
 
     assertThat(machine.startTimes()).hasSize(24).allMatch(time -> time.startsWith("06-05"));
-    assertThat(machine.status().nextMillis())
+    assertThat(machine.status().nextRunMillis())
         .isBetween(machine.millis("2027-06-12T00:00"), machine.millis("2027-06-12T01:00"));
   }
 
@@ -112,7 +112,7 @@ class SchedulerTest {
     SimulatedMachine machine = nightly(action);
     machine.verdict = PAUSED;
     machine.runFor(3 * DAY);
-    assertThat(machine.status().waits().stream()).hasSize(runs);
+    assertThat(machine.status().waitReason().stream()).hasSize(runs);
     machine.verdict = RUN;
     machine.runFor(HOUR);
 
@@ -164,7 +164,7 @@ class SchedulerTest {
         .extracting(SimulatedMachine.Start::schedule)
         .containsOnly("sync")
         .hasSizeBetween(7, 8);
-    assertThat(machine.status().waits().orElseThrow().is(WaitCode.WAIT_CLOCK)).isTrue();
+    assertThat(machine.status().waitReason().orElseThrow().is(WaitCode.WAIT_CLOCK)).isTrue();
   }
 
   @Test
@@ -174,7 +174,7 @@ class SchedulerTest {
     machine.diskFull = true;
     machine.runFor(DAY);
     assertThat(machine.starts).isEmpty();
-    assertThat(machine.scheduler.storeFault()).isPresent();
+    assertThat(machine.scheduler.storeError()).isPresent();
     machine.diskFull = false;
     machine.refusesStart = true;
     machine.runFor(HOUR);
@@ -239,12 +239,12 @@ class SchedulerTest {
     SimulatedMachine machine = nightly("maps");
     machine.verdict = new ExecutionGate.Refuse("no such script");
     machine.runFor(DAY);
-    machine.scheduler.ended(
-        new Scheduler.Ended(TaskId.ROSTER, new ActionName("other"), Map.of(), FINE, false));
+    machine.scheduler.onActionEnded(
+        new Scheduler.Completion(TaskId.ROSTER, new ActionName("other"), Map.of(), FINE, false));
     machine.runFor(MINUTE);
     assertThat(machine.status().failures()).isOne();
-    machine.scheduler.ended(
-        new Scheduler.Ended(TaskId.ROSTER, new ActionName("maps"), Map.of(), FINE, false));
+    machine.scheduler.onActionEnded(
+        new Scheduler.Completion(TaskId.ROSTER, new ActionName("maps"), Map.of(), FINE, false));
     machine.runFor(MINUTE);
 
     assertThat(machine.status().failures()).isZero();
@@ -271,11 +271,11 @@ class SchedulerTest {
     machine.verdict = new ExecutionGate.Wait(WaitCode.WAIT_APPROVAL.reason());
     machine.runFor(3 * DAY);
     assertThat(machine.ledger).containsExactly("open");
-    assertThat(machine.status().waits().orElseThrow().is(WaitCode.WAIT_APPROVAL)).isTrue();
+    assertThat(machine.status().waitReason().orElseThrow().is(WaitCode.WAIT_APPROVAL)).isTrue();
     machine.open.forEach(
         task ->
-            machine.scheduler.ended(
-                new Scheduler.Ended(task, new ActionName("maps"), Map.of(), FULL, false)));
+            machine.scheduler.onActionEnded(
+                new Scheduler.Completion(task, new ActionName("maps"), Map.of(), FULL, false)));
     machine.open.clear();
     machine.runFor(DAY);
 

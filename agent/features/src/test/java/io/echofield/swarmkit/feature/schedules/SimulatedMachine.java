@@ -78,7 +78,7 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   }
 
   static ScheduledAction schedule(String action, Timetable when) {
-    return ScheduledAction.among(
+    return ScheduledAction.withUniqueName(
         List.of(), new ActionName(action), new TreeMap<>(), when, false, false, true);
   }
 
@@ -131,11 +131,11 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
       for (Running run : List.copyOf(running)) {
         if (run.untilMillis() <= trueMillis) {
           running.remove(run);
-          scheduler.ended(
-              new Scheduler.Ended(run.id(), run.schedule().action(), Map.of(), result, false));
+          scheduler.onActionEnded(
+              new Scheduler.Completion(run.id(), run.schedule().action(), Map.of(), result, false));
         }
       }
-      scheduler.work(schedules, now());
+      scheduler.tick(schedules, now());
     }
   }
 
@@ -184,7 +184,7 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   }
 
   @Override
-  public ExecutionGate.Verdict judge(ScheduledAction schedule) {
+  public ExecutionGate.Verdict checkStart(ScheduledAction schedule) {
     return oneAtATime
             && !schedule.parallel()
             && running.stream().anyMatch(run -> !run.schedule().parallel())
@@ -193,20 +193,20 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   }
 
   @Override
-  public boolean restarts(ScheduledAction schedule) {
+  public boolean isRestart(ScheduledAction schedule) {
     return schedule.name().equals("reboot");
   }
 
   @Override
-  public boolean isEndless(ScheduledAction schedule) {
+  public boolean hasNoTimeout(ScheduledAction schedule) {
     return schedule.name().equals("logger");
   }
 
   @Override
   public boolean start(TaskId run, ScheduledAction schedule) {
     Map<?, ?> row =
-        ScheduleFile.object(ScheduleFile.object(stored.get("schedules")).get(schedule.name()));
-    assertThat(new RunLog(ScheduleFile.object(row.get("runs"))).running)
+        ScheduleFile.asMap(ScheduleFile.asMap(stored.get("schedules")).get(schedule.name()));
+    assertThat(new RunLog(ScheduleFile.asMap(row.get("runs"))).currentRun)
         .as("on disk before it starts")
         .contains(run);
     if (!refusesStart) {
@@ -220,13 +220,13 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   public boolean isRunning(TaskId run) {
     ofRoot.ifPresent(
         end ->
-            scheduler.ended(
-                new Scheduler.Ended(run, new ActionName("of-root"), Map.of(), end, true)));
+            scheduler.onActionEnded(
+                new Scheduler.Completion(run, new ActionName("of-root"), Map.of(), end, true)));
     return running.stream().anyMatch(one -> one.id().equals(run));
   }
 
   @Override
-  public Optional<TaskId> show(TaskId run, String note) {
+  public Optional<TaskId> addTaskForRun(TaskId run, String note) {
     shown.add(note);
     return Optional.of(TaskId.ROSTER);
   }
@@ -237,7 +237,7 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   }
 
   @Override
-  public Optional<TaskId> ask(ScheduledAction schedule) {
+  public Optional<TaskId> requestApproval(ScheduledAction schedule) {
     TaskId task = task("open");
     open.add(task);
     return Optional.of(task);

@@ -58,10 +58,10 @@ class ReleasedRolloutsTest {
   void partsKeepTheirParametersAndSizes() {
     String text = new Random(1).longs(200).mapToObj(Long::toString).collect(Collectors.joining());
 
-    assertThat(TextParts.cut(text).get(0))
+    assertThat(TextParts.split(text).get(0))
         .containsOnlyKeys("a", "b")
         .allSatisfy((name, value) -> assertThat(value).hasSize(416));
-    assertThat(TextParts.CHAINED.writeRest(TextParts.cutChained(text), part -> KEY))
+    assertThat(TextParts.CHAINED.writeRest(TextParts.splitChained(text), part -> KEY))
         .containsOnlyKeys("a", "b", "next")
         .containsEntry("next", "1122334455667788")
         .hasEntrySatisfying("b", value -> assertThat(value).hasSize(400));
@@ -72,27 +72,29 @@ class ReleasedRolloutsTest {
     MemberAnswer none =
         RolloutRemarks.applied(
             true,
-            List.of(RolloutRemarks.REPAIRS, RolloutRemarks.lacksAll(List.of(SCRIPT), true, "why")));
+            List.of(
+                RolloutRemarks.REPAIRS, RolloutRemarks.allRejected(List.of(SCRIPT), true, "why")));
     MemberAnswer one =
-        RolloutRemarks.applied(false, List.of(RolloutRemarks.leftOut(SCRIPT, "why")));
+        RolloutRemarks.applied(false, List.of(RolloutRemarks.scriptRejected(SCRIPT, "why")));
 
     assertThat(none.note())
         .isEqualTo(
             "applied: scripts and schedules read; accepted repairs run; lacks the script hi, the schedules: why");
     assertThat(one.note()).isEqualTo("applied: the script hi is left out: why");
     assertThat(RolloutRemarks.applied(false, List.of()).note()).isEqualTo("applied");
-    assertThat(List.of(none, one)).allMatch(answer -> RolloutRemarks.lacks(answer, SCRIPT));
-    assertThat(RolloutRemarks.lacks(one, new ActionName("h"))).isFalse();
+    assertThat(List.of(none, one)).allMatch(answer -> RolloutRemarks.rejectsScript(answer, SCRIPT));
+    assertThat(RolloutRemarks.rejectsScript(one, new ActionName("h"))).isFalse();
     assertThat(Stream.of(none, one).map(RolloutRemarks::hasReadAll)).containsExactly(true, false);
-    assertThat(Stream.of(none, one).map(RolloutRemarks::repairs)).containsExactly(true, false);
-    assertThat(RolloutRemarks.forPeople(none)).isEqualTo("lacks the script hi, the schedules: why");
+    assertThat(Stream.of(none, one).map(RolloutRemarks::runsRepairs)).containsExactly(true, false);
+    assertThat(RolloutRemarks.displayText(none))
+        .isEqualTo("lacks the script hi, the schedules: why");
   }
 
   @Test
   void aLongAnswerIsCutWhereItWas() {
     MemberAnswer refused = new MemberAnswer(MemberAnswer.State.REFUSED, "x".repeat(600));
 
-    assertThat(RolloutRemarks.fitting(refused).note())
+    assertThat(RolloutRemarks.truncate(refused).note())
         .isEqualTo("refused: " + "x".repeat(458) + "..; echofield config check there has the rest");
   }
 }

@@ -41,9 +41,9 @@ class ScriptWaitTest {
 
   @Test
   void anOrderNeedsALookThatBeganAfterItAndFoundTheSettingsCurrent() {
-    List<ScriptWait.Order> earlier = wait.begin(false);
+    List<ScriptWait.Order> earlier = wait.beginPoll(false);
     assertThat(waits(5, SHARED)).isTrue();
-    wait.end(earlier, true, log -> held, requests::get);
+    wait.endPoll(earlier, true, log -> held, requests::get);
     assertThat(waits(5, SHARED)).isTrue();
     look(false);
     assertThat(waits(5, SHARED)).isTrue();
@@ -51,7 +51,7 @@ class ScriptWaitTest {
     look(true);
     assertThat(waits(5, SHARED)).isFalse();
 
-    List<ScriptWait.Order> unused = wait.begin(true);
+    List<ScriptWait.Order> unused = wait.beginPoll(true);
     assertThat(waits(5, SHARED)).as("newer settings are being applied").isTrue();
   }
 
@@ -62,7 +62,7 @@ class ScriptWaitTest {
     assertThat(waits(4, LOCAL)).isFalse();
     assertThat(waits(6, LOCAL)).isTrue();
 
-    wait.end(wait.begin(false), false, log -> held, key -> List.of());
+    wait.endPoll(wait.beginPoll(false), false, log -> held, key -> List.of());
 
     assertThat(waits(6, LOCAL)).isFalse();
     assertThat(wait.hasWaiting()).isFalse();
@@ -72,11 +72,11 @@ class ScriptWaitTest {
   void anOrderThatOvertookEntriesWaitsForThemButOnlyOnceAndNotForEver() {
     held = SeqRanges.ofAscending(List.of(1L, 5L, 6L, 7L));
     assertThat(waits(5, UNKNOWN)).isTrue();
-    nowMillis += ScriptWait.KNOWN_MILLIS_MAX;
+    nowMillis += ScriptWait.KNOWN_ACTION_WAIT_MILLIS;
     look(true);
     assertThat(waits(5, UNKNOWN)).isTrue();
 
-    nowMillis = ScriptWait.UNKNOWN_MILLIS_MAX;
+    nowMillis = ScriptWait.UNKNOWN_ACTION_WAIT_MILLIS;
     look(true);
     assertThat(waits(5, UNKNOWN)).isFalse();
 
@@ -111,7 +111,7 @@ class ScriptWaitTest {
   }
 
   private void look(boolean current) {
-    wait.end(wait.begin(false), current, log -> held, requests::get);
+    wait.endPoll(wait.beginPoll(false), current, log -> held, requests::get);
   }
 
   private static Entry entry(int seq) {
@@ -148,6 +148,6 @@ class ScriptWaitTest {
             List.of(),
             create.hlc(),
             Phase.OPEN);
-    return wait.scriptAwaited(task, order).isPresent();
+    return wait.scriptWaitReason(task, order).isPresent();
   }
 }

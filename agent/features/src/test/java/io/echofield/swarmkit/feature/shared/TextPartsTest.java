@@ -20,7 +20,7 @@ class TextPartsTest {
     for (int round = 0; round < 200; round++) {
       StringBuilder text = new StringBuilder("# ä\n");
       random.ints(random.nextInt(6_000), ' ', '~').forEach(text::appendCodePoint);
-      List<SortedMap<String, String>> parts = TextParts.cut(text.toString());
+      List<SortedMap<String, String>> parts = TextParts.split(text.toString());
       assertThat(TextParts.join(parts)).isEqualTo(new Decoded.Accepted<>(text.toString()));
 
       SortedMap<String, String> part = parts.get(random.nextInt(parts.size()));
@@ -35,7 +35,7 @@ class TextPartsTest {
   @Test
   void aMissingPartGivesNoText() {
     String text = new Random(1).longs(400).mapToObj(Long::toString).collect(Collectors.joining());
-    List<SortedMap<String, String>> parts = TextParts.cut(text);
+    List<SortedMap<String, String>> parts = TextParts.split(text);
 
     assertThat(TextParts.join(parts.subList(0, parts.size() - 1)))
         .isInstanceOf(Decoded.Rejected.class);
@@ -43,11 +43,11 @@ class TextPartsTest {
 
   @Test
   void aFewPartsDoNotUnpackToMegabytes() {
-    List<SortedMap<String, String>> bomb = TextParts.cut("#".repeat(8_000_000));
+    List<SortedMap<String, String>> bomb = TextParts.split("#".repeat(8_000_000));
 
     assertThat(bomb).hasSizeLessThanOrEqualTo(TextParts.PARTS_MAX);
     assertThat(TextParts.join(bomb)).isInstanceOf(Decoded.Rejected.class);
-    assertThat(TextParts.join(TextParts.cut("#".repeat(SharedText.BYTES_MAX))))
+    assertThat(TextParts.join(TextParts.split("#".repeat(SharedText.BYTES_MAX))))
         .isInstanceOf(Decoded.Accepted.class);
   }
 }

@@ -23,17 +23,17 @@ class BudgetThrottleTest {
     "4,   0,  10, 4"
   })
   void aLinkIsAsSlowAsItsBudgetNeeds(int slower, long left, double forecast, int next) {
-    assertThat(BudgetThrottle.next(slower, left, forecast)).isEqualTo(next);
+    assertThat(BudgetThrottle.nextSlowdown(slower, left, forecast)).isEqualTo(next);
   }
 
   @Test
   void theSameForecastNeverMakesALinkSlowerAndThenFasterAgain() {
     for (int forecast = 0; forecast < 1_000; forecast++) {
       int pace = 1;
-      for (int i = 0; i < BudgetThrottle.SLOWEST; i++) {
-        pace = BudgetThrottle.next(pace, 100, forecast);
+      for (int i = 0; i < BudgetThrottle.SLOWDOWN_MAX; i++) {
+        pace = BudgetThrottle.nextSlowdown(pace, 100, forecast);
       }
-      assertThat(BudgetThrottle.next(pace, 100, forecast))
+      assertThat(BudgetThrottle.nextSlowdown(pace, 100, forecast))
           .as("forecast " + forecast)
           .isEqualTo(pace);
     }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.feature.traffic.TrafficMeter.Kept;
+import io.echofield.swarmkit.feature.traffic.TrafficMeter.SavedUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TrafficFileTest {
   private static final LinkName LTE = new LinkName("lte");
   private static final LinkName SAT = new LinkName("sat");
-  private static final Kept KEPT =
-      new Kept(
+  private static final SavedUsage KEPT =
+      new SavedUsage(
           1_790_000_000_000L,
           2,
           new TreeMap<>(

@@ -62,7 +62,7 @@ class TrafficMeterTest {
   private void restart() {
     mono = 0;
     wire = 0;
-    accounts = new TrafficMeter(now(), BERLIN, tariffs, accounts.kept());
+    accounts = new TrafficMeter(now(), BERLIN, tariffs, accounts.snapshot());
   }
 
   private void budget(long bytes) {
@@ -71,11 +71,11 @@ class TrafficMeterTest {
   }
 
   private DataUse use() {
-    return accounts.use(now(), LTE).orElseThrow();
+    return accounts.usage(now(), LTE).orElseThrow();
   }
 
   private int pauses() {
-    return accounts.pauses(now()).get(LTE);
+    return accounts.updateSlowdowns(now()).get(LTE);
   }
 
   @Test
@@ -112,7 +112,7 @@ class TrafficMeterTest {
   @Test
   void aLinkThatCannotCountHasNoTraffic() {
     accounts.count(now(), List.of(status(0)));
-    assertThat(accounts.use(now(), LTE)).isEmpty();
+    assertThat(accounts.usage(now(), LTE)).isEmpty();
   }
 
   @Test
@@ -152,7 +152,7 @@ class TrafficMeterTest {
     pass(Duration.ofHours(25));
     count();
     assertThat(use().monthBytes()).isEqualTo(570);
-    assertThat(accounts.kept().get(LTE).days())
+    assertThat(accounts.snapshot().get(LTE).days())
         .allSatisfy((day, any) -> assertThat(day).isBefore("2026-12-27"));
   }
 
@@ -173,7 +173,7 @@ class TrafficMeterTest {
       pass(Duration.ofDays(1));
       move(10);
     }
-    assertThat(accounts.kept().get(LTE).days()).hasSize(LinkUsage.DAYS_MAX);
+    assertThat(accounts.snapshot().get(LTE).days()).hasSize(LinkUsage.DAYS_MAX);
     assertThat(use().monthBytes()).isEqualTo(10 * 26);
   }
 
@@ -228,15 +228,15 @@ class TrafficMeterTest {
   void aUsedUpBudgetMakesALinkAsSlowAsPossibleUntilTheNextMonth() {
     budget(10 * MEGABYTE);
     move(11 * MEGABYTE);
-    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST);
+    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX);
     assertThat(use().leftBytes()).hasValue(0);
     restart();
-    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST);
+    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX);
     setClock("2027-01-03T00:00:00Z");
     for (int hour = 0; hour < 3; hour++) {
       pass(Duration.ofHours(1));
       count();
-      assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST - 1 - hour);
+      assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX - 1 - hour);
     }
   }
 
@@ -244,13 +244,13 @@ class TrafficMeterTest {
   void aLinkSlowsDownImmediatelyAndReturnsToItsPaceHourByHour() {
     budget(50 * MEGABYTE);
     move(47 * MEGABYTE);
-    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST);
+    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX);
     pass(Duration.ofDays(19));
-    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST - 1);
+    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX - 1);
     pass(Duration.ofMinutes(30));
-    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST - 1);
+    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX - 1);
     pass(Duration.ofMinutes(30));
-    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST - 2);
+    assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWDOWN_MAX - 2);
   }
 
   @Test
@@ -281,7 +281,7 @@ class TrafficMeterTest {
     tariffs = Map.of(LTE, Tariff.OPEN);
     restart();
     move(900 * MEGABYTE);
-    assertThat(accounts.pauses(now())).isEmpty();
+    assertThat(accounts.updateSlowdowns(now())).isEmpty();
     assertThat(use().slower()).isEqualTo(1);
     assertThat(use().leftBytes()).isEmpty();
   }

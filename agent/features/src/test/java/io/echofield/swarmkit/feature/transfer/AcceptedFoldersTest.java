@@ -45,7 +45,7 @@ class AcceptedFoldersTest {
   @Test
   void aFileBelowAnAcceptedFolderIsReadAndWritten() throws IOException {
     try (FileChannel file = folders.read(home + "/maps/north/a");
-        OpenFolder folder = folders.forWriting(home + "/maps/north/b")) {
+        OpenFolder folder = folders.openForWriting(home + "/maps/north/b")) {
       assertThat(file.size()).isEqualTo(3);
       folder.write("b").close();
     }
@@ -71,7 +71,8 @@ class AcceptedFoldersTest {
   })
   void nothingLeadsOutOfThemOrToTheNode(String path, String reason) {
     assertThatThrownBy(() -> folders.read(home + "/" + path)).hasMessageContaining(reason);
-    assertThatThrownBy(() -> folders.forWriting(home + "/" + path)).hasMessageContaining(reason);
+    assertThatThrownBy(() -> folders.openForWriting(home + "/" + path))
+        .hasMessageContaining(reason);
   }
 
   @Test
@@ -79,9 +80,10 @@ class AcceptedFoldersTest {
     Path script = Files.writeString(home.resolve("maps/check"), "");
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
 
-    assertThatThrownBy(() -> folders.forWriting(script.toString()))
+    assertThatThrownBy(() -> folders.openForWriting(script.toString()))
         .hasMessageContaining("executable");
-    assertThatThrownBy(() -> folders.forWriting("/etc/crontab")).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> folders.openForWriting("/etc/crontab"))
+        .isInstanceOf(IOException.class);
     assertThatThrownBy(() -> folders.read("/proc/1/environ")).hasMessageContaining("the system");
     assertThatThrownBy(() -> folders.readNamed(key.toString()))
         .hasMessageContaining("the node itself");
@@ -89,7 +91,7 @@ class AcceptedFoldersTest {
 
   @Test
   void aFolderThatIsExchangedForALinkMeanwhileStillGetsTheFile() throws IOException {
-    try (OpenFolder folder = folders.forWriting(home + "/maps/north/b")) {
+    try (OpenFolder folder = folders.openForWriting(home + "/maps/north/b")) {
       Files.move(home.resolve("maps/north"), home.resolve("maps/moved"));
       Files.createSymbolicLink(home.resolve("maps/north"), home.resolve("maps-2"));
       folder.write("b.part").close();
@@ -103,7 +105,7 @@ class AcceptedFoldersTest {
   void aFileThatWouldFillTheDiskIsRefused() {
     long free = home.toFile().getUsableSpace();
 
-    assertThatThrownBy(() -> OpenFolder.requireRoom(home, free, free))
+    assertThatThrownBy(() -> OpenFolder.requireSpace(home, free, free))
         .hasMessageContaining("no room");
   }
 }

@@ -91,7 +91,7 @@ class DownloadTest {
     stored = new StoredPuts(node.dataDir());
     router = node.router();
     router.deliverTo(this::answer, message -> {});
-    Optional<TransferRouter.NextHop> nextHop = router.to(node.signer().author());
+    Optional<TransferRouter.NextHop> nextHop = router.routeTo(node.signer().author());
     downloads = new Downloads(source -> nextHop.filter(any -> !away.contains(source)), any -> {});
   }
 
@@ -167,10 +167,10 @@ class DownloadTest {
     Transfer fetch = new Transfer(task, TransferKind.GET);
     Spool spool = destinations.spool();
     spool.open().close();
-    Path complete = Files.createFile(spool.fetched(fetch));
+    Path complete = Files.createFile(spool.fetchedPath(fetch));
     Path partial = Files.createFile(complete.resolveSibling(Spool.partName(fetch)));
 
-    destinations.drop(task.id(), Optional.of(fetch));
+    destinations.cleanUp(task.id(), Optional.of(fetch));
 
     assertThat(complete).exists();
     assertThat(partial).doesNotExist();

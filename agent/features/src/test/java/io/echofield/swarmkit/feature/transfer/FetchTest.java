@@ -82,10 +82,10 @@ class FetchTest {
   private void startSource() throws IOException {
     offers = new Offers(node, folders, spool, new OutputTexts(node, null, folders));
     sender = new Sender(router, offers, new ProgressBoard());
-    router.deliverTo(sender::take, message -> answers.add(message.content()));
-    offers.keep(List.of(fetch));
+    router.deliverTo(sender::enqueue, message -> answers.add(message.content()));
+    offers.retainOnly(List.of(fetch));
     offers.prepare(fetch, source -> {});
-    await().until(() -> offers.fetched(fetch.key()).isPresent());
+    await().until(() -> offers.preparedSource(fetch.key()).isPresent());
   }
 
   private void stopSource() {
@@ -102,12 +102,12 @@ class FetchTest {
             new Destinations(folders, spool, new OutputTexts(node, null, folders)),
             new StoredPuts(node.dataDir()),
             this::isSigned);
-    downloads = new Downloads(router::to, any -> {});
+    downloads = new Downloads(router::routeTo, any -> {});
     List<Download> unused = downloads.keep(List.of(download), now);
   }
 
   private boolean isSigned(Offer offer) {
-    Bytes statement = fetch.statement(node.swarmId(), offer.file());
+    Bytes statement = fetch.bytesToSign(node.swarmId(), offer.file());
     return new Ed25519Verifier().verify(node.signer().publicKey(), statement, offer.signature());
   }
 
@@ -132,7 +132,7 @@ class FetchTest {
   private void assertFetches(Bytes content) throws IOException {
     runUntil(() -> download.end().isPresent());
     assertThat(download.end().orElseThrow().done()).as("%s", download.end()).isTrue();
-    assertThat(Bytes.copyOf(Files.readAllBytes(spool.fetched(fetch)))).isEqualTo(content);
+    assertThat(Bytes.copyOf(Files.readAllBytes(spool.fetchedPath(fetch)))).isEqualTo(content);
   }
 
   @Test
@@ -177,26 +177,28 @@ class FetchTest {
 
   @Test
   void onlyTheReaderOfThisAttemptGetsTheFile() throws IOException {
-    assertThat(offers.of(request(fetch.reader(), fetch.attempt()))).isPresent();
-    assertThat(offers.of(request(STRANGER, fetch.attempt()))).isEmpty();
-    assertThat(offers.of(request(fetch.reader(), fetch.attempt() + 1))).isEmpty();
+    assertThat(offers.sourceFor(request(fetch.reader(), fetch.attempt()))).isPresent();
+    assertThat(offers.sourceFor(request(STRANGER, fetch.attempt()))).isEmpty();
+    assertThat(offers.sourceFor(request(fetch.reader(), fetch.attempt() + 1))).isEmpty();
   }
 
   @Test
   void nothingIsOfferedOnceTheTaskMayNoLongerRun() throws IOException {
-    offers.keep(List.of());
+    offers.retainOnly(List.of());
 
-    assertThat(offers.of(request(fetch.reader(), fetch.attempt()))).isEmpty();
+    assertThat(offers.sourceFor(request(fetch.reader(), fetch.attempt()))).isEmpty();
   }
 
   @Test
   void onlyTheTargetOfAPutGetsItsFile() throws IOException {
     Bytes id = spool.upload("a", CONTENT.size(), 0, CONTENT, Set.of()).orElseThrow();
     Transfer put = node.put(1, node.signer().author(), file, id, CONTENT.size());
-    offers.keep(List.of(put));
+    offers.retainOnly(List.of(put));
 
-    assertThat(offers.of(request(put.reader(), put.attempt()))).map(Offers.Source::id).contains(id);
-    assertThat(offers.of(request(STRANGER, put.attempt()))).isEmpty();
+    assertThat(offers.sourceFor(request(put.reader(), put.attempt())))
+        .map(Offers.Source::id)
+        .contains(id);
+    assertThat(offers.sourceFor(request(STRANGER, put.attempt()))).isEmpty();
   }
 
   private TransferMessage request(Author from, int attempt) {

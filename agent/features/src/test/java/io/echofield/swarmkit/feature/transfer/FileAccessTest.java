@@ -68,7 +68,7 @@ class FileAccessTest {
       throws IOException {
     Path file = file(old);
 
-    assertThat(save(file, FileAccess.USUAL)).isEqualTo(remark);
+    assertThat(save(file, FileAccess.DEFAULT_MODE)).isEqualTo(remark);
     assertThat(mode(file)).isEqualTo(kept);
     assertThat(file).hasContent("x");
   }
@@ -81,14 +81,14 @@ class FileAccessTest {
     }
     Map<String, Object> before = Files.readAttributes(file, "unix:uid,gid,mode");
 
-    assertThat(save(file, FileAccess.USUAL)).isEmpty();
+    assertThat(save(file, FileAccess.DEFAULT_MODE)).isEmpty();
     assertThat(Files.readAttributes(file, "unix:uid,gid,mode")).isEqualTo(before);
   }
 
   @ParameterizedTest
   @CsvSource({"640, 600", "664, 644", "604, 600", "666, 666", "775, 644"})
   void inAnotherGroupNobodyGainsAccess(String old, String kept) {
-    assertThat(FileAccess.keptMode(Integer.parseInt(old, 8), false))
+    assertThat(FileAccess.preservedMode(Integer.parseInt(old, 8), false))
         .isEqualTo(Integer.parseInt(kept, 8));
   }
 
@@ -112,7 +112,7 @@ class FileAccessTest {
     Files.delete(file);
     PosixFileAttributes now = Files.readAttributes(file("600"), PosixFileAttributes.class);
 
-    assertThat(FileAccess.loss(old, now, false))
+    assertThat(FileAccess.describeLostAccess(old, now, false))
         .startsWith(
             (ThisUser.isRoot() ? "; user 4711 and group " : "; group ")
                 + old.group().getName()
@@ -125,8 +125,8 @@ class FileAccessTest {
     Path draft = Files.move(file("644"), folder.resolve("part"));
     file("600");
     try (OpenFolder open = OpenFolder.at(folder)) {
-      FileAccess.open(open, "part", "app.conf", FileAccess.USUAL).close();
-      FileAccess.open(open, "fresh", "app.conf", FileAccess.USUAL).close();
+      FileAccess.open(open, "part", "app.conf", FileAccess.DEFAULT_MODE).close();
+      FileAccess.open(open, "fresh", "app.conf", FileAccess.DEFAULT_MODE).close();
     }
     assertThat(mode(draft)).isEqualTo("600");
     assertThat(mode(folder.resolve("fresh"))).isEqualTo("600");
@@ -138,7 +138,7 @@ class FileAccessTest {
     String before = acl(file, "access");
 
     assertThat(FileAccess.modeForCopy(file)).isEqualTo(FileAccess.PRIVATE);
-    assertThat(save(file, FileAccess.USUAL)).isEmpty();
+    assertThat(save(file, FileAccess.DEFAULT_MODE)).isEmpty();
     assertThat(acl(file, "show")).isNotEmpty().isEqualTo(before);
   }
 
@@ -147,7 +147,7 @@ class FileAccessTest {
     Path file = file("640");
     assertThat(acl(folder, "default")).isNotEmpty();
 
-    assertThat(save(file, FileAccess.USUAL)).isEmpty();
+    assertThat(save(file, FileAccess.DEFAULT_MODE)).isEmpty();
     assertThat(acl(file, "show")).isEmpty();
     assertThat(mode(file)).isEqualTo("640");
   }

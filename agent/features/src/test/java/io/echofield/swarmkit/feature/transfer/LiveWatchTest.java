@@ -33,14 +33,14 @@ class LiveWatchTest {
     router.deliverLiveTo(requests::add, answer -> {});
     TaskId task = new TaskId(TestNode.random(1, TaskId.BYTES));
     watch = new LiveWatch(self, self, RunningOutputs.Attempt.of(task, 0, 1), router, 0);
-    watch.route(router.to(self), false);
+    watch.setRoute(router.routeTo(self), false);
   }
 
   private void answer(TransferMessage message, long nowMillis) {
     Request request = (Request) message.content();
     Bytes bytes = output.read(request.offset(), request.length());
     if (!bytes.isEmpty()) {
-      watch.take(message.reply(new Part(request.round(), request.offset(), bytes)), nowMillis);
+      watch.onReply(message.reply(new Part(request.round(), request.offset(), bytes)), nowMillis);
     }
   }
 
@@ -60,7 +60,7 @@ class LiveWatchTest {
       while (!requests.isEmpty()) {
         TransferMessage message = requests.remove();
         Request request = (Request) message.content();
-        assertThat(request.paid() && request.offset() >= Transfer.UNASKED_BYTES_MAX).isFalse();
+        assertThat(request.paid() && request.offset() >= Transfer.UNCONFIRMED_BYTES_MAX).isFalse();
         for (int times = random.nextInt(3); times > 0; times--) {
           answer(message, now);
         }
@@ -73,7 +73,7 @@ class LiveWatchTest {
   void nothingIsRequestedOnceTheWatcherHasLeft() {
     assertThat(watch.poll(0, ROOM_BYTES, 0)).isEqualTo(Bytes.EMPTY);
     output.append(LiveOutput.STDERR, new byte[5_000], 5_000);
-    answer(requests.remove(), LiveWatch.ACTIVE_MILLIS);
+    answer(requests.remove(), LiveWatch.IDLE_TIMEOUT_MILLIS);
     assertThat(requests).isEmpty();
   }
 

@@ -32,7 +32,7 @@ class LogFileTest {
 
   private String last(int lines) throws IOException {
     return new LogFile(new AcceptedFolders(List.of(), List.of(home.resolve("logs/node.key"))))
-        .last(lines, log.toString());
+        .tail(lines, log.toString());
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class LogFileTest {
 
     assertThat(last(1)).isEqualTo("three\n");
     assertThat(last(3)).isEqualTo("one\ntwo\nthree\n");
-    assertThat(last(20_000)).startsWith(LogFile.CUT + LINE).endsWith("two\nthree\n");
+    assertThat(last(20_000)).startsWith(LogFile.TRUNCATION_NOTICE + LINE).endsWith("two\nthree\n");
   }
 
   @ParameterizedTest
@@ -64,7 +64,7 @@ class LogFileTest {
     Files.writeString(log, LINE.repeat(30_000));
 
     assertThat(last(9_999)).isEqualTo(LINE.repeat(9_999));
-    assertThat(last(20_000)).isEqualTo(LogFile.CUT + LINE.repeat(9_999));
+    assertThat(last(20_000)).isEqualTo(LogFile.TRUNCATION_NOTICE + LINE.repeat(9_999));
   }
 
   @Test

@@ -72,9 +72,9 @@ class RequestWindowTest {
     Queue<Part> parts = new PriorityQueue<>(Comparator.comparingDouble(Part::millis));
     for (double now = 0; now < MEASURED_FROM_MILLIS + 1_000 * MEASURED_SECONDS; ) {
       for (Source source : List.copyOf(sources)) {
-        while (source.window.next(source.limit) > 0) {
-          int length = source.requested == 0 ? HASH_BYTES : source.window.next(source.limit);
-          source.window.requested(source.limit, TASK, 0, source.requested, length, (long) now);
+        while (source.window.nextLength(source.limit) > 0) {
+          int length = source.requested == 0 ? HASH_BYTES : source.window.nextLength(source.limit);
+          source.window.onRequestSent(source.limit, TASK, 0, source.requested, length, (long) now);
           for (int at = 0; at < length; at += TransferMessage.PART_BYTES_MAX) {
             int bytes = Math.min(TransferMessage.PART_BYTES_MAX, length - at);
             double millis = source.line.carry(bytes, now) + source.roundTripMillis;
@@ -86,7 +86,7 @@ class RequestWindowTest {
       }
       Part part = parts.remove();
       now = part.millis();
-      part.source().window.arrived(TASK, 0, part.offset(), part.length(), (long) now);
+      part.source().window.onPartReceived(TASK, 0, part.offset(), part.length(), (long) now);
       part.source().bytesPerSecond +=
           now < MEASURED_FROM_MILLIS ? 0 : (double) part.length() / MEASURED_SECONDS;
     }
@@ -132,7 +132,7 @@ class RequestWindowTest {
   void overASlowLineARequestIsNotRepeatedBeforeItsAnswerCanArrive() {
     RequestWindow window = new RequestWindow();
     window.setSlow(true);
-    window.requested(link, TASK, 0, 0, window.next(link), 0);
+    window.onRequestSent(link, TASK, 0, 0, window.nextLength(link), 0);
     assertThat(window.expire(29_000)).isEmpty();
     assertThat(window.expire(30_000)).hasSize(1);
   }

@@ -43,10 +43,10 @@ class SenderTest {
     offers = new Offers(node, folders, spool, new OutputTexts(node, null, folders));
     TransferRouter router = node.router();
     sender = new Sender(router, offers, board);
-    router.deliverTo(sender::take, message -> answers.add(message.content()));
+    router.deliverTo(sender::enqueue, message -> answers.add(message.content()));
     file = spool.upload("a", CONTENT.size(), 0, CONTENT, Set.of()).orElseThrow();
     put = put(1);
-    offers.keep(List.of(put));
+    offers.retainOnly(List.of(put));
   }
 
   @AfterEach
@@ -61,7 +61,7 @@ class SenderTest {
 
   private void request(Transfer transfer, Bytes id, long offset, int length) {
     Bytes prefix = id.slice(0, TransferMessage.FILE_PREFIX_BYTES);
-    sender.take(transfer.toSource(new Request(prefix, 7, offset, length, 400, 600, true)));
+    sender.enqueue(transfer.toSource(new Request(prefix, 7, offset, length, 400, 600, true)));
   }
 
   private Content answer() throws InterruptedException {
@@ -97,7 +97,7 @@ class SenderTest {
 
   @Test
   void aDeletedCopyIsReportedAsGone() throws Exception {
-    Files.delete(spool.copy(file));
+    Files.delete(spool.copyPath(file));
     request(put, file, 0, 100);
     assertThat(answer()).isEqualTo(Refusal.GONE);
   }
@@ -106,7 +106,7 @@ class SenderTest {
   void aCopyThatIsDeletedBetweenTwoRequestsIsReportedAsGone() throws Exception {
     request(put, file, 32, 1);
     assertThat(answer()).isInstanceOf(Part.class);
-    Files.delete(spool.copy(file));
+    Files.delete(spool.copyPath(file));
     request(put, file, 33, 1);
     assertThat(answer()).isEqualTo(Refusal.GONE);
   }

@@ -26,10 +26,10 @@ class StoredPutsTest {
       new StoredPuts(folder).add("/srv/c", late);
     }
     StoredPuts stored = new StoredPuts(folder);
-    assertThat(stored.later("/srv/a b ä", EARLY)).contains(late);
-    assertThat(stored.later("/srv/c", EARLY)).contains(late);
-    assertThat(stored.later("/srv/c", late)).as("its own retry").isEmpty();
-    assertThat(stored.later("/srv/torn", EARLY)).isEmpty();
+    assertThat(stored.findLater("/srv/a b ä", EARLY)).contains(late);
+    assertThat(stored.findLater("/srv/c", EARLY)).contains(late);
+    assertThat(stored.findLater("/srv/c", late)).as("its own retry").isEmpty();
+    assertThat(stored.findLater("/srv/torn", EARLY)).isEmpty();
     assertThat(Files.readAllLines(file)).hasSizeLessThan(7);
   }
 
@@ -37,8 +37,8 @@ class StoredPutsTest {
   void aClockThatWasAheadBlocksNoLaterPut() throws IOException {
     StoredPuts stored = new StoredPuts(folder);
     stored.add("/srv/a", new Stamp(HybridTime.BITS_MAX, "base", 5, "f"));
-    assertThat(stored.later("/srv/a", EARLY)).isEmpty();
-    assertThat(stored.later("/srv/a", new Stamp(1, "base", 6, "n"))).isEmpty();
-    assertThat(stored.later("/srv/a", new Stamp(1, "base", 4, "o"))).isPresent();
+    assertThat(stored.findLater("/srv/a", EARLY)).isEmpty();
+    assertThat(stored.findLater("/srv/a", new Stamp(1, "base", 6, "n"))).isEmpty();
+    assertThat(stored.findLater("/srv/a", new Stamp(1, "base", 4, "o"))).isPresent();
   }
 }

@@ -140,7 +140,7 @@ record TestNode(Path dataDir, Signer signer) implements FeatureContext {
   }
 
   @Override
-  public void every(String name, Duration firstDelay, Duration pause, Work work) {
+  public void schedulePeriodic(String name, Duration firstDelay, Duration pause, Work work) {
     throw new UnsupportedOperationException();
   }
 }

@@ -200,7 +200,7 @@ final class ForgettingLedger implements Benchmark {
           results.add(new Measurement(RECEIVED, cable.bytesBack() / MEGA));
         }
       }
-      long archive = bytes(ArchiveFolder.in(swarm.dataDir(BASE)));
+      long archive = bytes(ArchiveFolder.pathIn(swarm.dataDir(BASE)));
       results.add(new Measurement(DISK, (bytes(swarm.dataDir(BASE)) - archive) / MEGA));
       results.add(new Measurement(ARCHIVE, archive / MEGA));
       return results;

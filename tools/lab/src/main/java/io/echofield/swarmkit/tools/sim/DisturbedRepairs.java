@@ -108,7 +108,7 @@ final class DisturbedRepairs {
   private void disturbARepair() {
     swarm.startAll();
     swarm.run(5 * SECOND);
-    base.command(KeepPoll.question(base.core(), KEEP_TASKS));
+    base.command(KeepPoll.setLimitCommand(base.core(), KEEP_TASKS));
     swarm.run(5 * SECOND);
     for (VirtualNode node : swarm.nodes()) {
       while (!node.core().ledger().index().advanceAll()) {}

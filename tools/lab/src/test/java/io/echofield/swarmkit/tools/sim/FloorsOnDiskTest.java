@@ -133,7 +133,7 @@ final class FloorsOnDiskTest {
 
   @Test
   void nothingIsForgottenWhileTheArchiveCannotBeWritten() throws Exception {
-    Files.createFile(ArchiveFolder.in(folder));
+    Files.createFile(ArchiveFolder.pathIn(folder));
 
     assertThatThrownBy(this::forget).isInstanceOf(IOException.class);
 
@@ -221,7 +221,7 @@ final class FloorsOnDiskTest {
             new Direct(),
             swarm.parts().authority(),
             new ArchiveFolder(folder, swarm.parts().id(), base.keys()));
-    base.command(KeepPoll.question(base.core(), KEEP));
+    base.command(KeepPoll.setLimitCommand(base.core(), KEEP));
     for (int round = 0; round < 6; round++) {
       for (int i = 0; i < KEEP; i++) {
         base.add(swarm.node(i % 2), "noop");
@@ -252,7 +252,7 @@ final class FloorsOnDiskTest {
 
   private final class Direct implements FloorWriter.Base {
     @Override
-    public <T> T ask(Function<SwarmNode, T> question) {
+    public <T> T query(Function<SwarmNode, T> question) {
       return question.apply(base.core());
     }
 

@@ -50,7 +50,7 @@ public final class SwarmCreation {
           Texts.format(
               "a swarm name must have 1 to %d characters", ClosedSwarm.TITLE_CHARACTERS_MAX));
     }
-    long keep = KeepPoll.tasks(arguments, "keep").orElse(KeepPoll.ALL);
+    long keep = KeepPoll.taskLimit(arguments, "keep").orElse(KeepPoll.ALL);
     if (keep != KeepPoll.ALL && arguments.flag("no_authority")) {
       throw new IllegalArgumentException("a swarm without the authority's key cannot forget tasks");
     }
@@ -107,7 +107,7 @@ public final class SwarmCreation {
     if (keep != KeepPoll.ALL) {
       NodeClient client = new NodeClient(now.driver());
       client
-          .command(client.query(node -> KeepPoll.question(node, keep)), "swarm.create")
+          .command(client.query(node -> KeepPoll.setLimitCommand(node, keep)), "swarm.create")
           .orRefuse();
     }
     return new SwarmCreated(

@@ -181,8 +181,8 @@ public final class SwarmMove {
         move(folders.taskStateCache(), archived.taskStateCache());
         FolderRemoval.remove(TaskIndexFile.taskFolderOf(folders.taskStateCache()));
         move(folders.storedSettings(), archived.storedSettings());
-        move(SharedFile.in(folders.root()), SharedFile.in(archived.root()));
-        move(ArchiveFolder.in(folders.root()), ArchiveFolder.in(archived.root()));
+        move(SharedFile.pathIn(folders.root()), SharedFile.pathIn(archived.root()));
+        move(ArchiveFolder.pathIn(folders.root()), ArchiveFolder.pathIn(archived.root()));
         move(folders.joinTimeFile(), archived.joinTimeFile());
         moveKeys(folders, archived);
         if (Files.exists(nodeKey(new NodeFolders(committed)))) {

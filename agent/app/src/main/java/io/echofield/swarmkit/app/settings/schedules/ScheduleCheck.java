@@ -111,7 +111,7 @@ public final class ScheduleCheck {
                   + ": true; type: sudo echofield config accept orders");
     }
     return schedule
-        .forbidden(action.get())
+        .refusalReason(action.get())
         .or(
             () ->
                 ActionCatalog.check(action.get(), schedule.parameters())
@@ -208,7 +208,7 @@ public final class ScheduleCheck {
   /** Describes a schedule whose starts this machine delays by the given time. */
   public static String sentence(ScheduledAction schedule, long delayMillis) {
     String text = "Runs " + schedule.text();
-    if (schedule.when().at().isEmpty()) {
+    if (schedule.when().timesOfDay().isEmpty()) {
       return text + ".";
     }
     text += " (" + MachineZone.nameOf(ZoneId.systemDefault().getId()) + ")";

@@ -42,7 +42,8 @@ public final class SharedSchedules {
       return List.of();
     }
     for (ScheduledAction earlier : List.copyOf(schedules)) {
-      if (earlier.shared() && written.stream().anyMatch(each -> each.value().doesSameAs(earlier))) {
+      if (earlier.shared()
+          && written.stream().anyMatch(each -> each.value().hasSameAction(earlier))) {
         schedules.remove(earlier);
         effectiveByKey.remove(SchedulesModule.SCHEDULES.key(earlier));
       }
@@ -52,7 +53,7 @@ public final class SharedSchedules {
     for (SourcedValue<ScheduledAction> each : written) {
       ScheduledAction given = each.value();
       ScheduledAction schedule =
-          ScheduledAction.among(
+          ScheduledAction.withUniqueName(
               schedules,
               given.action(),
               given.parameters(),
@@ -74,7 +75,7 @@ public final class SharedSchedules {
   }
 
   private Optional<String> refusal(ScheduledAction schedule, ScheduleCheck check) {
-    if (ScheduleCheck.schedulesOf(localSettings).stream().anyMatch(schedule::doesSameAs)) {
+    if (ScheduleCheck.schedulesOf(localSettings).stream().anyMatch(schedule::hasSameAction)) {
       return Optional.of("this machine's own file has a schedule for " + schedule.action());
     } else if (schedules.size() >= ScheduledAction.COUNT_MAX) {
       return Optional.of("there are too many schedules");

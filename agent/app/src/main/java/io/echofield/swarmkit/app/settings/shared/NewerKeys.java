@@ -55,7 +55,7 @@ public final class NewerKeys {
     }
     return SplitText.of(
             yaml, line -> NEWER_TOP_LEVEL_KEYS.contains(keys.floorEntry(line).getValue()))
-        .showing(replacementByLine);
+        .withReplacements(replacementByLine);
   }
 
   /** Writes the schedules that release 3775dedd understands, each in the line where it begins. */
@@ -160,7 +160,7 @@ public final class NewerKeys {
   public static void check(String file, String yaml, Faults faults) {
     Faults restFaults = new Faults();
     List<String> rest =
-        entries(split(yaml).known(), restFaults).stream().map(Yaml.Entry::key).toList();
+        entries(split(yaml).baseLines(), restFaults).stream().map(Yaml.Entry::key).toList();
     Stream<String> all = entries(yaml, restFaults).stream().map(Yaml.Entry::key);
     if (!restFaults.isEmpty()
         || !rest.equals(all.filter(key -> !NEWER_TOP_LEVEL_KEYS.contains(key)).toList())) {

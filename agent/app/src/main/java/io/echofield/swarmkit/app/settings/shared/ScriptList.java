@@ -48,13 +48,13 @@ public final class ScriptList {
   /** Returns a text with the scripts named as their actions, which release 3775dedd requires. */
   public static String withActionNames(String yaml) {
     SplitText split = NewerKeys.split(yaml);
-    String newer = split.newer();
+    String newer = split.newerLines();
     for (Script script : parse("", yaml)) {
       newer =
           newer.replaceAll(
               "(?<![\\w-])" + stem(script.path()) + "(?![\\w/-])", script.name().text());
     }
-    return new SplitText(split.known(), newer).whole();
+    return new SplitText(split.baseLines(), newer).original();
   }
 
   private static String stem(String path) {

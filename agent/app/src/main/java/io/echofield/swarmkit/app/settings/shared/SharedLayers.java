@@ -265,7 +265,7 @@ public final class SharedLayers {
           sharing.keeps(REMEDIATION)
               ? "it keeps its own " + REMEDIATION
               : recordMissingGrant("scripts");
-      currentRemarks.add(RolloutRemarks.lacksAll(names, read.scheduleCount() > 0, why));
+      currentRemarks.add(RolloutRemarks.allRejected(names, read.scheduleCount() > 0, why));
     } else {
       currentRemarks.addAll(
           scripts.add(read.scripts(), text, name -> actionByName.containsKey(name)));

@@ -59,7 +59,7 @@ final class SharedScripts {
             ScriptList.KEY + "." + name,
             new EffectiveSetting(good.value().help(), script.origin()));
       } else {
-        remarks.add(RolloutRemarks.leftOut(name, order.fold(any -> "", why -> why)));
+        remarks.add(RolloutRemarks.scriptRejected(name, order.fold(any -> "", why -> why)));
       }
     }
     return remarks;

@@ -22,7 +22,7 @@ class MaskedKeysTest {
         "health: {checks: {mqtt: {tank: a/b}, reach: {web: 'http://a/#b'}}}\n"
       })
   void earlierReleasesSeeOnlyTheOtherKeys(String yaml) {
-    String received = NewerKeys.split(keys.mask(yaml)).whole();
+    String received = NewerKeys.split(keys.mask(yaml)).original();
     keys.check("a.yaml", yaml, faults);
 
     assertThat(NewerKeys.toFlowMapping(NewerKeys.entries(received, faults).stream()))

@@ -23,12 +23,12 @@ class NewerKeysTest {
     SplitText split = NewerKeys.split(yaml);
     Faults faults = new Faults();
     SharedReader.Result earlier =
-        SharedReader.read("", split.newer(), List.of(), ActionName::isLegal, faults);
+        SharedReader.read("", split.newerLines(), List.of(), ActionName::isLegal, faults);
 
     assertThat(faults.inOrder()).isEmpty();
     assertThat(earlier.scheduleCount()).isEqualTo(yaml.contains("do: b") ? 2 : 1);
-    assertThat(split.newer().replaceAll("#.*", "")).doesNotContain("parallel");
-    assertThat(split.whole()).isEqualTo(yaml);
+    assertThat(split.newerLines().replaceAll("#.*", "")).doesNotContain("parallel");
+    assertThat(split.original()).isEqualTo(yaml);
   }
 
   @ParameterizedTest
@@ -45,7 +45,7 @@ class NewerKeysTest {
             "%s",
             "{do: b, at: [1:00, 2:00], catch_up: true, params: {text: '\"ü🚐\\ #written: x'}}");
     SplitText split = NewerKeys.split(yaml);
-    SharedReader.Result earlier = read(split.newer());
+    SharedReader.Result earlier = read(split.newerLines());
 
     assertThat(earlier.layer().orElse(SettingKey.SCHEDULES, List.of()))
         .singleElement()
@@ -56,8 +56,8 @@ class NewerKeysTest {
                     .extracting(written -> written.origin().line())
                     .containsExactly(kept.origin().line()));
     assertThat(earlier.scripts()).hasSize(1);
-    assertThat(split.newer().replaceAll("#.*", "")).doesNotContain("cron", "catch_up");
-    assertThat(split.whole()).isEqualTo(yaml);
+    assertThat(split.newerLines().replaceAll("#.*", "")).doesNotContain("cron", "catch_up");
+    assertThat(split.original()).isEqualTo(yaml);
   }
 
   @Test
@@ -79,7 +79,8 @@ class NewerKeysTest {
     assertThat(NewerKeys.unsupportedRemarks("schedules: [{do: cron, every: 1h}] # cron: no"))
         .isEmpty();
     assertThat(
-            read(NewerKeys.split("schedules: [{do: a, cron: '@daily'}]").newer()).scheduleCount())
+            read(NewerKeys.split("schedules: [{do: a, cron: '@daily'}]").newerLines())
+                .scheduleCount())
         .isZero();
   }
 

@@ -146,7 +146,8 @@ class SharedScriptsTest {
     String yaml =
         "# all\nscripts:\n- maps\nhealth:\n  interval: 1m\nschedules: [{do: maps,\n  every: 1h}]\n";
 
-    assertThat(NewerKeys.split(yaml).known()).isEqualTo("# all\n\n\nhealth:\n  interval: 1m\n\n\n");
+    assertThat(NewerKeys.split(yaml).baseLines())
+        .isEqualTo("# all\n\n\nhealth:\n  interval: 1m\n\n\n");
     assertThat(NewerKeys.split("health: {interval: 1m}\n"))
         .isEqualTo(new SplitText("health: {interval: 1m}\n", ""));
   }

@@ -57,7 +57,7 @@ final class FileImport {
    * @param document the row of the answer
    */
   private record Row(
-      int exit, Optional<BundleImporter.Checked> checked, Map<String, Object> document) {
+      int exit, Optional<BundleImporter.CheckedFile> checked, Map<String, Object> document) {
     static Row unusable(Path file, int exit, String fault, String next) {
       Map<String, Object> row = new LinkedHashMap<>();
       row.put("file", file.toString());
@@ -169,11 +169,11 @@ final class FileImport {
   }
 
   /** Returns the path of the next volume; empty if the export ends here. */
-  private static Optional<Path> nextVolume(BundleImporter.Checked checked) {
+  private static Optional<Path> nextVolume(BundleImporter.CheckedFile checked) {
     long number = MissingVolumes.volume(checked);
     String name = checked.file().getFileName().toString();
     String own = number == 1 ? "" : "." + number;
-    return checked.extent().more() && name.endsWith(own) && !BundleFiles.isOfInbox(checked.file())
+    return checked.extent().more() && name.endsWith(own) && !BundleFiles.isInboxFile(checked.file())
         ? Optional.of(
             BundleFiles.volume(
                 checked.file().resolveSibling(name.substring(0, name.length() - own.length())),
@@ -201,16 +201,16 @@ final class FileImport {
   }
 
   private Row processFile(BundleImporter importer, Path file) throws IOException {
-    BundleImporter.Checked checked = importer.check(file, shouldImport);
+    BundleImporter.CheckedFile checked = importer.check(file, shouldImport);
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("file", file.toString());
-    row.put("maker", checked.maker());
+    row.put("maker", checked.authorName());
     long made = checked.head().manifest().time().wallMillis();
     row.put("made", Instant.ofEpochMilli(made / 1_000 * 1_000).toString());
     row.put("volume", MissingVolumes.volume(checked));
     row.put("good", checked.extent().whole());
     checked
-        .fault()
+        .error()
         .ifPresent(
             fault -> {
               row.put("fault", fault.reason());
@@ -218,9 +218,9 @@ final class FileImport {
               row.put("good_bytes", checked.extent().goodBytes());
             });
     if (shouldImport) {
-      BundleImporter.Taken taken = importer.take(checked);
+      BundleImporter.ImportResult taken = importer.take(checked);
       row.put("entries", taken.entries());
-      row.put("new", taken.fresh());
+      row.put("new", taken.newEntries());
     } else {
       row.put("entries", importer.entries(checked));
     }

@@ -20,8 +20,8 @@ final class MissingVolumes {
    * The volumes found for each export, keyed by the path of its first volume, which may itself be
    * missing. An unusable file has an empty value.
    */
-  private final Map<Path, SortedMap<Integer, Optional<BundleImporter.Checked>>> volumesByExport =
-      new TreeMap<>();
+  private final Map<Path, SortedMap<Integer, Optional<BundleImporter.CheckedFile>>>
+      volumesByExport = new TreeMap<>();
 
   /**
    * A range of consecutive missing volumes.
@@ -38,9 +38,9 @@ final class MissingVolumes {
   }
 
   /** Adds a file; {@code checked} is empty if the file is unusable. */
-  void add(Path file, Optional<BundleImporter.Checked> checked) {
+  void add(Path file, Optional<BundleImporter.CheckedFile> checked) {
     // Gaps are normal in an inbox: nodes delete their own files from the USB drive one by one.
-    if (BundleFiles.isOfInbox(file)) {
+    if (BundleFiles.isInboxFile(file)) {
       return;
     }
     String name = file.getFileName().toString();
@@ -54,11 +54,11 @@ final class MissingVolumes {
     } // A renamed volume is ignored: the names of the other volumes cannot be derived from it.
   }
 
-  static long volume(BundleImporter.Checked checked) {
+  static long volume(BundleImporter.CheckedFile checked) {
     return Math.max(1, checked.head().manifest().volume());
   }
 
-  private void put(Path export, int volume, Optional<BundleImporter.Checked> checked) {
+  private void put(Path export, int volume, Optional<BundleImporter.CheckedFile> checked) {
     volumesByExport.computeIfAbsent(export, any -> new TreeMap<>()).put(volume, checked);
   }
 
@@ -69,24 +69,24 @@ final class MissingVolumes {
   }
 
   private static List<Gap> gaps(
-      Path export, SortedMap<Integer, Optional<BundleImporter.Checked>> volumes) {
+      Path export, SortedMap<Integer, Optional<BundleImporter.CheckedFile>> volumes) {
     List<Gap> gaps = new ArrayList<>();
     int last = 0;
     boolean ended = false;
-    for (Map.Entry<Integer, Optional<BundleImporter.Checked>> each : volumes.entrySet()) {
+    for (Map.Entry<Integer, Optional<BundleImporter.CheckedFile>> each : volumes.entrySet()) {
       int volume = each.getKey();
-      Optional<BundleImporter.Checked> checked = each.getValue();
+      Optional<BundleImporter.CheckedFile> checked = each.getValue();
       // Volumes after the end of an export are left over from an older, longer one that it
       // replaces.
       if (checked.isPresent() && volume > last + 1 && !ended) {
-        gaps.add(new Gap(export, last + 1, volume - 1, checked.get().maker()));
+        gaps.add(new Gap(export, last + 1, volume - 1, checked.get().authorName()));
       }
       last = volume;
       ended = checked.filter(file -> file.extent().whole() && !file.extent().more()).isPresent();
     }
-    Optional<BundleImporter.Checked> end = volumes.get(last);
+    Optional<BundleImporter.CheckedFile> end = volumes.get(last);
     if (end.filter(file -> file.extent().more()).isPresent()) {
-      gaps.add(new Gap(export, last + 1, last + 1, end.get().maker()));
+      gaps.add(new Gap(export, last + 1, last + 1, end.get().authorName()));
     }
     return gaps;
   }

@@ -79,7 +79,7 @@ public final class SyncExportCommand extends Subcommand {
       throw new Failure(Exit.USAGE, "--volume must be at least 1 MB", "use --volume 1M or more");
     }
     Optional<SeqRanges> unconfirmed = Optional.ofNullable(peer).map(this::unconfirmedBy);
-    BundleFiles.Written written =
+    BundleFiles.WriteResult written =
         LedgerOpener.read(
             globals,
             (care, line) ->

@@ -78,7 +78,7 @@ final class RunInput {
    */
   String upload(AgentCalls agent, List<String> metered) {
     boolean costAccepted =
-        bytes.size() > Transfer.UNASKED_BYTES_MAX
+        bytes.size() > Transfer.UNCONFIRMED_BYTES_MAX
             && FilePutCommand.confirmCost(globals, metered, bytes.size());
     try {
       FileUpload stored =

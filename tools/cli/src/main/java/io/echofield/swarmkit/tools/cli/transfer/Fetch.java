@@ -102,7 +102,7 @@ final class Fetch implements AutoCloseable {
     } else if (globals.isDryRun()) {
       return DryRun.print(globals, "add a task \"" + kind.action() + "\" for " + machine.node());
     } else if (machine.way() == TransferRoute.METERED && !globals.isYes()) {
-      String most = Texts.size(Transfer.UNASKED_BYTES_MAX);
+      String most = Texts.size(Transfer.UNCONFIRMED_BYTES_MAX);
       hint("The link to " + node + " is metered; without --yes this costs at most " + most + ".");
     }
     return await(add(kind, node, given, checked), true, handler);

@@ -297,7 +297,7 @@ public final class FilePutCommand extends Subcommand {
                 Texts.size(bytes),
                 metered.size() > 1 ? "each of " : "",
                 MessageCatalog.joinNames(metered));
-    if (globals.isYes() || bytes <= Transfer.UNASKED_BYTES_MAX) {
+    if (globals.isYes() || bytes <= Transfer.UNCONFIRMED_BYTES_MAX) {
       HintPrinter.print(globals, Paragraph.lines("This costs " + cost + "."));
       return globals.isYes();
     } else if (Prompt.isPossible(globals)

@@ -180,7 +180,7 @@ public final class LocalFile {
   private String write(TaskOutput output, FileAccess.Writer content) throws IOException {
     if (file.equals(STDOUT)) {
       try (OutputStream out = RemoteStream.toOut(globals.terminal(), "")) {
-        content.to(out);
+        content.writeTo(out);
       }
       if (globals.terminal().hasLostOutput()) {
         throw new IOException("the disk may be full");
@@ -188,7 +188,7 @@ public final class LocalFile {
       return "";
     } else if (isDevice(file)) {
       try (OutputStream out = Files.newOutputStream(file)) {
-        content.to(out);
+        content.writeTo(out);
       }
       return "";
     } else if (Files.isRegularFile(file)) {

@@ -286,7 +286,7 @@ final class TreeFetch {
   private void checkCost(String node, long bytes) {
     if (!globals.isYes()
         && meteredBytesByNode.containsKey(node)
-        && meteredBytesByNode.merge(node, bytes, Long::sum) > Transfer.UNASKED_BYTES_MAX) {
+        && meteredBytesByNode.merge(node, bytes, Long::sum) > Transfer.UNCONFIRMED_BYTES_MAX) {
       throw new Failure(
           Exit.DENIED,
           "this costs "

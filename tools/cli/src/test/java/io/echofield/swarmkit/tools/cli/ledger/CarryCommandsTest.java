@@ -187,7 +187,7 @@ class CarryCommandsTest {
           }
 
           @Override
-          public List<StoredEntry> after(long arrival) {
+          public List<StoredEntry> entriesAfter(long arrival) {
             return List.of();
           }
         };

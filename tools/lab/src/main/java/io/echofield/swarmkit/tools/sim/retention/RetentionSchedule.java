@@ -110,7 +110,7 @@ public final class RetentionSchedule implements Tamper {
     swarm.startAll();
     swarm.run(5 * SECOND);
     VirtualNode base = swarm.node(0);
-    base.command(KeepPoll.question(base.core(), KEEP));
+    base.command(KeepPoll.setLimitCommand(base.core(), KEEP));
     work(random.nextInt(4) == 0 ? 4 : 1);
     if (invariants.floorsWritten() > 0) {
       invariants.violated("a floor was written before %s had answered", late);

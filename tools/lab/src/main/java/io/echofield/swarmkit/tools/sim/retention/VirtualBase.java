@@ -77,7 +77,7 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
   }
 
   @Override
-  public <T> T ask(Function<SwarmNode, T> question) {
+  public <T> T query(Function<SwarmNode, T> question) {
     between();
     return question.apply(node.core());
   }
@@ -99,7 +99,7 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
   }
 
   @Override
-  public Archive.Volume begin(long floorNumber) {
+  public Archive.Volume newVolume(long floorNumber) {
     List<Entry> added = new ArrayList<>();
     return new Archive.Volume() {
       @Override
@@ -120,7 +120,7 @@ public final class VirtualBase implements FloorWriter.Base, Archive {
   }
 
   @Override
-  public List<Entry> creates(Set<TaskKey> tasks) {
+  public List<Entry> findCreateEntries(Set<TaskKey> tasks) {
     return archived.stream()
         .filter(
             entry -> entry.body() instanceof Body.Create && tasks.contains(TaskKey.of(entry.id())))
