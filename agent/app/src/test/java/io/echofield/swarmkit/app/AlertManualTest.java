@@ -68,7 +68,7 @@ class AlertManualTest {
       for (Destination to : settings.notices().to()) {
         long deadline = Waits.ampleDeadlineNanos();
         assertThat(ways.to(to).send(NOTICE, deadline)).startsWith("answered 200");
-        REQUESTS.put(Path.of(to.address()).getFileName().toString(), server.only());
+        REQUESTS.put(Path.of(to.address()).getFileName().toString(), server.takeOnlyRequest());
       }
     }
   }

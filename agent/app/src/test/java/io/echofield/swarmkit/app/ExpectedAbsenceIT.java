@@ -37,7 +37,7 @@ class ExpectedAbsenceIT {
           .extracting(row -> row.get("accepted") + " " + row.get("answer"))
           .containsExactly(
               "true answered 200", "false webhook at 127.0.0.1 answered 403: no such key");
-      assertThat(good.only().json())
+      assertThat(good.takeOnlyRequest().json())
           .containsEntry("node", "base")
           .containsEntry("text", "This is a test. Messages about silent machines arrive here.");
 

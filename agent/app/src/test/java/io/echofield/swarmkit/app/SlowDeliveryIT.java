@@ -31,7 +31,7 @@ class SlowDeliveryIT {
     try (SmtpServer mail = SmtpServer.start(folder, "plain", null);
         FakeWebServer hook = FakeWebServer.start();
         FakeWebServer alive = FakeWebServer.start()) {
-      CountDownLatch answers = hook.hold();
+      CountDownLatch answers = hook.holdResponses();
       alive.answer(404, "");
       try (Agent base = start(mail, hook, alive)) {
         await(LATE).until(() -> !mail.mails().isEmpty() && !hook.requests().isEmpty());
@@ -42,7 +42,7 @@ class SlowDeliveryIT {
         await(LATE).until(() -> waiting(base).equals(List.of(0L, 0L, 0L)));
 
         assertThat(mail.mails()).hasSize(1);
-        assertThat(hook.only().body()).contains("pump");
+        assertThat(hook.takeOnlyRequest().body()).contains("pump");
         assertThat(Files.readAllLines(folder.resolve("sms.out"))).hasSize(1);
         await(LATE)
             .untilAsserted(

@@ -67,7 +67,7 @@ class OutgoingProxyIT {
   void mqttGoesThroughTheProxyInEachForm(String scheme) throws IOException {
     boolean web = scheme.startsWith("ws");
     boolean secure = scheme.equals("mqtts") || scheme.equals("wss");
-    BrokerKeys keys = BrokerKeys.make(folder, "broker", "ip:127.0.0.1");
+    BrokerKeys keys = BrokerKeys.generate(folder, "broker", "ip:127.0.0.1");
     int port = FreePort.find();
     List<String> lines = new ArrayList<>(List.of("allow_anonymous true"));
     // Mosquitto does not start if all its listeners are for WebSocket.
@@ -181,15 +181,15 @@ class OutgoingProxyIT {
 
   @Test
   void noticesGoThroughTheProxyToo() throws Exception {
-    BrokerKeys keys = BrokerKeys.make(folder, "web", "ip:127.0.0.1");
+    BrokerKeys keys = BrokerKeys.generate(folder, "web", "ip:127.0.0.1");
     try (FakeWebServer plain = FakeWebServer.start();
-        FakeWebServer secure = FakeWebServer.start(keys.server());
+        FakeWebServer secure = FakeWebServer.start(keys.serverContext());
         Tinyproxy proxy = new Tinyproxy(folder, "BasicAuth me secret")) {
       HostSenders ways = ways(environment("me:secret@127.0.0.1:" + proxy.port()), keys);
       assertThat(send(ways, "http://" + plain.hostPort() + "/hook")).isEqualTo("answered 200");
       assertThat(send(ways, "https://" + secure.hostPort() + "/hook")).isEqualTo("answered 200");
       for (FakeWebServer service : List.of(plain, secure)) {
-        FakeWebServer.Request request = service.only();
+        FakeWebServer.Request request = service.takeOnlyRequest();
         assertThat(request.line()).isEqualTo("POST /hook");
         assertThat(request.header("Proxy-Authorization")).as("only for the proxy").isEmpty();
       }
@@ -202,8 +202,8 @@ class OutgoingProxyIT {
 
   @Test
   void aNoticeThatTheProxyRefusesSaysWhyOrGoesDirectly() throws Exception {
-    BrokerKeys keys = BrokerKeys.make(folder, "web", "ip:127.0.0.1");
-    try (FakeWebServer secure = FakeWebServer.start(keys.server());
+    BrokerKeys keys = BrokerKeys.generate(folder, "web", "ip:127.0.0.1");
+    try (FakeWebServer secure = FakeWebServer.start(keys.serverContext());
         FakeWebServer plain = FakeWebServer.start();
         Tinyproxy proxy = new Tinyproxy(folder, "ConnectPort 443", "BasicAuth me secret")) {
       String at = "127.0.0.1:" + proxy.port();
@@ -229,8 +229,8 @@ class OutgoingProxyIT {
 
   /** Links to a broker whose certificate is for another host, with such a proxy between them. */
   private String reasonOfForeignCertificate(String... proxyLines) throws IOException {
-    BrokerKeys keys = BrokerKeys.make(folder, "broker", "dns:elsewhere.test");
-    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquitto());
+    BrokerKeys keys = BrokerKeys.generate(folder, "broker", "dns:elsewhere.test");
+    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquittoConfig());
         Tinyproxy proxy = new Tinyproxy(folder, proxyLines)) {
       MqttLink link =
           start(

@@ -69,7 +69,7 @@ class HeartbeatServiceTest {
         .contains(
             AlertProblem.ALIVE_MISSED.reason().with("cause", "webhook at 127.0.0.1 answered 503"));
 
-    service.busy(429, "600");
+    service.answerRetryAfter(429, "600");
     assertThat(duty.sendHeartbeat()).hasMinutes(10);
     service.answer(200, "");
     assertThat(duty.sendHeartbeat()).hasMinutes(5);
@@ -84,6 +84,6 @@ class HeartbeatServiceTest {
     assertThat(duty.row()).containsEntry("held_back", true);
     works = true;
     assertThat(duty.sendHeartbeat()).hasMinutes(5);
-    assertThat(service.only().line()).isEqualTo("GET /ping/K3Y");
+    assertThat(service.takeOnlyRequest().line()).isEqualTo("GET /ping/K3Y");
   }
 }

@@ -53,7 +53,7 @@ class ServiceCheckIT {
   void aKilledServiceIsDownAndAStoppedOneIsNot() throws Exception {
     ServiceCheck check = check(url("/"), LONG_START_MILLIS);
     assertThat(look(check).readings()).extracting(Reading::name).containsExactly("web_stopped");
-    machine.web("start");
+    machine.runWebScript("start");
     awaitReading(check, UP);
     assertThat(look(check).details())
         .extracting(Reading::text)
@@ -62,10 +62,10 @@ class ServiceCheckIT {
     Findings killed = awaitReading(check, DOWN);
     assertThat(killed.reasons()).containsEntry("web_up", "no process");
     assertThat(killed.details()).extracting(Reading::text).contains("web_procs 0 ok");
-    machine.web("start");
+    machine.runWebScript("start");
     awaitReading(check, UP);
     assertThat(look(check).details()).extracting(Reading::text).contains("web_starts 2 ok");
-    machine.web("stop");
+    machine.runWebScript("stop");
     Findings stopped = look(check);
     assertThat(stopped.readings())
         .containsExactly(new Reading("web_stopped", 1_000, HealthState.DEGRADED));
@@ -74,7 +74,7 @@ class ServiceCheckIT {
 
   @Test
   void aHungServiceIsDownAlthoughItsPortAccepts() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     ServiceCheck check = check(url("/"), LONG_START_MILLIS);
     awaitReading(check, UP);
     machine.signal("STOP");
@@ -133,11 +133,11 @@ class ServiceCheckIT {
 
   @Test
   void aManagerThatHangsLeavesTheServiceTimeToAnswer() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     ServiceCheck check = check(url("/"), 0);
     awaitReading(check, UP);
     Files.createDirectories(machine.root().resolve("run/systemd/system"));
-    machine.program("usr/bin/systemctl", "exec sleep 1000");
+    machine.writeProgram("usr/bin/systemctl", "exec sleep 1000");
     await(Duration.ofSeconds(30)).until(() -> lookForASecond(check).readings().contains(UP));
   }
 
@@ -170,7 +170,7 @@ class ServiceCheckIT {
   void aServiceThatIsRestartedAgainAndAgainIsUpOnlyIfItAnswers(String result) throws Exception {
     Files.createDirectories(machine.root().resolve("run/systemd/system"));
     Path restarts = machine.root().resolve("restarts");
-    machine.program(
+    machine.writeProgram(
         "usr/bin/systemctl",
         "echo LoadState=loaded; echo ActiveState=activating; echo SubState=auto-restart\n"
             + "echo Result="
@@ -187,17 +187,17 @@ class ServiceCheckIT {
     assertThat(loop.reasons().get("web_up"))
         .startsWith("restarted 3 times in ")
         .endsWith("; connection refused");
-    machine.web("start");
+    machine.runWebScript("start");
     awaitReading(check, UP);
   }
 
   /** Otherwise, a service that its owner stopped would be started again. */
   @Test
   void aServiceIsNotDownIfAStopAndACrashLookTheSame() throws Exception {
-    machine.plain("&", machine.kill());
-    machine.web("start");
+    machine.writePlainInitScript("&", machine.killCommand());
+    machine.runWebScript("start");
     awaitReading(check(url("/"), 0), UP);
-    machine.web("stop");
+    machine.runWebScript("stop");
     Reading stopped = new Reading("web_stopped", 1_000, HealthState.DEGRADED);
     assertThat(awaitReading(check(url("/"), 0), stopped).reasons())
         .containsEntry(
@@ -211,7 +211,7 @@ class ServiceCheckIT {
 
   @Test
   void aServiceThatAnswersIsUpWhateverItsPidFileSays() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitReading(check(url("/"), 0), UP);
     String right = Files.readString(machine.pidFile());
     Files.delete(machine.pidFile());
@@ -229,7 +229,7 @@ class ServiceCheckIT {
   /** The kernel still accepts connections for a halted process. */
   @Test
   void anOpenPortProvesNothingForAHaltedProcess() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     ServiceCheck check = check(target("tcp://127.0.0.1:" + machine.port()), 0);
     awaitReading(check, UP);
     machine.signal("STOP");
@@ -250,7 +250,7 @@ class ServiceCheckIT {
 
   @Test
   void aBadAnswerMeansDownExceptDuringTheStartPeriod() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitReading(check(url("/"), LONG_START_MILLIS), UP);
     Findings early = look(check(url("/missing"), LONG_START_MILLIS));
     assertThat(early.readings()).isEmpty();
@@ -264,7 +264,7 @@ class ServiceCheckIT {
   void onlyALogLineNewerThanTheStartProvesThatAServiceRuns() throws Exception {
     Path log = Files.writeString(machine.root().resolve("web.log"), "old error\n");
     Files.setLastModifiedTime(log, FileTime.fromMillis(System.currentTimeMillis() - 600_000));
-    machine.web("start");
+    machine.runWebScript("start");
     awaitReading(check(url("/"), 0), UP);
     ServiceCheck check = check(new ServiceProbe.WrittenFile(log, 3_600_000), 0);
     assertThat(look(check).reasons()).containsEntry("web_starting", "web.log silent for 10 min");
@@ -274,7 +274,7 @@ class ServiceCheckIT {
 
   @Test
   void anUnmanagedServiceIsJudgedByItsAnswersAlone() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitReading(check(url("/"), 0), UP);
     Services services = new Services(machine.root());
     LocalService answers = new LocalService("app", url("/"), 0);
@@ -287,11 +287,12 @@ class ServiceCheckIT {
 
   /** Starts a server that runs this line of Python with its listening socket {@code s}. */
   private void startServer(String python) throws Exception {
-    Path server = machine.program("usr/sbin/server", "");
+    Path server = machine.writeProgram("usr/sbin/server", "");
     String listen = "s = socket.create_server(('127.0.0.1', " + machine.port() + "))";
     Files.write(server, List.of("#!/usr/bin/python3", "import os, socket, time", listen, python));
-    machine.daemon("ef-web", server + " >/dev/null 2>&1 & echo $! >$PIDFILE", machine.kill());
-    machine.web("start");
+    machine.writeInitScript(
+        "ef-web", server + " >/dev/null 2>&1 & echo $! >$PIDFILE", machine.killCommand());
+    machine.runWebScript("start");
   }
 
   /** Lets systemctl report a unit in this state, whose process is the oldest of the machine. */
@@ -299,7 +300,7 @@ class ServiceCheckIT {
     Files.createDirectories(machine.root().resolve("run/systemd/system"));
     Path group = Files.createDirectories(machine.root().resolve("sys/fs/cgroup/web"));
     Files.writeString(group.resolve("cgroup.procs"), "1\n");
-    machine.program(
+    machine.writeProgram(
         "usr/bin/systemctl",
         "echo ControlGroup=/web; echo Result=success; echo ActiveState=" + state);
   }

@@ -99,8 +99,8 @@ class InitScriptsIT {
     killed();
     assertThat(look().life()).isEqualTo(Life.DOWN);
     assertThat(look().reason()).isEqualTo("no process; its script says: " + no);
-    machine.web("start");
-    machine.web("stop");
+    machine.runWebScript("start");
+    machine.runWebScript("stop");
     await().until(() -> look().life() == Life.STOPPED);
     assertThat(look().reason()).isEqualTo("its script says: " + no);
   }
@@ -110,7 +110,7 @@ class InitScriptsIT {
   void aServiceThatPreparesItsStartIsNotTakenForAnotherProgram() throws Exception {
     write(BY_HAND.replace("$SERVER >", "sh -c \"sleep 2; exec $SERVER\" >"));
     killed();
-    machine.web("start");
+    machine.runWebScript("start");
     long pid = machine.pid();
     IdleTimeout timeout = new IdleTimeout(Duration.ofSeconds(20));
     int looksAtServer = 0;
@@ -128,7 +128,7 @@ class InitScriptsIT {
   @Test
   void aScriptThatFindsItsServiceIsBelieved() throws Exception {
     write(BY_HAND.replace("kill -0 $(cat $FILE)", "pgrep -f \"http.server $PORT\" >/dev/null"));
-    machine.web("start");
+    machine.runWebScript("start");
     await().until(() -> look().life() == Life.RUNS);
     String number = Files.readString(machine.pidFile());
     Files.delete(machine.pidFile());
@@ -164,14 +164,14 @@ class InitScriptsIT {
       })
   void aStatusCheckStartsNothing(String script) throws Exception {
     write(script);
-    machine.program("etc/init.d/ef-web.sh", "[ $1 = stop ] || touch ${0%.sh}.on");
+    machine.writeProgram("etc/init.d/ef-web.sh", "[ $1 = stop ] || touch ${0%.sh}.on");
     assertThat(look().life()).isNotEqualTo(Life.RUNS);
     assertThat(machine.root().resolve("etc/init.d/ef-web.on")).doesNotExist();
   }
 
   @Test
   void theOutputOfAFailedStartIsQuoted() throws Exception {
-    machine.program(
+    machine.writeProgram(
         "etc/init.d/bad",
         "PIDFILE=/run/ef-none.pid\n[ $1 = start ] || exit 0\necho bad is already running\nexit 1");
     assertThatThrownBy(() -> services.restart("bad", Waits.ampleDeadlineNanos()))
@@ -184,7 +184,7 @@ class InitScriptsIT {
   void aStartThatFailsOnceIsRepeated() throws Exception {
     Path tried = machine.root().resolve("tried");
     write("[ $1 != start ] || [ -e " + tried + " ] || { touch " + tried + "; exit 1; }\n" + DEBIAN);
-    machine.web("start");
+    machine.runWebScript("start");
     killed();
     Files.delete(tried);
     Service service = services.restart("ef-web", Waits.ampleDeadlineNanos()).service();
@@ -193,7 +193,7 @@ class InitScriptsIT {
   }
 
   private void write(String script) throws IOException {
-    machine.program(
+    machine.writeProgram(
         "etc/init.d/ef-web",
         Texts.format(
             "FILE=%s\nPORT=%d\nSERVED=%s\nSERVER=\"%s\"\n%s",
@@ -202,7 +202,7 @@ class InitScriptsIT {
 
   /** Starts the service, sees it run, and kills it. */
   private void killed() throws IOException, InterruptedException {
-    machine.web("start");
+    machine.runWebScript("start");
     await().until(() -> look().life() == Life.RUNS);
     long pid = machine.pid();
     // Before that the number belongs to the shell that starts it.

@@ -53,7 +53,7 @@ class ServicesIT {
   void aKillIsDistinguishedFromAnIntendedStop() throws Exception {
     assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
     long beforeMillis = Uptime.millis();
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
     Service runs = look("ef-web");
     assertThat(runs.kind()).isEqualTo(Kind.INIT_SCRIPT);
@@ -65,18 +65,19 @@ class ServicesIT {
     machine.signal("KILL");
     awaitLife(Life.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("no process");
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
-    machine.web("stop");
+    machine.runWebScript("stop");
     awaitLife(Life.STOPPED);
   }
 
   @Test
   void anUnconfiguredPidFileShowsAStopAndLetsAHungServiceBeKilled() throws Exception {
     String file = machine.pidFile().toString();
-    machine.plain("&\n echo $! > " + file, "kill $(cat " + file + "); rm -f " + file);
+    machine.writePlainInitScript(
+        "&\n echo $! > " + file, "kill $(cat " + file + "); rm -f " + file);
     assertThat(look("ef-web").life()).isEqualTo(Life.STOPPED);
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
     long old = machine.pid();
     machine.signal("STOP");
@@ -85,21 +86,21 @@ class ServicesIT {
         .containsExactly(machine.pid())
         .doesNotContain(old);
     assertThat(ProcessTable.stat(old)).isEmpty();
-    machine.web("stop");
+    machine.runWebScript("stop");
     awaitLife(Life.STOPPED);
   }
 
   /** Its state is unknown, but a restart still works. */
   @Test
   void aScriptWithoutStatusGivesNoStateButCanRestartItsService() throws Exception {
-    machine.plain("&", machine.kill());
+    machine.writePlainInitScript("&", machine.killCommand());
     for (String action : List.of("start", "stop")) {
-      machine.web(action);
+      machine.runWebScript(action);
       awaitLife(Life.UNSEEN);
     }
     services.restart("ef-web", Waits.ampleDeadlineNanos());
     await().until(this::answers);
-    machine.web("stop");
+    machine.runWebScript("stop");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -111,7 +112,8 @@ class ServicesIT {
     "echo ef-web is dead but pid file exists; exit 1, DOWN"
   })
   void aStatusAnswerIsTrustedAsFarAsItIsConclusive(String status, Life life) throws Exception {
-    machine.program("etc/init.d/ef-web", "case $1 in start) : ;; status) " + status + "\n;; esac");
+    machine.writeProgram(
+        "etc/init.d/ef-web", "case $1 in start) : ;; status) " + status + "\n;; esac");
     assertThat(look("ef-web").life()).isEqualTo(life);
   }
 
@@ -119,7 +121,7 @@ class ServicesIT {
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"env", "exec"})
   void aServiceWhoseStartDoesNotReturnIsLeftRunning(String how) throws Exception {
-    machine.plain("", machine.kill());
+    machine.writePlainInitScript("", machine.killCommand());
     Path script = machine.root().resolve("etc/init.d/ef-web");
     Files.writeString(script, Files.readString(script).replace("start) ", "start) " + how + " "));
     Services.Restarted restarted = services.restart("ef-web", in(5));
@@ -133,13 +135,13 @@ class ServicesIT {
     assertThat(services.restart("ef-web", in(14)).service().pids())
         .doesNotContainAnyElementsOf(old);
     assertThat(ProcessTable.stats(old)).isEmpty();
-    machine.web("stop");
+    machine.runWebScript("stop");
     await().until(() -> look("ef-web").life() == Life.UNSEEN);
   }
 
   @Test
   void aStartThatOnlyWaitsIsKilled() throws Exception {
-    machine.program("etc/init.d/bad", "case $1 in start) while :; do sleep 0.2; done ;; esac");
+    machine.writeProgram("etc/init.d/bad", "case $1 in start) while :; do sleep 0.2; done ;; esac");
     assertThatThrownBy(() -> services.restart("bad", in(3)))
         .hasMessageEndingWith("etc/init.d/bad start did not end in time and was killed");
   }
@@ -173,17 +175,17 @@ class ServicesIT {
         "nohup $WRAPPER >/dev/null 2>&1 & echo $! >$PIDFILE"
       })
   void aWrapperThatBecomesTheServerIsTheService(String start) throws Exception {
-    String wrapper = machine.wrapper().toString();
+    String wrapper = machine.writeWrapper().toString();
     String stop = "start-stop-daemon --stop --oknodo -p $PIDFILE -x " + wrapper + "; rm $PIDFILE";
-    machine.daemon("ef-web", start.replace("$WRAPPER", wrapper), stop);
+    machine.writeInitScript("ef-web", start.replace("$WRAPPER", wrapper), stop);
     assertItIsRestartedOnce("python3");
   }
 
   @Test
   void aDaemonThatRenamesItselfIsTheService() throws Exception {
-    Path daemon = machine.program("usr/sbin/renamed", "");
+    Path daemon = machine.writeProgram("usr/sbin/renamed", "");
     Files.writeString(daemon, "#!/usr/bin/perl\n$0 = 'renamed - sleeping';\nsleep 1 while 1;\n");
-    machine.daemon(
+    machine.writeInitScript(
         "ef-web",
         "start-stop-daemon --start -b -m -p $PIDFILE -x " + daemon,
         "start-stop-daemon --stop --oknodo -p $PIDFILE --remove-pidfile");
@@ -192,7 +194,7 @@ class ServicesIT {
 
   /** The script's own stop may not find the process. */
   private void assertItIsRestartedOnce(String nameNow) throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitName(nameNow);
     long old = machine.pid();
     assertThat(look("ef-web").pids()).containsExactly(old);
@@ -213,14 +215,14 @@ class ServicesIT {
   /** The second copy finds the port in use and ends, but leaves its number in the pid file. */
   @Test
   void aSecondStartDoesNotHideTheServiceThatRuns() throws Exception {
-    String start = "nohup " + machine.wrapper() + " >/dev/null 2>&1 & echo $! >$PIDFILE";
-    machine.daemon("ef-web", start, "kill $(cat $PIDFILE); rm $PIDFILE");
-    machine.web("start");
+    String start = "nohup " + machine.writeWrapper() + " >/dev/null 2>&1 & echo $! >$PIDFILE";
+    machine.writeInitScript("ef-web", start, "kill $(cat $PIDFILE); rm $PIDFILE");
+    machine.runWebScript("start");
     awaitName("python3");
     long first = machine.pid();
     assertThat(look("ef-web").life()).isEqualTo(Life.RUNS);
     await().until(this::answers);
-    machine.web("start");
+    machine.runWebScript("start");
     await().until(() -> ProcessTable.stat(machine.pid()).filter(stat -> !stat.isDead()).isEmpty());
     assertThat(look("ef-web").pids()).containsExactly(first);
     assertThat(services.restart("ef-web", Waits.ampleDeadlineNanos()).service().pids())
@@ -287,7 +289,7 @@ class ServicesIT {
 
   @Test
   void aHaltedServiceIsKilledAndStartedOnce() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
     long old = machine.pid();
     machine.signal("STOP");
@@ -311,7 +313,8 @@ class ServicesIT {
 
   @Test
   void aScriptThatFailsToStartSaysSo() throws Exception {
-    machine.program("etc/init.d/bad", "PIDFILE=/run/ef-none.pid\n[ $1 = start ] && exit 6; exit 0");
+    machine.writeProgram(
+        "etc/init.d/bad", "PIDFILE=/run/ef-none.pid\n[ $1 = start ] && exit 6; exit 0");
     assertThatThrownBy(() -> services.restart("bad", Waits.ampleDeadlineNanos()))
         .hasMessageEndingWith("etc/init.d/bad start failed with exit code 6");
   }
@@ -319,18 +322,18 @@ class ServicesIT {
   /** Otherwise, a rule would stop the service for good. */
   @Test
   void aServiceWhoseRestartFailedIsDownUntilItRunsAgain() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
-    Path jammed = Files.createFile(machine.jam());
+    Path jammed = Files.createFile(machine.startBlockerFile());
     assertThatThrownBy(() -> services.restart("ef-web", Waits.ampleDeadlineNanos()))
         .hasMessageContaining("code 6");
     assertThat(look("ef-web").life()).isEqualTo(Life.DOWN);
     assertThat(look("ef-web").reason()).isEqualTo("its restart failed");
 
     Files.delete(jammed);
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
-    machine.web("stop");
+    machine.runWebScript("stop");
     awaitLife(Life.STOPPED);
   }
 
@@ -340,7 +343,7 @@ class ServicesIT {
    */
   @Test
   void processesLeftByAnInterruptedRestartAreKilledByTheNextOne() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
     long old = machine.pid();
     machine.signal("STOP");
@@ -363,10 +366,10 @@ class ServicesIT {
 
   @Test
   void aServiceThatWasRestartedCanBeStopped() throws Exception {
-    machine.web("start");
+    machine.runWebScript("start");
     awaitLife(Life.RUNS);
     services.restart("ef-web", Waits.ampleDeadlineNanos());
-    machine.web("stop");
+    machine.runWebScript("stop");
     awaitLife(Life.STOPPED);
   }
 
@@ -375,7 +378,7 @@ class ServicesIT {
     Files.createDirectories(machine.root().resolve("run/systemd/system"));
     Path state = machine.root().resolve("state");
     Path calls = machine.root().resolve("calls");
-    machine.program(
+    machine.writeProgram(
         "usr/bin/systemctl",
         "echo \"$*\" >>"
             + calls
@@ -405,7 +408,7 @@ class ServicesIT {
   void aContainerIsAskedOnceWhileItRuns() throws Exception {
     Path state = machine.root().resolve("state");
     Path calls = machine.root().resolve("calls");
-    machine.program("usr/bin/podman", "echo $1 >>" + calls + "; cat " + state);
+    machine.writeProgram("usr/bin/podman", "echo $1 >>" + calls + "; cat " + state);
     Process main = new ProcessBuilder("/bin/sleep", "50").start();
     Files.writeString(state, "abc {\"Status\":\"running\",\"Pid\":" + main.pid() + "}");
     assertThat(look("box").kind()).isEqualTo(Kind.CONTAINER);
@@ -422,7 +425,7 @@ class ServicesIT {
   @Test
   void aContainerKeepsRunningAfterItsRestart() throws Exception {
     Path pid = machine.root().resolve("pid");
-    machine.program(
+    machine.writeProgram(
         "usr/bin/podman",
         """
         PID=%s
@@ -448,8 +451,8 @@ class ServicesIT {
   void everyManagerNamesItsServices() throws Exception {
     Files.createDirectories(machine.root().resolve("run/systemd/system"));
     String units = "app.service enabled enabled\\nwg-quick@.service disabled enabled\\n";
-    machine.program("usr/bin/systemctl", "printf '" + units + "'");
-    machine.program("usr/bin/podman", "echo box");
+    machine.writeProgram("usr/bin/systemctl", "printf '" + units + "'");
+    machine.writeProgram("usr/bin/podman", "echo box");
     assertThat(services.names(Waits.ampleDeadlineNanos())).containsExactly("app", "box", "ef-web");
   }
 

@@ -86,7 +86,7 @@ class HostSendersTest {
   @Test
   void ntfyGetsTheTopicInJsonOnItsRootPage() throws Exception {
     assertThat(send("ntfy+http://anna:p%3Aw@HOST/north-sea")).isEqualTo("answered 200");
-    Request request = server.only();
+    Request request = server.takeOnlyRequest();
     assertThat(request.line()).isEqualTo("POST /");
     assertThat(request.json())
         .isEqualTo(Map.of("topic", "north-sea", "title", "base", "message", TEXT, "priority", 4));
@@ -95,9 +95,9 @@ class HostSendersTest {
             "Basic "
                 + Base64.getEncoder().encodeToString("anna:p:w".getBytes(StandardCharsets.UTF_8)));
     send("ntfy+http://HOST/north-sea?token=tk_1");
-    assertThat(server.only().header("Authorization")).isEqualTo("Bearer tk_1");
+    assertThat(server.takeOnlyRequest().header("Authorization")).isEqualTo("Bearer tk_1");
     send("ntfy+http://tk_2@HOST/north-sea");
-    assertThat(server.only().header("Authorization")).isEqualTo("Bearer tk_2");
+    assertThat(server.takeOnlyRequest().header("Authorization")).isEqualTo("Bearer tk_2");
   }
 
   @ParameterizedTest
@@ -111,7 +111,7 @@ class HostSendersTest {
     server.answer(200, "{\"ok\":true,\"result\":{}}");
     Destination to = Destination.of(Kind.URL, address.replace("HOST", server.hostPort()));
     assertThat(ways.to(to).send(NOTICE.linkedTo(link), ampleDeadlineNanos())).contains("200");
-    assertThat(server.only().json().get(field))
+    assertThat(server.takeOnlyRequest().json().get(field))
         .isEqualTo(field.equals("text") ? TEXT + "\n" + link : link);
   }
 
@@ -119,24 +119,24 @@ class HostSendersTest {
   void telegramGetsPlainTextFromTheBot() throws Exception {
     server.answer(200, "{\"ok\":true,\"result\":{}}");
     send("telegram://123:ABC/-100?server=http://HOST");
-    Request request = server.only();
+    Request request = server.takeOnlyRequest();
     assertThat(request.line()).isEqualTo("POST /bot123:ABC/sendMessage");
     assertThat(request.json())
         .containsEntry("chat_id", "-100")
         .containsEntry("text", TEXT)
         .doesNotContainKey("parse_mode");
     send("tgram://123:ABC/-100:45?server=http://HOST");
-    assertThat(server.only().json())
+    assertThat(server.takeOnlyRequest().json())
         .containsEntry("chat_id", "-100")
         .containsEntry("message_thread_id", 45);
     send("tgram://123:ABC/-100:1?server=http://HOST");
-    assertThat(server.only().json()).doesNotContainKey("message_thread_id");
+    assertThat(server.takeOnlyRequest().json()).doesNotContainKey("message_thread_id");
   }
 
   @Test
   void aWebhookGetsTheUsualJson() throws Exception {
     assertThat(send("http://HOST/hook?key=1")).isEqualTo("answered 200");
-    Request request = server.only();
+    Request request = server.takeOnlyRequest();
     assertThat(request.line()).isEqualTo("POST /hook?key=1");
     assertThat(request.header("Content-Type")).isEqualTo("application/json");
     assertThat(request.json())
@@ -159,7 +159,7 @@ class HostSendersTest {
             "PUT",
             new TreeMap<>(headers),
             "to=1&text={text}"));
-    Request request = server.only();
+    Request request = server.takeOnlyRequest();
     assertThat(request.line()).isEqualTo("PUT /sms/a1");
     assertThat(request.body())
         .isEqualTo("to=1&text=mast-4%20is%20silent%3B%20%225%20%3C%206%22%20everyone");
@@ -171,7 +171,7 @@ class HostSendersTest {
   void aGatewayThatWantsEverythingInTheUrlGetsNoBody() throws Exception {
     String url = "http://" + server.hostPort() + "/send?text={text}";
     send(new Destination(Kind.URL, url, "GET", new TreeMap<>(), ""));
-    Request request = server.only();
+    Request request = server.takeOnlyRequest();
     assertThat(request.line()).startsWith("GET /send?text=mast-4%20is%20silent%3B%20");
     assertThat(request.body()).isEmpty();
   }
@@ -182,7 +182,7 @@ class HostSendersTest {
     DeliveryException e = refused("http://HOST/hook");
     assertThat(e).hasMessageMatching("webhook at 127.0.0.1 redirects to http://127.0.0.1:\\d+; .*");
     assertThat(e.isLasting()).isTrue();
-    assertThat(server.only().line()).isEqualTo("POST /hook");
+    assertThat(server.takeOnlyRequest().line()).isEqualTo("POST /hook");
   }
 
   @Test
@@ -249,7 +249,7 @@ class HostSendersTest {
 
   @Test
   void aServiceMayAskForTime() {
-    server.busy(503, "600");
+    server.answerRetryAfter(503, "600");
     DeliveryException e = refused("http://HOST/");
     assertThat(e).hasMessage("webhook at 127.0.0.1 answered 503; it asked to wait 10 min");
     assertThat(e.retryAfter()).hasMinutes(10);
@@ -261,7 +261,7 @@ class HostSendersTest {
   void theOutcomeIsUnknownOnlyIfTheRequestWasSent() {
     server.hangUp();
     assertThat(refused("http://HOST/").outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(server.only().header("Connection")).isEqualTo("close");
+    assertThat(server.takeOnlyRequest().header("Connection")).isEqualTo("close");
     server.answer(504, "");
     assertThat(refused("http://HOST/").outcome()).isEqualTo(Outcome.UNKNOWN);
     server.close();
@@ -295,10 +295,10 @@ class HostSendersTest {
   @Needs.Time
   @Gate
   void aServerHasToShowACertificateForItsName() throws Exception {
-    BrokerKeys right = BrokerKeys.make(folder, "right", "ip:127.0.0.1");
-    BrokerKeys other = BrokerKeys.make(folder, "other", "dns:other.example.org");
+    BrokerKeys right = BrokerKeys.generate(folder, "right", "ip:127.0.0.1");
+    BrokerKeys other = BrokerKeys.generate(folder, "other", "dns:other.example.org");
     for (BrokerKeys keys : List.of(right, other)) {
-      try (FakeWebServer secure = FakeWebServer.start(keys.server())) {
+      try (FakeWebServer secure = FakeWebServer.start(keys.serverContext())) {
         Destination to = Destination.of(Kind.URL, "ntfy://" + secure.hostPort() + "/t");
         AlertSender trusting =
             new HostSenders(
@@ -308,7 +308,7 @@ class HostSendersTest {
                 .to(to);
         if (keys.equals(right)) {
           assertThat(trusting.send(NOTICE, ampleDeadlineNanos())).isEqualTo("answered 200");
-          assertThat(secure.only().line()).isEqualTo("POST /");
+          assertThat(secure.takeOnlyRequest().line()).isEqualTo("POST /");
         } else {
           assertThat(
                   catchThrowableOfType(
@@ -361,7 +361,7 @@ class HostSendersTest {
     Files.writeString(file, "ntfy://h/t\n# two\nhttp://" + server.hostPort() + "/x\n");
     assertThat(ways.to(second).name()).isEqualTo("webhook at 127.0.0.1");
     send(second);
-    assertThat(server.only().line()).isEqualTo("POST /x");
+    assertThat(server.takeOnlyRequest().line()).isEqualTo("POST /x");
     Files.writeString(file, "ntfy://h/t\n");
     assertThat(catchThrowableOfType(DeliveryException.class, () -> send(second)))
         .hasMessage(file + " has no address 2");
@@ -399,7 +399,8 @@ class HostSendersTest {
     HeartbeatCall alive = new HeartbeatCall(Proxies.NONE);
     String url = "http://" + server.hostPort() + "/api/push/K3Y?status=up&msg=OK&ping=";
     alive.call(url, ampleDeadlineNanos());
-    assertThat(server.only().line()).isEqualTo("GET /api/push/K3Y?status=up&msg=OK&ping=");
+    assertThat(server.takeOnlyRequest().line())
+        .isEqualTo("GET /api/push/K3Y?status=up&msg=OK&ping=");
     server.answer(404, "{\"ok\":false,\"msg\":\"Monitor not found or not active.\"}");
     assertThat(
             catchThrowableOfType(

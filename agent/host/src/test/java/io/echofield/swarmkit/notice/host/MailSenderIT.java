@@ -50,7 +50,7 @@ class MailSenderIT {
 
   @BeforeAll
   static void start() throws IOException {
-    keys = BrokerKeys.make(folder, "smtp", "ip:127.0.0.1");
+    keys = BrokerKeys.generate(folder, "smtp", "ip:127.0.0.1");
     plain = SmtpServer.start(folder, "plain", keys);
     starttls = SmtpServer.start(folder, "starttls", keys);
     tls = SmtpServer.start(folder, "tls", keys);

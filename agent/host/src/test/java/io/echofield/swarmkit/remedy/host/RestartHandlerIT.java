@@ -23,7 +23,7 @@ class RestartHandlerIT {
   @Test
   void aKilledServiceIsRestartedAndItsTracesAreKept(@TempDir Path root) throws Exception {
     try (TestMachine machine = new TestMachine(root)) {
-      machine.web("start");
+      machine.runWebScript("start");
       assertThat(run(root, "ef-web", true)).isEqualTo("would restart ef-web (init script)");
       machine.signal("KILL");
       assertThat(run(root, "ef-web", false))
@@ -37,12 +37,12 @@ class RestartHandlerIT {
   @Test
   void aStartThatDoesNotReturnIsReported(@TempDir Path root) throws Exception {
     try (TestMachine machine = new TestMachine(root)) {
-      machine.plain("", machine.kill());
+      machine.writePlainInitScript("", machine.killCommand());
       assertThat(run(root, "ef-web", false, 14))
           .matches(
               "restarted ef-web \\(init script\\), process [0-9]+; its start does not return: end the"
                   + " line that runs the program with &, or add -b to start-stop-daemon; before.*");
-      machine.web("stop");
+      machine.runWebScript("stop");
     }
   }
 

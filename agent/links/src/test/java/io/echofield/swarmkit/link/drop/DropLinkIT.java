@@ -57,7 +57,7 @@ class DropLinkIT {
     }
 
     End awaitUp() {
-      await(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.upCount() > 0);
       return this;
     }
 
@@ -178,7 +178,7 @@ class DropLinkIT {
 
     Files.move(pulled, folder);
 
-    await(SOON).until(() -> b.events.ups() == 2 && a.events.ups() == 2);
+    await(SOON).until(() -> b.events.upCount() == 2 && a.events.upCount() == 2);
     await(SOON).until(() -> a.texts(Channel.HEAD).contains("head of b"));
     await(SOON).until(() -> b.texts(Channel.HEAD).size() == 2);
     assertThat(b.link.status().state()).isEqualTo(State.UP);
@@ -211,7 +211,7 @@ class DropLinkIT {
     link.suspend();
 
     answer.countDown();
-    await(SOON).until(() -> events.ups() == 2);
+    await(SOON).until(() -> events.upCount() == 2);
     await(SOON).until(() -> link.status().state() == State.UP);
     assertThat(link.status().reason()).isEmpty();
     assertThat(events.states()).hasSize(3);
@@ -272,7 +272,7 @@ class DropLinkIT {
   void aFolderThatWasEmptiedIsFilledAgain() throws IOException {
     End a = new End("node-a", 1, 50).awaitUp();
     Files.move(folder.resolve("swarm"), temporary.resolve("bin"));
-    await(SOON).until(() -> a.events.ups() == 2);
+    await(SOON).until(() -> a.events.upCount() == 2);
     a.send(Channel.DELTA, 0, "again");
     await(SOON).until(() -> Files.exists(folder.resolve("swarm/node-a/out/1-1.frames")));
   }

@@ -66,7 +66,7 @@ abstract class HttpEnds {
               new HubTestKeys.Door());
       link.start(hello("hub"), events);
       closing.add(() -> link.stop(0));
-      await(SOON).until(() -> events.ups() == 1);
+      await(SOON).until(() -> events.upCount() == 1);
     }
   }
 
@@ -91,7 +91,7 @@ abstract class HttpEnds {
     }
 
     End awaitUp() {
-      await(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.upCount() > 0);
       return this;
     }
   }

@@ -148,7 +148,7 @@ class HttpLinkIT extends HttpEnds {
     first.link.stop(0);
     await(SOON).until(() -> a.link.status().state() == State.DOWN);
     Hub second = new Hub(first.link.port());
-    await(SOON).until(() -> a.events.ups() == 2);
+    await(SOON).until(() -> a.events.upCount() == 2);
     say(a.link, "after");
     await(SOON).until(() -> texts(second.events, Channel.DELTA).contains("after"));
     assertThat(texts(second.events, Channel.DELTA)).containsExactly("after");
@@ -224,7 +224,7 @@ class HttpLinkIT extends HttpEnds {
     IntStream.range(0, 20).forEach(i -> say(a.link, i + "x".repeat(2_000)));
     await(SOON).until(() -> hub.events.received().size() == 20);
     say(a.link, "x".repeat(30_000));
-    await(SOON).until(() -> a.events.ups() == 2);
+    await(SOON).until(() -> a.events.upCount() == 2);
     assertThat(a.link.limits().frameBytesMax()).isBetween(10_000, 20_000);
   }
 

@@ -33,10 +33,10 @@ class NeighbourHubIT extends HttpEnds {
     hub.start(hello("hub"), events);
     closing.add(() -> hub.stop(0));
     await(SOON).until(() -> hub.status().state() == LinkStatus.State.AWAY);
-    assertThat(events.ups()).isZero();
+    assertThat(events.upCount()).isZero();
 
     End van = new End("van", hub.port(), HubTestKeys.SWARM).awaitUp();
-    await(SOON).until(() -> events.ups() == 1);
+    await(SOON).until(() -> events.upCount() == 1);
     assertThat(hub.status().state()).isEqualTo(LinkStatus.State.UP);
 
     van.link.stop(0);

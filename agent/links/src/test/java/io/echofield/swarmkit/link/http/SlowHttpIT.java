@@ -23,7 +23,7 @@ class SlowHttpIT extends HttpEnds {
     DelayingNetwork network = new DelayingNetwork(800);
     try (TcpProxy line = TcpProxy.to(hub.link.port(), network)) {
       End van = new End("van", line.port(), HubTestKeys.SWARM);
-      await(TIMEOUT).until(() -> van.events.ups() == 1);
+      await(TIMEOUT).until(() -> van.events.upCount() == 1);
       assertThat(van.link.limits().slowLine()).contains(new SlowLine(false, false));
       say(hub.link, "entry");
       hub.link.offer(out(Channel.FEED, 0, "feed"));
@@ -39,7 +39,7 @@ class SlowHttpIT extends HttpEnds {
           .until(
               () -> {
                 van.link.offer(out(Channel.DELTA, 0, "more"));
-                return van.events.ups() == 2;
+                return van.events.upCount() == 2;
               });
       assertThat(van.link.limits().metered()).isFalse();
       assertThat(hub.events.vanished()).isEmpty();

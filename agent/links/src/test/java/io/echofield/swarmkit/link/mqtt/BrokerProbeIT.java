@@ -48,14 +48,15 @@ class BrokerProbeIT {
     List<Finding> findings = probe();
     assertThat(flaws(findings)).isEmpty();
     assertThat(findings.get(1).found()).startsWith("every topic works");
-    assertThat(proxy.passed()).contains("swarm/ledger/file/test-1/test-1");
+    assertThat(proxy.forwardedTopics()).contains("swarm/ledger/file/test-1/test-1");
     assertThat(proxy.subscriptions()).hasSize(Topics.SUBSCRIPTIONS_MAX);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {QUOTA_EXCEEDED, DISCONNECT + 0x96})
   void aRateLimitIsNamedAndChangesNoOtherFinding(int code) throws InterruptedException {
-    proxy.onPublish(topic -> proxy.passed().size() == 2 && proxy.refused().isEmpty() ? code : 0);
+    proxy.onPublish(
+        topic -> proxy.forwardedTopics().size() == 2 && proxy.refusedTopics().isEmpty() ? code : 0);
     assertThat(flaws(probe())).containsExactly("rate limit LIMITED");
   }
 

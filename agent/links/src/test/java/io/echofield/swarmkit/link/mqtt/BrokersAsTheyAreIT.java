@@ -161,7 +161,7 @@ class BrokersAsTheyAreIT {
     Path acl = Files.write(folder.resolve("acl"), List.of("topic fleet/#"));
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "acl_file " + acl)) {
       End a = new End("node-a", settings(broker.port()));
-      await(SOON).until(() -> a.events.ups() == 1);
+      await(SOON).until(() -> a.events.upCount() == 1);
       assertThat(a.link.offer(new Outgoing(Channel.BEACON, 0, utf8("b")))).isTrue();
       await(SOON).until(() -> a.link.status().state() == State.DOWN);
       assertThat(a.link.status().reason()).endsWith("publish swarm/beacon/node-a");
@@ -199,7 +199,7 @@ class BrokersAsTheyAreIT {
       End a = new End("node-a", settings(one.port(), two.port())).awaitUp();
       End b = new End("node-b", settings(two.port())).awaitUp();
       one.kill();
-      await(SOON).until(() -> a.events.ups() == 2);
+      await(SOON).until(() -> a.events.upCount() == 2);
       assertThat(a.awaitUp().send(5)).isTrue();
       await(SOON).untilAsserted(() -> assertThat(b.sizes()).containsExactly(5));
       two.kill();
@@ -221,7 +221,7 @@ class BrokersAsTheyAreIT {
       End a = new End("node-a", withTimes(settings(port, broker.port()), 1_000, 50, 400)).awaitUp();
       assertThat(a.link.status().address()).startsWith("127.0.0.1:" + port + " of ");
       hangs.set(true);
-      await(SOON).until(() -> a.events.ups() == 2);
+      await(SOON).until(() -> a.events.upCount() == 2);
       assertThat(a.awaitUp().link.status().address())
           .startsWith("127.0.0.1:" + broker.port() + " of ");
     }

@@ -61,7 +61,7 @@ class ClientCertificateIT {
 
   @BeforeEach
   void makeKeys() {
-    server = BrokerKeys.make(folder, "broker", "ip:127.0.0.1");
+    server = BrokerKeys.generate(folder, "broker", "ip:127.0.0.1");
     openssl("req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -subj /CN=factory");
   }
 
@@ -120,7 +120,7 @@ class ClientCertificateIT {
   @Test
   void anExpiredCertificateIsNamedWithItsDate() {
     BrokerKeys old =
-        BrokerKeys.make(
+        BrokerKeys.generate(
             folder, "old", "dns:van", "-startdate", "2001/01/01 00:00:00", "-validity", "9");
     try (Mosquitto broker =
         Mosquitto.start(
@@ -184,7 +184,7 @@ class ClientCertificateIT {
 
   /** Wants client certificates of the authority "factory". */
   private Mosquitto broker(String... more) {
-    List<String> lines = new ArrayList<>(List.of(server.mosquitto()));
+    List<String> lines = new ArrayList<>(List.of(server.mosquittoConfig()));
     lines.add("require_certificate true");
     lines.add("cafile " + folder.resolve("ca.pem"));
     lines.addAll(List.of(more));

@@ -101,7 +101,7 @@ class HostedBrokerIT {
     End b = new End("b", broker.port()).up();
     proxy.onPublish(topic -> code);
     IntStream.rangeClosed(1, 4).forEach(size -> assertThat(a.send(Channel.DELTA, size)).isTrue());
-    await(SOON).until(() -> proxy.refused().size() > 4);
+    await(SOON).until(() -> proxy.refusedTopics().size() > 4);
     a.awaitReason("rate limit");
 
     proxy.onPublish(topic -> 0);
@@ -152,7 +152,8 @@ class HostedBrokerIT {
     End b = new End("b", broker.port()).up();
     int frameBytes = a.link.limits().frameBytesMax();
     proxy.onPublish(
-        topic -> proxy.refused().size() < DeniedTopics.SUSPICIONS_MAX ? DISCONNECT + code : 0);
+        topic ->
+            proxy.refusedTopics().size() < DeniedTopics.SUSPICIONS_MAX ? DISCONNECT + code : 0);
     assertThat(a.send(Channel.HEAD, 5_000)).isTrue();
     a.awaitReason("rate limit");
     await(SOON).until(() -> b.sizes(Channel.HEAD).contains(5_000));
@@ -202,6 +203,6 @@ class HostedBrokerIT {
     a.link.expectPackets(true);
     await(SOON).until(() -> proxy.subscriptions().contains(PACKETS));
     assertThat(proxy.subscriptions()).hasSize(Topics.SUBSCRIPTIONS_MAX);
-    assertThat(proxy.refused()).isEmpty();
+    assertThat(proxy.refusedTopics()).isEmpty();
   }
 }

@@ -73,7 +73,7 @@ class MeteredLinkIT {
       link = new MqttLink(settings, new Random(7), idleLimit);
       links.add(link);
       link.start(new LinkHello(new NodeId(node), 17, utf8("{}")), events);
-      await(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.upCount() > 0);
     }
 
     void send(Channel channel, String text) {
@@ -160,7 +160,7 @@ class MeteredLinkIT {
     van.link.suspend();
     await(SOON).until(() -> van.events.states().size() == 2);
     van.link.resume();
-    await(SOON).until(() -> van.events.ups() == 2);
+    await(SOON).until(() -> van.events.upCount() == 2);
     van.send(Channel.BEACON, "not returned");
     sendLive(site, "4");
     van.awaitTexts("own again", "feed 4");
@@ -226,12 +226,12 @@ class MeteredLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder);
         TcpProxy line = TcpProxy.to(broker.port(), network)) {
       End van = new End("van", metered(line.port()), idleLimit);
-      await(SOON).until(() -> van.events.ups() == 2);
-      assertThat(network.forgotten()).isEqualTo(1);
+      await(SOON).until(() -> van.events.upCount() == 2);
+      assertThat(network.forgottenCount()).isEqualTo(1);
       assertThat(idleLimit.millis()).isEqualTo(1_500);
       int pings = pings(broker, "van");
       await(SOON).until(() -> pings(broker, "van") > pings);
-      assertThat(van.events.ups()).isEqualTo(2);
+      assertThat(van.events.upCount()).isEqualTo(2);
     }
   }
 
@@ -246,7 +246,7 @@ class MeteredLinkIT {
       van.awaitTexts("1");
       network.forget();
       van.send(Channel.BEACON, "2");
-      await(Duration.ofSeconds(6)).until(() -> van.events.ups() == 2);
+      await(Duration.ofSeconds(6)).until(() -> van.events.upCount() == 2);
       End site = new End("site", settings(broker.port()), IdleLimit.defaults());
       site.awaitTexts("2");
     }

@@ -47,7 +47,7 @@ class MosquittoContainerIT {
       LinkRecorder eventsOfB = start(b, "node-b");
 
       Bytes payload = Bytes.ofHex("00ff00");
-      await(SOON).until(() -> eventsOfA.ups() == 1 && eventsOfB.ups() == 1);
+      await(SOON).until(() -> eventsOfA.upCount() == 1 && eventsOfB.upCount() == 1);
       assertThat(a.offer(new Outgoing(Channel.DELTA, 0, payload))).isTrue();
       await(SOON).until(() -> eventsOfB.payloads(Channel.DELTA).contains(payload));
 

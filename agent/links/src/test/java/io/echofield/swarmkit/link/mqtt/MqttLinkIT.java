@@ -75,7 +75,7 @@ class MqttLinkIT {
     }
 
     End awaitUp() {
-      await(SOON).until(() -> events.ups() > 0);
+      await(SOON).until(() -> events.upCount() > 0);
       return this;
     }
 
@@ -110,7 +110,7 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder);
         TcpProxy door = TcpProxy.to(broker.port(), old)) {
       exchangeAll(door.port());
-      assertThat(old.refused()).as("each link tries version 5 once").isEqualTo(2);
+      assertThat(old.refusedCount()).as("each link tries version 5 once").isEqualTo(2);
     }
   }
 
@@ -120,7 +120,7 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder);
         TcpProxy door = TcpProxy.to(broker.port(), old)) {
       exchangeAll(door.port());
-      assertThat(old.refused()).as("each link checks its guess once").isEqualTo(6);
+      assertThat(old.refusedCount()).as("each link checks its guess once").isEqualTo(6);
     }
   }
 
@@ -255,7 +255,7 @@ class MqttLinkIT {
 
       broker.restart();
 
-      await(SOON).until(() -> a.events.ups() == 2 && b.events.ups() == 2);
+      await(SOON).until(() -> a.events.upCount() == 2 && b.events.upCount() == 2);
       await(SOON).until(() -> b.texts(Channel.BEACON).contains("2"));
       assertThat(b.texts(Channel.BEACON)).containsExactly("2");
       assertThat(a.events.states().get(1)).startsWith("down: connection to 127.0.0.1");
@@ -326,7 +326,7 @@ class MqttLinkIT {
       await(SOON).until(() -> !b.events.vanished().isEmpty());
       assertThat(a.link.status().reason()).isEqualTo("this node hangs");
       a.link.resume();
-      await(SOON).until(() -> a.events.ups() == 2);
+      await(SOON).until(() -> a.events.upCount() == 2);
     }
   }
 
@@ -513,7 +513,7 @@ class MqttLinkIT {
         int expected = cycle + 1;
         broker.kill();
         broker.restart();
-        await(SOON).pollInterval(Duration.ofMillis(10)).until(() -> a.events.ups() == expected);
+        await(SOON).pollInterval(Duration.ofMillis(10)).until(() -> a.events.upCount() == expected);
       }
       await(SOON).untilAsserted(() -> assertThat(mqttThreads()).hasSizeLessThanOrEqualTo(5));
       a.link.stop(GRACE_MILLIS);

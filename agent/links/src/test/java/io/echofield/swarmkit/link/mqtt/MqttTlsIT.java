@@ -48,9 +48,9 @@ class MqttTlsIT {
   @Test
   void aPinnedKeyIsEnoughWhateverNamesAndDatesSay() {
     BrokerKeys keys =
-        BrokerKeys.make(
+        BrokerKeys.generate(
             folder, "old", "dns:elsewhere", "-startdate", "2001/01/01 00:00:00", "-validity", "9");
-    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquitto())) {
+    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquittoConfig())) {
       MqttLink link = start("127.0.0.1", broker.port(), Tls.pinned(keys.pin()));
       awaitUp(link);
       assertThat(passwords).hasPositiveValue();
@@ -62,8 +62,8 @@ class MqttTlsIT {
 
   @Test
   void anotherKeyGetsNoPassword() {
-    BrokerKeys keys = BrokerKeys.make(folder, "broker", "ip:127.0.0.1");
-    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquitto())) {
+    BrokerKeys keys = BrokerKeys.generate(folder, "broker", "ip:127.0.0.1");
+    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquittoConfig())) {
       Bytes other = Bytes.copyOf(new byte[32]);
       LinkStatus status = fault(start("127.0.0.1", broker.port(), Tls.pinned(other)));
       assertThat(status.reason())
@@ -78,13 +78,13 @@ class MqttTlsIT {
 
   @Test
   void aBrokerWithACertificateIsKnownByItsAuthorityAndItsName() throws IOException {
-    BrokerKeys keys = BrokerKeys.make(folder, "broker", "dns:localhost");
-    BrokerKeys other = BrokerKeys.make(folder, "other", "dns:localhost");
+    BrokerKeys keys = BrokerKeys.generate(folder, "broker", "dns:localhost");
+    BrokerKeys other = BrokerKeys.generate(folder, "other", "dns:localhost");
     Path both = folder.resolve("both.pem");
     Files.writeString(
         both,
         "# two\n" + Files.readString(other.certificate()) + Files.readString(keys.certificate()));
-    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquitto())) {
+    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquittoConfig())) {
       awaitUp(start("localhost", broker.port(), Tls.authorities(both)));
 
       LinkStatus name = fault(start("127.0.0.1", broker.port(), Tls.authorities(both)));
@@ -107,13 +107,13 @@ class MqttTlsIT {
 
   @Test
   void theWrongKindOfPortIsGuessed() {
-    BrokerKeys keys = BrokerKeys.make(folder, "broker", "ip:127.0.0.1");
+    BrokerKeys keys = BrokerKeys.generate(folder, "broker", "ip:127.0.0.1");
     try (Mosquitto broker = Mosquitto.start(folder)) {
       LinkStatus status = fault(start("127.0.0.1", broker.port(), Tls.pinned(keys.pin())));
       assertThat(status.reason()).endsWith("does not answer with TLS");
       assertThat(status.next()).contains("this port may require mqtt://");
     }
-    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquitto())) {
+    try (Mosquitto broker = Mosquitto.start(folder, keys.mosquittoConfig())) {
       LinkStatus status = fault(start(settings("127.0.0.1", broker.port())));
       assertThat(status.next()).contains("this port may require mqtts://");
     }

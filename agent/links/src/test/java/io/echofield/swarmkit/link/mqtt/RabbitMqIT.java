@@ -35,7 +35,7 @@ class RabbitMqIT {
   @Test
   void linksWorkAndTheBrokerTestPasses(@TempDir Path folder)
       throws IOException, InterruptedException {
-    BrokerKeys keys = BrokerKeys.make(folder, "broker", "ip:127.0.0.1");
+    BrokerKeys keys = BrokerKeys.generate(folder, "broker", "ip:127.0.0.1");
     int tlsPort = FreePort.find();
     try (RabbitMq broker =
         RabbitMq.start(

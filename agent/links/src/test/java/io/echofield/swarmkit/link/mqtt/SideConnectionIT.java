@@ -116,7 +116,7 @@ class SideConnectionIT {
     Talk talk = new Talk();
     try (Mosquitto broker = Mosquitto.start(folder);
         LimitingProxy proxy = new LimitingProxy(broker.port())) {
-      proxy.onPublish(topic -> proxy.refused().isEmpty() ? LimitingProxy.QUOTA_EXCEEDED : 0);
+      proxy.onPublish(topic -> proxy.refusedTopics().isEmpty() ? LimitingProxy.QUOTA_EXCEEDED : 0);
       start(proxy.port(), talk);
       talk.say("one");
       await(SOON).until(() -> talk.heard.contains(TOPIC + " one"));

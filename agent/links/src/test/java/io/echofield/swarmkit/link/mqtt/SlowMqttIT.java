@@ -65,7 +65,7 @@ class SlowMqttIT {
           .until(
               () -> {
                 van.offer(frame(Channel.DELTA, 1_000));
-                return events.ups() == 2;
+                return events.upCount() == 2;
               });
       assertThat(van.limits().metered()).isFalse();
     }
@@ -80,7 +80,7 @@ class SlowMqttIT {
       MqttLink van = start("van", line.port(), events);
       assertThat(broker.log()).contains("k10)");
       network.setDelay(800);
-      await(TIMEOUT).until(() -> events.ups() == 2);
+      await(TIMEOUT).until(() -> events.upCount() == 2);
       assertThat(van.status().isSlow()).isTrue();
       assertThat(broker.log()).containsPattern("k[123]\\d\\d\\)");
 
@@ -96,7 +96,7 @@ class SlowMqttIT {
             MqttLinkSettings.of(new LinkName("hub"), "127.0.0.1", port, "swarm"), new Random(7));
     links.add(link);
     link.start(new LinkHello(new NodeId(node), 1, Bytes.ofHex("7b7d")), recorder);
-    await(TIMEOUT).until(() -> recorder.ups() > 0);
+    await(TIMEOUT).until(() -> recorder.upCount() > 0);
     return link;
   }
 

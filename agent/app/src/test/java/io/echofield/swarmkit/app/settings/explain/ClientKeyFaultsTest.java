@@ -20,8 +20,8 @@ class ClientKeyFaultsTest {
   void filesThatNoNodeCanLoadAreFaultsAndMissingOnesObstacles() throws IOException {
     SettingsFixture machine = new SettingsFixture(folder);
     Path work = Files.createDirectories(machine.work);
-    BrokerKeys van = BrokerKeys.make(work, "van", "dns:van");
-    BrokerKeys unused = BrokerKeys.make(work, "other", "dns:other");
+    BrokerKeys van = BrokerKeys.generate(work, "van", "dns:van");
+    BrokerKeys unused = BrokerKeys.generate(work, "other", "dns:other");
     String key = Files.readString(van.key());
     Files.writeString(work.resolve("both.pem"), key + Files.readString(van.certificate()));
     Files.writeString(work.resolve("locked.key"), key.replace("PRIVATE", "ENCRYPTED PRIVATE"));
