@@ -29,7 +29,7 @@ final class ReadingLimits {
                 "battery_pct", thresholds.batteryPct()));
     for (NamedCheck check : checks.named()) {
       if (check.subject() instanceof ResourceUsage usage) {
-        usage.limit().ifPresent(limit -> limits.put(usage.resource().reading(), limit));
+        usage.limit().ifPresent(limit -> limits.put(usage.resource().readingName(), limit));
       }
     }
     List<ReadingRow> rows = new ArrayList<>();

@@ -59,12 +59,12 @@ public final class LocalChecks {
       boolean isRead =
           settings.remediation().rules().stream()
               .flatMap(rule -> rule.terms().stream())
-              .anyMatch(term -> term.reading().equals(resource.reading()));
+              .anyMatch(term -> term.reading().equals(resource.readingName()));
       if (isRead && !checks.containsKey(resource.key())) {
         // Register under the reading's name, because a plugin's check may already use the resource
         // key.
         checks.put(
-            resource.reading(),
+            resource.readingName(),
             new ResourceUsage(resource, Optional.empty()).check(resource.key()));
       }
     }

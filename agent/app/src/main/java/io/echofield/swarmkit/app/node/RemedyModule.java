@@ -249,12 +249,12 @@ final class RemedyModule extends AbstractModule {
         .map(
             candidate ->
                 candidate instanceof NotifyHandler notify
-                    ? notify.of(action.name().text())
+                    ? notify.forAction(action.name().text())
                     : candidate)
         .map(
             candidate ->
                 candidate instanceof RestartHandler restart
-                    ? restart.reporting(output::setText)
+                    ? restart.withReporter(output::setText)
                     : candidate)
         .map(candidate -> candidate instanceof CollectDiagnosticsHandler ? diagnostics : candidate)
         .map(local -> rootActions.handler(action, job, local))

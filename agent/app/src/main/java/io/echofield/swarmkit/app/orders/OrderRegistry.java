@@ -52,7 +52,7 @@ public final class OrderRegistry implements Supplier<Orders> {
 
   private static Orders read(Settings settings, List<Action> otherActions) {
     OrderSetting setting = settings.remediation().orders();
-    ScriptFolder.Found found =
+    ScriptFolder.Contents found =
         new ScriptFolder(setting.scripts(settings.dataDir()))
             .read(file -> otherActions.stream().anyMatch(action -> clashes(action, file)));
     List<Action> actions = new ArrayList<>(setting.actions());

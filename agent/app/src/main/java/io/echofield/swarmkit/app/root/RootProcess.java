@@ -343,7 +343,7 @@ public final class RootProcess {
     Path root = Path.of("/");
     return switch (action.handler()) {
       case RestartHandler.NAME ->
-          new RestartHandler(new Services(), new Interfaces()).reporting(text -> output = text);
+          new RestartHandler(new Services(), new Interfaces()).withReporter(text -> output = text);
       case PowerHandler.REBOOT -> PowerHandler.reboot(root);
       case PowerHandler.POWEROFF -> PowerHandler.poweroff(root);
       case ProgramHandler.NAME -> new ProgramHandler();

@@ -106,7 +106,7 @@ final class AlertSettingReader {
         good -> {
           boolean checked = good.service() == Address.Service.WEBHOOK && !tolerated;
           Decoded<String> url =
-              Decoding.acceptUnless(checked ? Template.urlFault(text) : Optional.empty(), text);
+              Decoding.acceptUnless(checked ? Template.urlError(text) : Optional.empty(), text);
           return Decoding.map(url, usable -> List.of(Destination.of(Kind.URL, usable)));
         });
   }
@@ -212,7 +212,7 @@ final class AlertSettingReader {
           "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it");
     }
     return Decoding.acceptUnless(
-        tolerated ? Optional.empty() : Template.fault(text, contentType), text);
+        tolerated ? Optional.empty() : Template.bodyError(text, contentType), text);
   }
 
   private static Decoded<String> method(String text) {
@@ -245,7 +245,7 @@ final class AlertSettingReader {
     }
     boolean tolerated = !strict && Template.isUsable(text, "text/plain");
     if (text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)) {
-      return Decoding.acceptUnless(tolerated ? Optional.empty() : Template.headerFault(text), text);
+      return Decoding.acceptUnless(tolerated ? Optional.empty() : Template.headerError(text), text);
     }
     return new Decoded.Rejected<>(
         "must be one line of at most " + HEADER_CHARACTERS_MAX + " ASCII characters; change it");

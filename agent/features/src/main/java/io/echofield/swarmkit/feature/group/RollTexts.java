@@ -75,7 +75,7 @@ final class RollTexts implements ExecutionHook {
 
   @Override
   public RemediationHandler handler(Action action, Job.RunAction job, RemediationHandler handler) {
-    if (!SharedScript.is(action) || job.term() == Job.RunAction.NO_TASK_TERM) {
+    if (!SharedScript.isSharedScript(action) || job.term() == Job.RunAction.NO_TASK_TERM) {
       return handler;
     }
     return (parameters, dryRun, deadlineNanos) -> {

@@ -83,7 +83,7 @@ final class ScriptWait implements ExecutionHook {
   public Optional<String> scriptWaitReason(TaskView task, Optional<Action> order) {
     if (!enabled) {
       return Optional.empty();
-    } else if (order.isPresent() && !SharedScript.is(order.get())) {
+    } else if (order.isPresent() && !SharedScript.isSharedScript(order.get())) {
       return waitForEarlierOrder(task);
     }
     Order request = new Order(task.id().key(), task.gen(), task.spec().version(), task.approved());

@@ -170,7 +170,7 @@ final class FileCalls {
     String result = OutputTexts.result(task);
     boolean isOwn = runner.filter(node.signer().author()::equals).isPresent();
     boolean hasMore =
-        (result.startsWith(OneLine.CUT)
+        (result.startsWith(OneLine.TRUNCATION_MARKER)
                 || task.remarks().stream().anyMatch(FileCalls::mayReferToReport))
             && !isOwn
             && transfer.isEmpty()

@@ -131,7 +131,7 @@ final class OutputTexts {
 
   private String output(String id) throws IOException {
     TaskView known = task(id).orElseThrow(() -> new IOException("it does not know that task"));
-    String gone = result(known).startsWith(OneLine.CUT) ? TransferTexts.NOT_KEPT : "";
+    String gone = result(known).startsWith(OneLine.TRUNCATION_MARKER) ? TransferTexts.NOT_KEPT : "";
     return storedOutput(known).orElse(gone + result(known));
   }
 
@@ -176,7 +176,7 @@ final class OutputTexts {
         task.phase() == Phase.FAILED
             && task.gen() == 0
             && task.term() == 1
-            && (task.result().isEmpty() || result(task).startsWith(OneLine.CUT))
+            && (task.result().isEmpty() || result(task).startsWith(OneLine.TRUNCATION_MARKER))
             && task.creator().equals(node.signer().author())
             && ScheduleNote.schedule(task).isPresent();
     return own.isEmpty() && scheduled

@@ -30,7 +30,7 @@ class ScriptWaitTest {
   private static final LogId LOG = new LogId(new Author(Bytes.copyOf(new byte[Author.BYTES])), 1);
   private static final Optional<Action> UNKNOWN = Optional.empty();
   private static final Optional<Action> SHARED =
-      SharedScript.order(new ActionName("maps"), "true").fold(Optional::of, why -> UNKNOWN);
+      SharedScript.toAction(new ActionName("maps"), "true").fold(Optional::of, why -> UNKNOWN);
   private static final Optional<Action> LOCAL =
       Optional.of(Action.of("reboot", "reboot", RiskClass.R2, Map.of(), List.of()));
 

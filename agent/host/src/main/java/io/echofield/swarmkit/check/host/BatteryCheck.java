@@ -19,12 +19,12 @@ import java.util.OptionalLong;
  * charging or full, else 0. Only this node sees it.
  */
 final class BatteryCheck implements DetailedCheck {
-  private final Path supplies;
-  private final Hysteresis judge;
+  private final Path powerSupplyFolder;
+  private final Hysteresis hysteresis;
 
   BatteryCheck(Path sys, Limit limit) {
-    this.supplies = sys.resolve("class").resolve("power_supply");
-    this.judge = Hysteresis.low(limit);
+    this.powerSupplyFolder = sys.resolve("class").resolve("power_supply");
+    this.hysteresis = Hysteresis.low(limit);
   }
 
   @Override
@@ -32,30 +32,30 @@ final class BatteryCheck implements DetailedCheck {
     long sum = 0;
     long count = 0;
     boolean charging = false;
-    for (Path supply : KernelFiles.list(supplies, "*")) {
+    for (Path supply : KernelFiles.list(powerSupplyFolder, "*")) {
       OptionalLong percent = KernelFiles.number(supply.resolve("capacity"));
-      if (has(supply, "type", "Battery")
-          && !has(supply, "scope", "Device")
+      if (hasValue(supply, "type", "Battery")
+          && !hasValue(supply, "scope", "Device")
           && percent.isPresent()
           && percent.getAsLong() >= 0
           && percent.getAsLong() <= 100) {
         sum += percent.getAsLong();
         count++;
-        charging |= has(supply, "status", "Charging") || has(supply, "status", "Full");
+        charging |= hasValue(supply, "status", "Charging") || hasValue(supply, "status", "Full");
       }
     }
     if (count == 0) {
       return Findings.of(List.of());
     }
     long milli = sum * 1_000 / count;
-    HealthState state = charging ? HealthState.OK : judge.judge(milli);
+    HealthState state = charging ? HealthState.OK : hysteresis.classify(milli);
     return new Findings(
         List.of(new Reading("battery_pct", milli, state)),
         List.of(new Reading("charger_up", charging ? 1_000 : 0, HealthState.OK)),
         NamedFindings.NO_REASONS);
   }
 
-  private static boolean has(Path supply, String file, String word) {
-    return KernelFiles.text(supply.resolve(file)).orElse("").strip().equals(word);
+  private static boolean hasValue(Path supply, String file, String expected) {
+    return KernelFiles.text(supply.resolve(file)).orElse("").strip().equals(expected);
   }
 }

@@ -21,34 +21,34 @@ import java.util.regex.Pattern;
  */
 final class BestRoute {
 
-  private static final List<Path> TABLES =
+  private static final List<Path> ROUTING_TABLES =
       List.of(Path.of("/proc/net/route"), Path.of("/proc/net/ipv6_route"));
 
   private static final Pattern DEVICE = Pattern.compile("\\bdev (\\S+)");
-  private static final long KNOWN_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+  private static final long CACHE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
-  private String asked = "";
+  private String cacheKey = "";
   private Optional<String> device = Optional.empty();
-  private long askedNanos;
+  private long lastQueryNanos;
 
   /**
    * Checks that packets to a host would leave through this interface.
    *
    * @throws WrongInterfaceException if they would leave through another one
    */
-  void require(String wanted, String host, long deadlineNanos)
+  void requireInterface(String expected, String host, long deadlineNanos)
       throws IOException, InterruptedException {
     InetAddress to = EgressInterface.resolve(host)[0];
-    String from = EgressInterface.address(wanted, to).getHostAddress().replaceAll("%.*", "");
-    StringBuilder question = new StringBuilder(to.getHostAddress()).append(' ').append(from);
-    TABLES.forEach(table -> question.append(KernelFiles.text(table).orElse("")));
-    if (!question.toString().equals(asked) || System.nanoTime() - askedNanos > KNOWN_NANOS_MAX) {
-      device = ask(to.getHostAddress(), from, deadlineNanos);
-      asked = question.toString();
-      askedNanos = System.nanoTime();
+    String from = EgressInterface.address(expected, to).getHostAddress().replaceAll("%.*", "");
+    StringBuilder key = new StringBuilder(to.getHostAddress()).append(' ').append(from);
+    ROUTING_TABLES.forEach(table -> key.append(KernelFiles.text(table).orElse("")));
+    if (!key.toString().equals(cacheKey) || System.nanoTime() - lastQueryNanos > CACHE_NANOS_MAX) {
+      device = queryInterface(to.getHostAddress(), from, deadlineNanos);
+      cacheKey = key.toString();
+      lastQueryNanos = System.nanoTime();
     }
-    if (device.isPresent() && !device.get().equals(wanted)) {
-      throw new WrongInterfaceException(host, device.get(), wanted);
+    if (device.isPresent() && !device.get().equals(expected)) {
+      throw new WrongInterfaceException(host, device.get(), expected);
     }
   }
 
@@ -56,7 +56,7 @@ final class BestRoute {
    * Returns the interface that {@code ip route get} reports; empty if {@code ip} is not installed
    * or there is no route.
    */
-  private static Optional<String> ask(String to, String from, long deadlineNanos)
+  private static Optional<String> queryInterface(String to, String from, long deadlineNanos)
       throws IOException, InterruptedException {
     Optional<String> program = ProgramFile.find("/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip");
     if (program.isEmpty()) {
@@ -71,8 +71,8 @@ final class BestRoute {
   static final class WrongInterfaceException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    WrongInterfaceException(String host, String used, String wanted) {
-      super("packets to " + host + " leave by " + used + ", not " + wanted + "; add a route");
+    WrongInterfaceException(String host, String used, String expected) {
+      super("packets to " + host + " leave by " + used + ", not " + expected + "; add a route");
     }
   }
 }

@@ -21,12 +21,12 @@ final class ControlGroup {
   /** Maximum depth of nested control groups. Deeper ones are ignored. */
   private static final int LEVELS_MAX = 32;
 
-  private final Path groups;
-  private final Path own;
+  private final Path cgroupRoot;
+  private final Path ownCgroupFile;
 
   ControlGroup(Path proc, Path sys) {
-    this.groups = sys.resolve("fs").resolve("cgroup");
-    this.own = proc.resolve("self").resolve("cgroup");
+    this.cgroupRoot = sys.resolve("fs").resolve("cgroup");
+    this.ownCgroupFile = proc.resolve("self").resolve("cgroup");
   }
 
   /**
@@ -41,13 +41,13 @@ final class ControlGroup {
    * Returns the group with the least free memory; empty if none has a limit below {@code
    * machineBytes}.
    */
-  Optional<Memory> tightest(long machineBytes) {
-    String text = KernelFiles.text(own).orElse("");
+  Optional<Memory> tightestLimit(long machineBytes) {
+    String text = KernelFiles.text(ownCgroupFile).orElse("");
     List<Memory> found = new ArrayList<>();
-    for (Path group : levels(groups, UNIFIED.matcher(text))) {
+    for (Path group : hierarchy(cgroupRoot, UNIFIED.matcher(text))) {
       add(found, group, "memory.max", "memory.current", "inactive_file");
     }
-    for (Path group : levels(groups.resolve("memory"), MEMORY.matcher(text))) {
+    for (Path group : hierarchy(cgroupRoot.resolve("memory"), MEMORY.matcher(text))) {
       add(found, group, "memory.limit_in_bytes", "memory.usage_in_bytes", "total_inactive_file");
     }
     return found.stream()
@@ -59,7 +59,7 @@ final class ControlGroup {
    * Returns the folders of the group and its ancestors. In a container, {@code /proc/self/cgroup}
    * may list the host's group names; then only the top level exists.
    */
-  private static List<Path> levels(Path top, Matcher line) {
+  private static List<Path> hierarchy(Path top, Matcher line) {
     List<Path> levels = new ArrayList<>();
     levels.add(top);
     if (line.find()) {
@@ -83,8 +83,8 @@ final class ControlGroup {
     if (current.isPresent()) {
       String stat = KernelFiles.text(group.resolve("memory.stat")).orElse("");
       Matcher line = Pattern.compile("(?m)^" + cache + " ([0-9]{1,18})$").matcher(stat);
-      long dropped = line.find() ? Long.parseLong(line.group(1)) : 0;
-      long working = Math.max(0, current.getAsLong() - dropped);
+      long reclaimable = line.find() ? Long.parseLong(line.group(1)) : 0;
+      long working = Math.max(0, current.getAsLong() - reclaimable);
       found.add(new Memory(limit.getAsLong(), Math.max(0, limit.getAsLong() - working)));
     }
   }

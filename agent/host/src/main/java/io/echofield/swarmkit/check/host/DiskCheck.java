@@ -33,25 +33,25 @@ import java.util.concurrent.TimeoutException;
  */
 final class DiskCheck implements DetailedCheck {
   /** Timeout after which an unresponsive disk is reported as down. */
-  private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final String name;
   private final Path folder;
-  private final boolean isOwn;
+  private final boolean isDataDisk;
   private final Hysteresis freePct;
   private final Hysteresis inodesPct;
   private final MountWatch mount;
   private final Inodes inodes;
-  private final HangGuard patience = new HangGuard();
+  private final HangGuard hangGuard = new HangGuard();
 
   // State that is kept between runs.
   private boolean inodesLow;
 
-  /** Creates the check; {@code isOwn} is whether the disk holds the node's data. */
-  DiskCheck(String name, Path folder, boolean isOwn, Limit freePct, MountWatch mount) {
+  /** Creates the check; {@code isDataDisk} is whether the disk holds the node's data. */
+  DiskCheck(String name, Path folder, boolean isDataDisk, Limit freePct, MountWatch mount) {
     this.name = name;
     this.folder = folder;
-    this.isOwn = isOwn;
+    this.isDataDisk = isDataDisk;
     this.freePct = Hysteresis.low(freePct);
     this.inodesPct = Hysteresis.low(freePct);
     this.mount = mount;
@@ -66,21 +66,21 @@ final class DiskCheck implements DetailedCheck {
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
-    long begun = System.nanoTime();
-    long deadline = Math.min(deadlineNanos, begun + ANSWER_NANOS_MAX);
+    long startNanos = System.nanoTime();
+    long deadline = Math.min(deadlineNanos, startNanos + TIMEOUT_NANOS);
     try {
-      Answer answer = patience.call(this::ask, deadline);
-      return answer.fault().isEmpty()
-          ? judged(answer.readings(), inodes.freePct(inodesLow, deadline))
-          : down(answer.fault());
+      DiskState answer = hangGuard.call(this::readState, deadline);
+      return answer.error().isEmpty()
+          ? evaluate(answer.readings(), inodes.freePct(inodesLow, deadline))
+          : downFindings(answer.error());
     } catch (TimeoutException e) {
-      return down("no answer in " + ReadingMath.span(deadline - begun));
+      return downFindings("no answer in " + ReadingMath.formatDuration(deadline - startNanos));
     } catch (IOException e) {
-      if (e instanceof NoSuchFileException && !isOwn) {
-        return down("no such folder");
+      if (e instanceof NoSuchFileException && !isDataDisk) {
+        return downFindings("no such folder");
       }
-      String why = e instanceof AccessDeniedException ? ": permission denied" : "";
-      throw new CheckException("cannot read the free space of " + folder + why, e);
+      String reason = e instanceof AccessDeniedException ? ": permission denied" : "";
+      throw new CheckException("cannot read the free space of " + folder + reason, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CheckException("was interrupted", e);
@@ -88,23 +88,23 @@ final class DiskCheck implements DetailedCheck {
   }
 
   /** The state of a disk: either an error or its space readings. */
-  private record Answer(String fault, List<Reading> readings) {}
+  private record DiskState(String error, List<Reading> readings) {}
 
   /** Reads the state of the disk. May hang. */
-  private Answer ask() throws IOException {
-    boolean isThere = Files.exists(folder);
-    Path real = isThere ? folder.toRealPath() : folder;
-    MountWatch.State state = mount.look(real);
-    if (state == MountWatch.State.AT_ACCESS) {
-      open(real);
-      state = mount.look(real);
+  private DiskState readState() throws IOException {
+    boolean exists = Files.exists(folder);
+    Path real = exists ? folder.toRealPath() : folder;
+    MountWatch.State state = mount.currentState(real);
+    if (state == MountWatch.State.AUTOMOUNT_PENDING) {
+      triggerAutomount(real);
+      state = mount.currentState(real);
     }
     return switch (state) {
-      case NOT_MOUNTED, AT_ACCESS -> new Answer("not mounted", List.of());
-      case READ_ONLY -> new Answer("mounted read-only", List.of());
-      case RIGHT -> {
+      case NOT_MOUNTED, AUTOMOUNT_PENDING -> new DiskState("not mounted", List.of());
+      case READ_ONLY -> new DiskState("mounted read-only", List.of());
+      case MOUNTED -> {
         FileStore store = Files.getFileStore(folder);
-        yield new Answer(
+        yield new DiskState(
             "",
             readings(store.getTotalSpace(), store.getUnallocatedSpace(), store.getUsableSpace()));
       }
@@ -112,27 +112,27 @@ final class DiskCheck implements DetailedCheck {
   }
 
   /** Opens a mount point to trigger its automount. */
-  private static void open(Path mountPoint) throws IOException {
+  private static void triggerAutomount(Path mountPoint) throws IOException {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(mountPoint)) {
       Objects.requireNonNull(entries);
     }
   }
 
-  private Findings down(String why) {
-    return NamedFindings.of(new Reading(name + "_up", 0, HealthState.CRITICAL), why);
+  private Findings downFindings(String reason) {
+    return NamedFindings.of(new Reading(name + "_up", 0, HealthState.CRITICAL), reason);
   }
 
-  private Findings judged(List<Reading> space, OptionalLong inodesFree) {
+  private Findings evaluate(List<Reading> space, OptionalLong inodesFree) {
     List<Reading> readings = new ArrayList<>();
     List<Reading> details = new ArrayList<>();
     for (Reading reading : space) {
-      (isOwn || reading.name().equals(name + "_free_pct") ? readings : details).add(reading);
+      (isDataDisk || reading.name().equals(name + "_free_pct") ? readings : details).add(reading);
     }
     SortedMap<String, String> reasons = new TreeMap<>();
-    (isOwn ? details : readings).add(new Reading(name + "_up", 1_000, HealthState.OK));
+    (isDataDisk ? details : readings).add(new Reading(name + "_up", 1_000, HealthState.OK));
     if (inodesFree.isPresent()) {
       long percent = inodesFree.getAsLong();
-      Reading files = new Reading(name + "_inodes_free_pct", percent, inodesPct.judge(percent));
+      Reading files = new Reading(name + "_inodes_free_pct", percent, inodesPct.classify(percent));
       inodesLow = files.state() != HealthState.OK;
       (inodesLow ? readings : details).add(files);
       if (inodesLow) {
@@ -153,7 +153,7 @@ final class DiskCheck implements DetailedCheck {
     long megabytes = usableBytes / 1_000_000;
     return List.of(
         new Reading(name + "_pct", used, HealthState.OK),
-        new Reading(name + "_free_pct", free, freePct.judge(free)),
+        new Reading(name + "_free_pct", free, freePct.classify(free)),
         new Reading(name + "_free_mb", megabytes * 1_000, HealthState.OK));
   }
 }

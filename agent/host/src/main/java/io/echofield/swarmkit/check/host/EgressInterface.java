@@ -22,14 +22,15 @@ final class EgressInterface {
   }
 
   /** Binds a connection to the address of an interface, if one was chosen. */
-  static void bind(SocketChannel channel, Optional<String> via, InetAddress to) throws IOException {
-    if (via.isPresent()) {
-      channel.bind(new InetSocketAddress(address(via.get(), to), 0));
+  static void bind(SocketChannel channel, Optional<String> interfaceName, InetAddress target)
+      throws IOException {
+    if (interfaceName.isPresent()) {
+      channel.bind(new InetSocketAddress(address(interfaceName.get(), target), 0));
     }
   }
 
   /** Returns the interface's address of the same IP version as the target. */
-  static InetAddress address(String device, InetAddress to) throws IOException {
+  static InetAddress address(String device, InetAddress target) throws IOException {
     NetworkInterface found = NetworkInterface.getByName(device);
     if (found == null) {
       throw new IOException("no interface " + device);
@@ -39,7 +40,7 @@ final class EgressInterface {
     }
     return found
         .inetAddresses()
-        .filter(own -> own.getClass() == to.getClass())
+        .filter(own -> own.getClass() == target.getClass())
         .min((one, other) -> Boolean.compare(one.isLinkLocalAddress(), other.isLinkLocalAddress()))
         .orElseThrow(() -> new IOException(device + " has no address"));
   }

@@ -18,7 +18,7 @@ record FilePattern(Path pattern) {
   private static final Pattern WILDCARD = Pattern.compile("[*?]");
 
   /** Returns the deepest folder that holds all matching files. */
-  static Path folder(Path file) {
+  static Path baseFolder(Path file) {
     Path folder = file.getParent();
     while (isPattern(folder)) {
       folder = folder.getParent();
@@ -39,7 +39,7 @@ record FilePattern(Path pattern) {
    * Returns the part of a matching path from the first wildcard element onwards, such as {@code
    * station-7.csv}.
    */
-  Path open(Path file) {
+  Path wildcardPart(Path file) {
     int first = 0;
     while (first < pattern.getNameCount() - 1 && !isPattern(pattern.getName(first))) {
       first++;
@@ -72,7 +72,7 @@ record FilePattern(Path pattern) {
     AccessDeniedException[] denied = new AccessDeniedException[1];
     list(
         folder,
-        matcher(name),
+        compileGlob(name),
         entry -> {
           try {
             if (isLast) {
@@ -106,7 +106,7 @@ record FilePattern(Path pattern) {
     }
   }
 
-  private static Pattern matcher(String name) {
+  private static Pattern compileGlob(String name) {
     StringBuilder regex = new StringBuilder(name.startsWith(".") ? "" : "(?!\\.)");
     name.codePoints()
         .mapToObj(Character::toString)

@@ -28,8 +28,8 @@ public final class HostChecks {
         all(Path.of("/proc"), Path.of("/sys"), dataFolder, settings);
     Integer load = Integer.getInteger("echofield.fixed-load");
     if (load != null) {
-      Hysteresis judge = Hysteresis.high(settings.thresholds().loadPerCore());
-      checks.put("load", deadlineNanos -> List.of(LoadCheck.reading(load, 1, judge)));
+      Hysteresis hysteresis = Hysteresis.high(settings.thresholds().loadPerCore());
+      checks.put("load", deadlineNanos -> List.of(LoadCheck.reading(load, 1, hysteresis)));
     }
     return checks;
   }
@@ -57,12 +57,12 @@ public final class HostChecks {
       checks.put("load", LoadCheck.ofJvm(thresholds.loadPerCore()));
       checks.put("memory", new JvmMemoryCheck(thresholds.memoryPct()));
     }
-    Map<String, ScheduledCheck> named = new TreeMap<>();
+    Map<String, ScheduledCheck> checkByName = new TreeMap<>();
     for (NamedCheck check : settings.named()) {
-      Optional<ScheduledCheck> after = check.after().map(named::get);
-      named.put(check.name(), new ScheduledCheck(check, settings.cycleMillis(), after));
+      Optional<ScheduledCheck> dependency = check.after().map(checkByName::get);
+      checkByName.put(check.name(), new ScheduledCheck(check, settings.cycleMillis(), dependency));
     }
-    checks.putAll(named);
+    checks.putAll(checkByName);
     return checks;
   }
 

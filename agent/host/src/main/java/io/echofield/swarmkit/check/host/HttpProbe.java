@@ -25,7 +25,7 @@ final class HttpProbe {
   private static final int LINE_BYTES_MAX = 64;
 
   /** Status that is assumed for a server that responds, but whose TLS handshake fails. */
-  static final int ANSWERS = 200;
+  static final int ASSUMED_STATUS = 200;
 
   /** The JDK's message for a server that answers without TLS. */
   private static final String NO_TLS = "Unsupported or unrecognized SSL message";
@@ -33,10 +33,10 @@ final class HttpProbe {
   private HttpProbe() {}
 
   /**
-   * Returns the response status, or {@link #ANSWERS} if the server supports only a TLS version that
-   * this JVM disables: the failed handshake still shows that it responds. Does not verify
-   * certificates, because it sends nothing secret, and devices and local services use self-signed
-   * ones. Interruptible.
+   * Returns the response status, or {@link #ASSUMED_STATUS} if the server supports only a TLS
+   * version that this JVM disables: the failed handshake still shows that it responds. Does not
+   * verify certificates, because it sends nothing secret, and devices and local services use
+   * self-signed ones. Interruptible.
    *
    * @throws IOException with a user-facing message if there is no response
    */
@@ -56,7 +56,7 @@ final class HttpProbe {
           secure.startHandshake();
         } catch (SSLException e) {
           if (isFromTlsServer(e)) {
-            return ANSWERS;
+            return ASSUMED_STATUS;
           }
           throw e;
         }

@@ -8,13 +8,13 @@ import io.echofield.swarmkit.core.health.HealthState;
  * a threshold does not change its state in every cycle.
  */
 final class Hysteresis {
-  private static final int MARGIN_PART = 10;
+  private static final int MARGIN_DIVISOR = 10;
 
   private final Limit limit;
   private final boolean badWhenHigh;
 
   /** The previous state. Volatile, because successive runs of a check use different threads. */
-  private volatile HealthState last = HealthState.OK;
+  private volatile HealthState lastState = HealthState.OK;
 
   private Hysteresis(Limit limit, boolean badWhenHigh) {
     this.limit = limit;
@@ -31,16 +31,16 @@ final class Hysteresis {
     return new Hysteresis(limit, false);
   }
 
-  HealthState judge(long milli) {
-    long margin = Math.abs(limit.criticalMilli() - limit.degradedMilli()) / MARGIN_PART;
+  HealthState classify(long milli) {
+    long margin = Math.abs(limit.criticalMilli() - limit.degradedMilli()) / MARGIN_DIVISOR;
     HealthState now = state(milli);
-    HealthState soon = state(badWhenHigh ? milli + margin : milli - margin);
-    HealthState kept = soon.compareTo(last) < 0 ? soon : last;
-    last = now.worse(kept);
-    return last;
+    HealthState withMargin = state(badWhenHigh ? milli + margin : milli - margin);
+    HealthState kept = withMargin.compareTo(lastState) < 0 ? withMargin : lastState;
+    lastState = now.worse(kept);
+    return lastState;
   }
 
   private HealthState state(long milli) {
-    return badWhenHigh ? limit.judgeHigh(milli) : limit.judgeLow(milli);
+    return badWhenHigh ? limit.classifyHigh(milli) : limit.classifyLow(milli);
   }
 }

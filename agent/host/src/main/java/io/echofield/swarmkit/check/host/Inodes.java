@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
  */
 final class Inodes {
   private static final Pattern COUNTS = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})\\s*");
-  private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final Path folder;
   private OptionalLong percentMilli = OptionalLong.empty();
-  private long askedNanos;
-  private boolean hasAsked;
+  private long lastMeasuredNanos;
+  private boolean hasMeasured;
 
   Inodes(Path folder) {
     this.folder = folder;
@@ -31,31 +31,31 @@ final class Inodes {
   /**
    * Returns the share of free inodes in thousandths of a percent; empty if the disk has no limit.
    *
-   * @param now whether to measure again instead of returning the last value
+   * @param refresh whether to measure again instead of returning the last value
    */
-  OptionalLong freePct(boolean now, long deadlineNanos) throws InterruptedException {
-    if (now || !hasAsked || System.nanoTime() - askedNanos > PAUSE_NANOS) {
-      hasAsked = true;
-      askedNanos = System.nanoTime();
-      percentMilli = ask(deadlineNanos);
+  OptionalLong freePct(boolean refresh, long deadlineNanos) throws InterruptedException {
+    if (refresh || !hasMeasured || System.nanoTime() - lastMeasuredNanos > INTERVAL_NANOS) {
+      hasMeasured = true;
+      lastMeasuredNanos = System.nanoTime();
+      percentMilli = measure(deadlineNanos);
     }
     return percentMilli;
   }
 
-  private OptionalLong ask(long deadlineNanos) throws InterruptedException {
+  private OptionalLong measure(long deadlineNanos) throws InterruptedException {
     Optional<String> stat = ProgramFile.find("/usr/bin/stat", "/bin/stat");
     if (stat.isEmpty()) {
       return OptionalLong.empty();
     }
     try {
       List<String> command = List.of(stat.get(), "-f", "-c", "%c %d", "--", folder.toString());
-      return percent(Program.run(command, deadlineNanos).output());
+      return parsePercent(Program.run(command, deadlineNanos).output());
     } catch (IOException e) {
       return OptionalLong.empty(); // The disk check still reports the free space.
     }
   }
 
-  private static OptionalLong percent(String output) {
+  private static OptionalLong parsePercent(String output) {
     Matcher counts = COUNTS.matcher(output);
     if (!counts.matches() || Long.parseLong(counts.group(1)) == 0) {
       return OptionalLong.empty();

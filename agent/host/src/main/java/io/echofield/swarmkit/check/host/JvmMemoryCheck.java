@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
  */
 final class JvmMemoryCheck implements HealthCheck {
   private static final Path VM_STAT = Path.of("/usr/bin/vm_stat");
-  private static final Pattern PAGE = Pattern.compile("page size of ([0-9]{1,9}) bytes");
+  private static final Pattern PAGE_SIZE = Pattern.compile("page size of ([0-9]{1,9}) bytes");
 
-  private final Hysteresis judge;
+  private final Hysteresis hysteresis;
 
   JvmMemoryCheck(Limit limit) {
-    this.judge = Hysteresis.high(limit);
+    this.hysteresis = Hysteresis.high(limit);
   }
 
   @Override
@@ -36,7 +36,7 @@ final class JvmMemoryCheck implements HealthCheck {
       return List.of();
     }
     long available = availableOnMac(deadlineNanos).orElse(system.getFreeMemorySize());
-    return List.of(MemoryCheck.reading(total - Math.min(total, available), total, judge));
+    return List.of(MemoryCheck.reading(total - Math.min(total, available), total, hysteresis));
   }
 
   /**
@@ -47,7 +47,7 @@ final class JvmMemoryCheck implements HealthCheck {
       return OptionalLong.empty();
     }
     try {
-      return available(Program.run(List.of(VM_STAT.toString()), deadlineNanos).output());
+      return parseAvailableBytes(Program.run(List.of(VM_STAT.toString()), deadlineNanos).output());
     } catch (IOException e) {
       return OptionalLong.empty(); // The caller falls back to the free memory that the JVM reports.
     } catch (InterruptedException e) {
@@ -57,8 +57,8 @@ final class JvmMemoryCheck implements HealthCheck {
   }
 
   /** Parses the output of {@code vm_stat} into the number of bytes available without swapping. */
-  static OptionalLong available(String vmStat) {
-    Matcher page = PAGE.matcher(vmStat);
+  static OptionalLong parseAvailableBytes(String vmStat) {
+    Matcher page = PAGE_SIZE.matcher(vmStat);
     if (!page.find()) {
       return OptionalLong.empty();
     }

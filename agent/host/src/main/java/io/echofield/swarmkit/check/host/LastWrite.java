@@ -28,7 +28,7 @@ final class LastWrite {
   /**
    * How far a modification time may be in the future. A later one is attributed to a wrong clock.
    */
-  private static final long AHEAD_MILLIS_MAX = 60_000;
+  private static final long FUTURE_MILLIS_MAX = 60_000;
 
   private static final String DATE = "[-._]?[0-9]{4}[-._]?[0-9]{2}[-._]?[0-9]{2}[-._0-9T]*";
   private static final String COMPRESSED = "(\\.(gz|xz|bz2|zst|lz4|Z))?";
@@ -36,21 +36,21 @@ final class LastWrite {
   // Set at construction.
   private final Path file;
   private final FilePattern pattern;
-  private final Pattern rotated;
+  private final Pattern rotatedNames;
 
   // Set once a file has been found.
-  private Optional<Trace> last = Optional.empty();
-  private long writtenNanos;
+  private Optional<FileSnapshot> lastSnapshot = Optional.empty();
+  private long lastWriteNanos;
 
   // Set by each search.
-  private long searchedNanos;
+  private long lastSearchNanos;
   private long pauseNanos = Long.MIN_VALUE;
 
   /** Creates a tracker for {@code file}, an absolute path that may contain wildcards. */
   LastWrite(Path file) {
     this.file = file;
     this.pattern = new FilePattern(file);
-    this.rotated = rotated(String.valueOf(file.getFileName()));
+    this.rotatedNames = rotatedNamePattern(String.valueOf(file.getFileName()));
   }
 
   /**
@@ -63,74 +63,75 @@ final class LastWrite {
   /**
    * Checks the files and returns the time since the last write.
    *
-   * @param usualMillis if the last write is at most this old, the search for newer files is skipped
+   * @param toleratedMillis if the last write is at most this old, the search for newer files is
+   *     skipped
    * @return empty if no such file has ever been seen
    */
-  Optional<Silence> look(long usualMillis) throws IOException {
+  Optional<Silence> poll(long toleratedMillis) throws IOException {
     boolean isPattern = FilePattern.isPattern(file) && !Files.exists(file);
     if (isPattern) {
-      lookAtMatches(usualMillis);
+      pollMatches(toleratedMillis);
     } else {
-      lookAtLog();
+      pollLog();
     }
-    return last.map(
+    return lastSnapshot.map(
         written -> {
-          Path name = isPattern ? pattern.open(written.path()) : file.getFileName();
-          boolean isThere = Files.exists(written.path());
-          return new Silence(silentMillis(), isThere ? Optional.of(name) : Optional.empty());
+          Path name = isPattern ? pattern.wildcardPart(written.path()) : file.getFileName();
+          boolean exists = Files.exists(written.path());
+          return new Silence(silentMillis(), exists ? Optional.of(name) : Optional.empty());
         });
   }
 
-  private void lookAtMatches(long usualMillis) throws IOException {
-    if (last.isPresent()) {
-      trace(last.get().path()).ifPresent(this::note);
+  private void pollMatches(long toleratedMillis) throws IOException {
+    if (lastSnapshot.isPresent()) {
+      snapshot(lastSnapshot.get().path()).ifPresent(this::update);
     }
-    if (last.isEmpty() || silentMillis() > usualMillis) {
-      newest(pattern::visit, 0).ifPresent(this::note);
+    if (lastSnapshot.isEmpty() || silentMillis() > toleratedMillis) {
+      newest(pattern::visit, 0).ifPresent(this::update);
     }
   }
 
-  private void lookAtLog() throws IOException {
-    Optional<Trace> now = trace(file);
+  private void pollLog() throws IOException {
+    Optional<FileSnapshot> now = snapshot(file);
     if (now.filter(trace -> trace.bytes() > 0).isEmpty()) {
       // The log may have been rotated, with nothing written to the new file yet.
-      Optional<Trace> before =
-          newest(visitor -> FilePattern.list(file.getParent(), rotated, visitor), 1);
-      if (before.isEmpty() && last.isPresent() && !last.get().path().equals(file)) {
-        before = trace(last.get().path());
+      Optional<FileSnapshot> before =
+          newest(visitor -> FilePattern.list(file.getParent(), rotatedNames, visitor), 1);
+      if (before.isEmpty() && lastSnapshot.isPresent() && !lastSnapshot.get().path().equals(file)) {
+        before = snapshot(lastSnapshot.get().path());
       }
       now = before.isPresent() ? before : now;
     }
-    now.ifPresent(this::note);
+    now.ifPresent(this::update);
   }
 
   private long silentMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - writtenNanos);
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastWriteNanos);
   }
 
   /** Records the most recently written file and the time of the write. */
-  private void note(Trace now) {
+  private void update(FileSnapshot now) {
     long nowNanos = System.nanoTime();
     long byClock = nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, now.ageMillis()));
-    if (last.isEmpty()) {
-      writtenNanos = byClock;
-    } else if (now.isUnchanged(last.get())) {
+    if (lastSnapshot.isEmpty()) {
+      lastWriteNanos = byClock;
+    } else if (now.isUnchanged(lastSnapshot.get())) {
       // Nothing was written, although the file may have been renamed.
-    } else if (now.isSameFile(last.get()) || now.path().equals(last.get().path())) {
+    } else if (now.isSameFile(lastSnapshot.get()) || now.path().equals(lastSnapshot.get().path())) {
       // Log rotation may leave an empty file, which is not a write by the service.
-      boolean isEmptied = now.bytes() == 0 && last.get().bytes() > 0;
-      writtenNanos = isEmptied ? writtenNanos : nowNanos;
-    } else if (!isCopy(now, last.get())) {
-      writtenNanos = Math.max(byClock - nowNanos, writtenNanos - nowNanos) + nowNanos;
+      boolean isEmptied = now.bytes() == 0 && lastSnapshot.get().bytes() > 0;
+      lastWriteNanos = isEmptied ? lastWriteNanos : nowNanos;
+    } else if (!isCopy(now, lastSnapshot.get())) {
+      lastWriteNanos = Math.max(byClock - nowNanos, lastWriteNanos - nowNanos) + nowNanos;
     }
-    last = Optional.of(now);
+    lastSnapshot = Optional.of(now);
   }
 
   /**
    * Whether a rotated log is a copy made by logrotate, whose modification time is that of the
    * copying.
    */
-  private boolean isCopy(Trace now, Trace before) {
+  private boolean isCopy(FileSnapshot now, FileSnapshot before) {
     return before.path().equals(file) && now.bytes() == before.bytes();
   }
 
@@ -142,17 +143,17 @@ final class LastWrite {
    * Returns the most recently written file of at least {@code bytesMin} bytes; empty if there is
    * none, or during the pause after a search.
    */
-  private Optional<Trace> newest(Search search, long bytesMin) throws IOException {
-    long begunNanos = System.nanoTime();
-    if (begunNanos - searchedNanos < pauseNanos) {
+  private Optional<FileSnapshot> newest(Search fileSearch, long bytesMin) throws IOException {
+    long startNanos = System.nanoTime();
+    if (startNanos - lastSearchNanos < pauseNanos) {
       return Optional.empty();
     }
-    Trace[] newest = new Trace[1];
+    FileSnapshot[] newest = new FileSnapshot[1];
     try {
-      search.run(
+      fileSearch.run(
           path -> {
-            Optional<Trace> found =
-                trace(path).filter(trace -> !trace.isFolder() && trace.bytes() >= bytesMin);
+            Optional<FileSnapshot> found =
+                snapshot(path).filter(trace -> !trace.isFolder() && trace.bytes() >= bytesMin);
             if (found.isPresent() && (newest[0] == null || found.get().isNewer(newest[0]))) {
               newest[0] = found.get();
             }
@@ -162,16 +163,17 @@ final class LastWrite {
         throw e;
       }
     }
-    searchedNanos = System.nanoTime();
-    pauseNanos = (searchedNanos - begunNanos) * PAUSE_FACTOR;
+    lastSearchNanos = System.nanoTime();
+    pauseNanos = (lastSearchNanos - startNanos) * PAUSE_FACTOR;
     return Optional.ofNullable(newest[0]);
   }
 
-  private static Optional<Trace> trace(Path path) throws IOException {
+  private static Optional<FileSnapshot> snapshot(Path path) throws IOException {
     try {
       BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
       return Optional.of(
-          new Trace(path, now.fileKey(), now.lastModifiedTime(), now.size(), now.isDirectory()));
+          new FileSnapshot(
+              path, now.fileKey(), now.lastModifiedTime(), now.size(), now.isDirectory()));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -182,7 +184,7 @@ final class LastWrite {
    * {@code a-DATE.log}. Of the form {@code a.N.log}, only {@code a.1.log} matches, because {@code
    * a.7.log} may be the log of another service.
    */
-  private static Pattern rotated(String name) {
+  private static Pattern rotatedNamePattern(String name) {
     int dot = name.lastIndexOf('.');
     String end = dot > 0 ? name.substring(dot) : "";
     String begin = name.substring(0, name.length() - end.length());
@@ -196,25 +198,28 @@ final class LastWrite {
    *
    * @param key identifies the file across renames; null if the file system has no such key
    */
-  private record Trace(Path path, Object key, FileTime changed, long bytes, boolean isFolder) {
-    boolean isSameFile(Trace other) {
+  private record FileSnapshot(
+      Path path, Object key, FileTime modifiedTime, long bytes, boolean isFolder) {
+    boolean isSameFile(FileSnapshot other) {
       return key != null && key.equals(other.key);
     }
 
-    boolean isUnchanged(Trace other) {
+    boolean isUnchanged(FileSnapshot other) {
       return (isSameFile(other) || path.equals(other.path))
-          && changed.equals(other.changed)
+          && modifiedTime.equals(other.modifiedTime)
           && bytes == other.bytes;
     }
 
     long ageMillis() {
-      return System.currentTimeMillis() - changed.toMillis();
+      return System.currentTimeMillis() - modifiedTime.toMillis();
     }
 
-    boolean isNewer(Trace other) {
-      boolean isAhead = ageMillis() < -AHEAD_MILLIS_MAX;
-      boolean isOtherAhead = other.ageMillis() < -AHEAD_MILLIS_MAX;
-      return isAhead == isOtherAhead ? changed.compareTo(other.changed) > 0 : isOtherAhead;
+    boolean isNewer(FileSnapshot other) {
+      boolean isAhead = ageMillis() < -FUTURE_MILLIS_MAX;
+      boolean isOtherAhead = other.ageMillis() < -FUTURE_MILLIS_MAX;
+      return isAhead == isOtherAhead
+          ? modifiedTime.compareTo(other.modifiedTime) > 0
+          : isOtherAhead;
     }
   }
 }

@@ -14,7 +14,7 @@ public record Limit(long degradedMilli, long criticalMilli) {
   }
 
   /** Classifies a reading that is bad when high. */
-  HealthState judgeHigh(long milli) {
+  HealthState classifyHigh(long milli) {
     if (milli >= criticalMilli) {
       return HealthState.CRITICAL;
     }
@@ -22,7 +22,7 @@ public record Limit(long degradedMilli, long criticalMilli) {
   }
 
   /** Classifies a reading that is bad when low. */
-  HealthState judgeLow(long milli) {
+  HealthState classifyLow(long milli) {
     if (milli <= criticalMilli) {
       return HealthState.CRITICAL;
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * apply per CPU.
  */
 final class LoadCheck implements HealthCheck {
-  private static final Pattern FIRST = Pattern.compile("^([0-9]{1,9}\\.[0-9]{1,3}) ");
+  private static final Pattern ONE_MINUTE_LOAD = Pattern.compile("^([0-9]{1,9}\\.[0-9]{1,3}) ");
 
   private final Path file;
   private final Path sys;
@@ -31,7 +31,7 @@ final class LoadCheck implements HealthCheck {
   public List<Reading> run(long deadlineNanos) throws CheckException {
     String text =
         KernelFiles.text(file).orElseThrow(() -> new CheckException("cannot read " + file));
-    Matcher first = FIRST.matcher(text);
+    Matcher first = ONE_MINUTE_LOAD.matcher(text);
     if (!first.find()) {
       throw new CheckException(file + " does not begin with a load average");
     }
@@ -54,6 +54,6 @@ final class LoadCheck implements HealthCheck {
 
   static Reading reading(double load, int processors, Hysteresis perProcessor) {
     long milli = Math.round(load * 1_000);
-    return new Reading("load1", milli, perProcessor.judge(milli / processors));
+    return new Reading("load1", milli, perProcessor.classify(milli / processors));
   }
 }

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.machine.service.Services;
  * @param service name of a systemd unit, an init script or a container
  * @param startMillis grace period for the service to start
  */
-public record LocalService(String service, ServiceProbe proof, long startMillis)
+public record LocalService(String service, ServiceProbe probe, long startMillis)
     implements NamedCheck.Subject {
   public static final String LONGEST_SUFFIX = "_starting";
   public static final long START_MILLIS = 30_000;
@@ -25,7 +25,7 @@ public record LocalService(String service, ServiceProbe proof, long startMillis)
 
   @Override
   public String text() {
-    return service + ": " + proof.text();
+    return service + ": " + probe.text();
   }
 
   @Override

@@ -22,20 +22,20 @@ import java.util.regex.Pattern;
 final class MemoryCheck implements DetailedCheck {
   private final Path file;
   private final ControlGroup group;
-  private final Hysteresis judge;
+  private final Hysteresis hysteresis;
 
   MemoryCheck(Path proc, Path sys, Limit limit) {
     this.file = proc.resolve("meminfo");
     this.group = new ControlGroup(proc, sys);
-    this.judge = Hysteresis.high(limit);
+    this.hysteresis = Hysteresis.high(limit);
   }
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     String text =
         KernelFiles.text(file).orElseThrow(() -> new CheckException("cannot read " + file));
-    OptionalLong totalBytes = bytes(text, "MemTotal");
-    OptionalLong available = bytes(text, "MemAvailable");
+    OptionalLong totalBytes = parseBytes(text, "MemTotal");
+    OptionalLong available = parseBytes(text, "MemAvailable");
     if (available.isEmpty()) {
       available = sum(text, "MemFree", "Buffers", "Cached");
     }
@@ -44,26 +44,26 @@ final class MemoryCheck implements DetailedCheck {
     }
     long total = totalBytes.getAsLong();
     long free = available.getAsLong();
-    Optional<ControlGroup.Memory> limited = group.tightest(total);
+    Optional<ControlGroup.Memory> limited = group.tightestLimit(total);
     if (limited.isPresent()) {
       total = limited.get().limitBytes();
       free = Math.min(free, limited.get().freeBytes());
     }
-    Reading reading = reading(total - free, total, judge);
-    boolean explains = limited.isPresent() && reading.state() != HealthState.OK;
+    Reading reading = reading(total - free, total, hysteresis);
+    boolean mentionsLimit = limited.isPresent() && reading.state() != HealthState.OK;
     return NamedFindings.of(
-        reading, explains ? "of the " + total / 1_000_000 + " MB allowed here" : "");
+        reading, mentionsLimit ? "of the " + total / 1_000_000 + " MB allowed here" : "");
   }
 
-  static Reading reading(long used, long total, Hysteresis judge) {
+  static Reading reading(long used, long total, Hysteresis hysteresis) {
     long percent = ReadingMath.percentMilli(Math.max(0, used), total);
-    return new Reading("mem_pct", percent, judge.judge(percent));
+    return new Reading("mem_pct", percent, hysteresis.classify(percent));
   }
 
   private static OptionalLong sum(String text, String... names) {
     long sum = 0;
     for (String name : names) {
-      OptionalLong part = bytes(text, name);
+      OptionalLong part = parseBytes(text, name);
       if (part.isEmpty()) {
         return part;
       }
@@ -72,7 +72,7 @@ final class MemoryCheck implements DetailedCheck {
     return OptionalLong.of(sum);
   }
 
-  static OptionalLong bytes(String text, String name) {
+  static OptionalLong parseBytes(String text, String name) {
     Matcher line = Pattern.compile("(?m)^" + name + ":\\s+([0-9]{1,15}) kB$").matcher(text);
     return line.find()
         ? OptionalLong.of(Long.parseLong(line.group(1)) * 1_024)

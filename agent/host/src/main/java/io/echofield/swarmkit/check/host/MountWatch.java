@@ -15,8 +15,8 @@ final class MountWatch {
 
   private final Path proc;
   private final Optional<Boolean> isMount;
-  private final MountTable planned;
-  private Optional<Path> expected = Optional.empty();
+  private final MountTable configuredMounts;
+  private Optional<Path> expectedMountPoint = Optional.empty();
 
   /**
    * Creates the watch; {@code isMount} is whether the folder itself is a mount point, or empty if
@@ -25,47 +25,49 @@ final class MountWatch {
   MountWatch(Path proc, Path fstab, Optional<Boolean> isMount) {
     this.proc = proc;
     this.isMount = isMount;
-    this.planned = MountTable.planned(fstab);
+    this.configuredMounts = MountTable.planned(fstab);
   }
 
   /** How the folder is mounted. */
   enum State {
-    RIGHT,
+    MOUNTED,
     NOT_MOUNTED,
     READ_ONLY,
     /** An automatic mount that the next access will mount. */
-    AT_ACCESS
+    AUTOMOUNT_PENDING
   }
 
   /**
    * Returns how the folder is mounted now.
    *
-   * @param real the folder without symbolic links, or as given if it does not exist
+   * @param realPath the folder without symbolic links, or as given if it does not exist
    */
-  State look(Path real) {
-    Optional<MountTable.Mount> now = MountTable.now(proc).of(real);
+  State currentState(Path realPath) {
+    Optional<MountTable.Mount> now = MountTable.now(proc).of(realPath);
     if (now.isEmpty()) {
-      return State.RIGHT; // this system does not report mounts
+      return State.MOUNTED; // this system does not report mounts
     }
     Path point = now.get().point();
-    if (!point.startsWith(expected(real, point))) {
+    if (!point.startsWith(expectedMountPoint(realPath, point))) {
       return State.NOT_MOUNTED;
     }
     if (now.get().automatic()) {
-      return State.AT_ACCESS;
+      return State.AUTOMOUNT_PENDING;
     }
-    boolean meant = planned.of(real).map(MountTable.Mount::readOnly).orElse(false);
-    return now.get().readOnly() && !meant ? State.READ_ONLY : State.RIGHT;
+    boolean configuredReadOnly =
+        configuredMounts.of(realPath).map(MountTable.Mount::readOnly).orElse(false);
+    return now.get().readOnly() && !configuredReadOnly ? State.READ_ONLY : State.MOUNTED;
   }
 
-  private Path expected(Path real, Path seen) {
+  private Path expectedMountPoint(Path realPath, Path currentMountPoint) {
     if (isMount.isPresent()) {
-      return isMount.get() ? real : ROOT;
+      return isMount.get() ? realPath : ROOT;
     }
-    if (expected.isEmpty()) {
-      Path plan = planned.of(real).map(MountTable.Mount::point).orElse(ROOT);
-      expected = Optional.of(seen.startsWith(plan) ? seen : plan);
+    if (expectedMountPoint.isEmpty()) {
+      Path plan = configuredMounts.of(realPath).map(MountTable.Mount::point).orElse(ROOT);
+      expectedMountPoint =
+          Optional.of(currentMountPoint.startsWith(plan) ? currentMountPoint : plan);
     }
-    return expected.get();
+    return expectedMountPoint.get();
   }
 }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 final class NamedFindings {
   static final SortedMap<String, String> NO_REASONS = Collections.emptySortedMap();
 
-  /** Suffix that marks a reason as a timeout. {@link #timed} appends the time waited. */
+  /** Suffix that marks a reason as a timeout. {@link #withWaitTime} appends the time waited. */
   static final String NO_ANSWER = "no answer";
 
   /** Maximum length of a reason. Longer ones are truncated. */
@@ -20,20 +20,22 @@ final class NamedFindings {
   private NamedFindings() {}
 
   /** Returns the error message, with the time waited appended if it is a timeout. */
-  static String timed(String fault, long waitedNanos) {
-    return fault.endsWith(NO_ANSWER) ? fault + " in " + ReadingMath.span(waitedNanos) : fault;
+  static String withWaitTime(String error, long waitedNanos) {
+    return error.endsWith(NO_ANSWER)
+        ? error + " in " + ReadingMath.formatDuration(waitedNanos)
+        : error;
   }
 
   static Findings of(Reading reading, String reason) {
-    return new Findings(List.of(reading), List.of(), why(reading, reason));
+    return new Findings(List.of(reading), List.of(), reasonMap(reading, reason));
   }
 
   /** Returns findings with one detail: a reading that stays on this node, for rules and display. */
   static Findings detail(Reading reading, String reason) {
-    return new Findings(List.of(), List.of(reading), why(reading, reason));
+    return new Findings(List.of(), List.of(reading), reasonMap(reading, reason));
   }
 
-  static SortedMap<String, String> why(Reading reading, String reason) {
+  static SortedMap<String, String> reasonMap(Reading reading, String reason) {
     SortedMap<String, String> reasons = new TreeMap<>();
     if (!reason.isEmpty()) {
       String line = reason.replaceAll("\\p{Cntrl}+", " ");

@@ -26,42 +26,43 @@ final class PluginCheck implements DetailedCheck {
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
-    long begun = System.nanoTime();
-    Program.Ended ended = ended(deadlineNanos);
-    if (ended.late()) {
+    long startNanos = System.nanoTime();
+    Program.Ended result = runPlugin(deadlineNanos);
+    if (result.late()) {
       throw new CheckException(
           "the plugin timed out after "
-              + ReadingMath.span(deadlineNanos - begun)
+              + ReadingMath.formatDuration(deadlineNanos - startNanos)
               + "; give it a longer timeout, up to 15s: health.checks.plugin."
               + name
               + ".timeout");
     }
-    PluginOutput output = new PluginOutput(ended.output(), ended.errors());
+    PluginOutput output = new PluginOutput(result.output(), result.errors());
     String line = output.text();
     Reading up =
-        switch (ended.exit()) {
+        switch (result.exit()) {
           case 0 -> new Reading(name + "_up", 1_000, HealthState.OK);
           case 1 -> new Reading(name + "_up", 1_000, HealthState.DEGRADED);
           case 2 -> new Reading(name + "_up", 0, HealthState.CRITICAL);
           default ->
               throw new CheckException(
-                  "cannot check: " + (line.isEmpty() ? "exit code " + ended.exit() : line));
+                  "cannot check: " + (line.isEmpty() ? "exit code " + result.exit() : line));
         };
     PluginNumbers numbers = output.numbers(name);
     SortedMap<String, String> reasons = numbers.reasons();
     reasons.putAll(
-        NamedFindings.why(up, up.state() == HealthState.OK ? lost(ended, numbers) : line));
+        NamedFindings.reasonMap(
+            up, up.state() == HealthState.OK ? describeDropped(result, numbers) : line));
     return new Findings(List.of(up), numbers.readings(), reasons);
   }
 
   /** Describes the plugin output that was dropped; empty if there was none. */
-  private static String lost(Program.Ended ended, PluginNumbers numbers) {
-    return ended.output().getBytes(StandardCharsets.UTF_8).length >= Program.OUTPUT_BYTES_MAX
+  private static String describeDropped(Program.Ended result, PluginNumbers numbers) {
+    return result.output().getBytes(StandardCharsets.UTF_8).length >= Program.OUTPUT_BYTES_MAX
         ? "the output is too long; its middle was dropped"
-        : numbers.leftOut().orElse("");
+        : numbers.droppedMessage().orElse("");
   }
 
-  private Program.Ended ended(long deadlineNanos) throws CheckException {
+  private Program.Ended runPlugin(long deadlineNanos) throws CheckException {
     try {
       return Program.runApart(command, deadlineNanos);
     } catch (IOException e) {

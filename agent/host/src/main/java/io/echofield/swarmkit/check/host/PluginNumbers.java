@@ -29,7 +29,7 @@ final class PluginNumbers {
    * Matches at every equals sign, with its label and number if it has them. The lookbehinds keep a
    * search from starting again inside a label, which is quadratic.
    */
-  private static final Pattern PART =
+  private static final Pattern LABELLED_VALUE =
       Pattern.compile(
           "(?:(?<!')'((?:[^']++|'')++)'|(?:\\G|(?<![^\\s'=|]))([^\\s'=|]++))?"
               + "=([+-]?(?:[0-9]++(?:[.,][0-9]++)?+|\\.[0-9]++)(?:[eE][+-]?[0-9]++)?+"
@@ -37,33 +37,33 @@ final class PluginNumbers {
               + "(?![.,:][0-9]|[xX][0-9a-fA-F]))?");
 
   private static final int NUMBER_CHARACTERS_MAX = 400;
-  private static final double HIGHEST = 9e15;
+  private static final double VALUE_MAX = 9e15;
   private static final int NAME_CHARACTERS_MAX = 32;
 
   /** One performance value; {@code milli} is empty if it is not a number or is out of range. */
   private record Value(String label, Optional<Long> milli) {}
 
-  private final String check;
+  private final String checkName;
   private final SortedMap<String, Reading> readings = new TreeMap<>();
   private final SortedMap<String, String> reasons = new TreeMap<>();
-  private final List<String> unreadable = new ArrayList<>();
-  private final List<String> surplus = new ArrayList<>();
+  private final List<String> invalidLabels = new ArrayList<>();
+  private final List<String> excessLabels = new ArrayList<>();
 
   /** Parses lines of performance data. */
-  PluginNumbers(String check, List<String> data) {
-    this.check = check;
+  PluginNumbers(String checkName, List<String> data) {
+    this.checkName = checkName;
     List<Value> unnamed = new ArrayList<>();
     for (String line : data) {
-      for (Matcher part = PART.matcher(line); part.find(); ) {
-        Value value = value(part);
+      for (Matcher part = LABELLED_VALUE.matcher(line); part.find(); ) {
+        Value value = parseValue(part);
         if (value.milli().isEmpty()) {
-          unreadable.add(value.label());
+          invalidLabels.add(value.label());
         } else if (readings.size() >= NUMBERS_MAX) {
-          surplus.add(value.label());
-        } else if (isFree(usualName(value.label()))) {
-          Reading reading = add(usualName(value.label()), value.milli().get());
-          if (legal(value.label()).isEmpty()) {
-            reasons.putAll(NamedFindings.why(reading, "label " + value.label()));
+          excessLabels.add(value.label());
+        } else if (isNameAvailable(defaultName(value.label()))) {
+          Reading reading = add(defaultName(value.label()), value.milli().get());
+          if (sanitise(value.label()).isEmpty()) {
+            reasons.putAll(NamedFindings.reasonMap(reading, "label " + value.label()));
           }
         } else {
           unnamed.add(value);
@@ -73,8 +73,8 @@ final class PluginNumbers {
     // Resolve name collisions last, so that no value loses the default name that a rule may refer
     // to.
     unnamed.forEach(this::addRenamed);
-    if (leftOut().isPresent()) {
-      addLeftOut();
+    if (droppedMessage().isPresent()) {
+      addDroppedCount();
     }
   }
 
@@ -89,15 +89,15 @@ final class PluginNumbers {
   }
 
   /** Returns a message with the number of dropped values; empty if none were dropped. */
-  Optional<String> leftOut() {
-    int count = unreadable.size() + surplus.size();
+  Optional<String> droppedMessage() {
+    int count = invalidLabels.size() + excessLabels.size();
     if (count == 0) {
       return Optional.empty();
     }
     return Optional.of(count == 1 ? "1 value is left out" : count + " values are left out");
   }
 
-  private static Value value(Matcher part) {
+  private static Value parseValue(Matcher part) {
     String label = part.group(1) == null ? part.group(2) : part.group(1);
     return label == null
         ? new Value("a value without a label", Optional.empty())
@@ -112,7 +112,7 @@ final class PluginNumbers {
     // Check the magnitude as a double first, because rounding a BigDecimal with a huge exponent is
     // slow.
     double size = Math.abs(Double.parseDouble(plain));
-    if (size > HIGHEST) {
+    if (size > VALUE_MAX) {
       return Optional.empty();
     }
     return Optional.of(
@@ -126,28 +126,29 @@ final class PluginNumbers {
 
   private void addRenamed(Value value) {
     if (readings.size() >= NUMBERS_MAX) {
-      surplus.add(value.label());
+      excessLabels.add(value.label());
     } else {
-      Reading reading = add(otherName(value.label()), value.milli().orElseThrow());
-      reasons.putAll(NamedFindings.why(reading, "label " + value.label()));
+      Reading reading = add(fallbackName(value.label()), value.milli().orElseThrow());
+      reasons.putAll(NamedFindings.reasonMap(reading, "label " + value.label()));
     }
   }
 
-  private void addLeftOut() {
+  private void addDroppedCount() {
     List<String> causes = new ArrayList<>();
-    if (!surplus.isEmpty()) {
+    if (!excessLabels.isEmpty()) {
       causes.add(
-          Texts.format("a plugin has at most %d numbers: %s", NUMBERS_MAX, firstOf(surplus)));
+          Texts.format(
+              "a plugin has at most %d numbers: %s", NUMBERS_MAX, abbreviate(excessLabels)));
     }
-    if (!unreadable.isEmpty()) {
-      causes.add("not a number, or too large: " + firstOf(unreadable));
+    if (!invalidLabels.isEmpty()) {
+      causes.add("not a number, or too large: " + abbreviate(invalidLabels));
     }
-    long count = (long) unreadable.size() + surplus.size();
-    Reading reading = add(otherName("left_out"), count * 1_000);
-    reasons.putAll(NamedFindings.why(reading, String.join("; ", causes)));
+    long count = (long) invalidLabels.size() + excessLabels.size();
+    Reading reading = add(fallbackName("left_out"), count * 1_000);
+    reasons.putAll(NamedFindings.reasonMap(reading, String.join("; ", causes)));
   }
 
-  private static String firstOf(List<String> labels) {
+  private static String abbreviate(List<String> labels) {
     return labels.get(0) + (labels.size() > 1 ? " and " + (labels.size() - 1) + " more" : "");
   }
 
@@ -157,12 +158,12 @@ final class PluginNumbers {
     return reading;
   }
 
-  private boolean isFree(String name) {
-    return !readings.containsKey(name) && !name.equals(check + "_up");
+  private boolean isNameAvailable(String name) {
+    return !readings.containsKey(name) && !name.equals(checkName + "_up");
   }
 
-  private String usualName(String label) {
-    String name = check + "_" + legal(label);
+  private String defaultName(String label) {
+    String name = checkName + "_" + sanitise(label);
     return name.substring(0, Math.min(NAME_CHARACTERS_MAX, name.length()));
   }
 
@@ -170,21 +171,21 @@ final class PluginNumbers {
    * Returns an unused reading name. It keeps the end of the label, where long labels differ, and
    * adds a number if necessary.
    */
-  private String otherName(String label) {
-    String name = nameEnding(legal(label));
-    for (int number = 2; !isFree(name); number++) {
-      name = nameEnding(legal(label + "_" + number));
+  private String fallbackName(String label) {
+    String name = nameFromSuffix(sanitise(label));
+    for (int number = 2; !isNameAvailable(name); number++) {
+      name = nameFromSuffix(sanitise(label + "_" + number));
     }
     return name;
   }
 
-  private String nameEnding(String word) {
-    int from = Math.max(0, word.length() - (NAME_CHARACTERS_MAX - check.length() - 1));
+  private String nameFromSuffix(String word) {
+    int from = Math.max(0, word.length() - (NAME_CHARACTERS_MAX - checkName.length() - 1));
     int nextPart = from == 0 ? -1 : word.indexOf('_', from - 1);
-    return check + "_" + word.substring(nextPart < 0 ? from : nextPart + 1);
+    return checkName + "_" + word.substring(nextPart < 0 ? from : nextPart + 1);
   }
 
-  private static String legal(String label) {
+  private static String sanitise(String label) {
     if (label.equals("/")) {
       return "root";
     }

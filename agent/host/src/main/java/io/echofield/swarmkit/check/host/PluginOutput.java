@@ -18,26 +18,26 @@ record PluginOutput(String output, String errors) {
    * no status.
    */
   String text() {
-    List<String> own = texts(output);
-    List<String> others = texts(errors);
-    if (!own.isEmpty()) {
-      return own.get(0);
-    } else if (others.isEmpty()) {
+    List<String> outputLines = statusLines(output);
+    List<String> errorLines = statusLines(errors);
+    if (!outputLines.isEmpty()) {
+      return outputLines.get(0);
+    } else if (errorLines.isEmpty()) {
       return "";
     }
     // Python prints the error message at the end of a traceback.
-    boolean trace = others.stream().anyMatch(line -> line.startsWith("Traceback ("));
-    return others.get(trace ? others.size() - 1 : 0);
+    boolean trace = errorLines.stream().anyMatch(line -> line.startsWith("Traceback ("));
+    return errorLines.get(trace ? errorLines.size() - 1 : 0);
   }
 
   /** Returns the numbers, as readings of the check with this name. */
   PluginNumbers numbers(String check) {
-    List<String> data = data(output);
-    return new PluginNumbers(check, data.isEmpty() ? data(errors) : data);
+    List<String> data = performanceData(output);
+    return new PluginNumbers(check, data.isEmpty() ? performanceData(errors) : data);
   }
 
   /** Returns the non-empty status lines, without performance data. */
-  private static List<String> texts(String output) {
+  private static List<String> statusLines(String output) {
     List<String> texts = new ArrayList<>();
     boolean first = true;
     for (String line : COLOURS.matcher(output).replaceAll("").strip().lines().toList()) {
@@ -58,7 +58,7 @@ record PluginOutput(String output, String errors) {
    * Returns the performance data: the text after {@code |} on the first line, and everything after
    * the next {@code |} on a later line.
    */
-  private static List<String> data(String output) {
+  private static List<String> performanceData(String output) {
     List<String> data = new ArrayList<>();
     boolean inData = false;
     boolean first = true;

@@ -22,23 +22,23 @@ final class PortProbe {
   private PortProbe() {}
 
   /**
-   * Returns as soon as a port accepts the connection, or refuses it if {@code refusalCounts} is
+   * Returns as soon as a port accepts the connection, or refuses it if {@code acceptRefusal} is
    * set. Interruptible.
    *
-   * @param refusalCounts whether a refused connection is treated as a response
+   * @param acceptRefusal whether a refused connection is treated as a response
    * @throws IOException with a user-facing message if no port responded
    */
-  static void any(
+  static void connectToAny(
       String host,
       List<Integer> ports,
       Optional<String> via,
-      boolean refusalCounts,
+      boolean acceptRefusal,
       long deadlineNanos)
       throws IOException {
     List<SocketChannel> channels = new ArrayList<>();
     InetAddress[] addresses = EgressInterface.resolve(host);
     try (Selector selector = Selector.open()) {
-      IOException last = null;
+      IOException lastFailure = null;
       int open = 0;
       for (int i = 0; i < Math.min(ADDRESSES_MAX, addresses.length); i++) {
         for (int port : ports) {
@@ -53,10 +53,10 @@ final class PortProbe {
             channel.register(selector, SelectionKey.OP_CONNECT);
             open++;
           } catch (IOException e) {
-            if (refusalCounts && isRefusal(e)) {
+            if (acceptRefusal && isRefusal(e)) {
               return;
             }
-            last = e;
+            lastFailure = e;
           }
         }
       }
@@ -71,17 +71,17 @@ final class PortProbe {
             ((SocketChannel) key.channel()).finishConnect();
             return;
           } catch (IOException e) {
-            if (refusalCounts && isRefusal(e)) {
+            if (acceptRefusal && isRefusal(e)) {
               return;
             }
-            last = e;
+            lastFailure = e;
           }
           key.cancel();
           open--;
         }
         selector.selectedKeys().clear();
       }
-      throw last == null ? new IOException("no address") : last;
+      throw lastFailure == null ? new IOException("no address") : lastFailure;
     } finally {
       for (SocketChannel channel : channels) {
         channel.close();

@@ -21,15 +21,15 @@ final class Prober {
   /**
    * Ports that routers and servers often have open, or refuse: web, DNS, SSH. One answer is enough.
    */
-  private static final List<Integer> USUAL_PORTS = List.of(443, 80, 53, 22);
+  private static final List<Integer> COMMON_PORTS = List.of(443, 80, 53, 22);
 
-  private static final String NO_FILES_LEFT = "Too many open files";
+  private static final String TOO_MANY_OPEN_FILES = "Too many open files";
   static final String NO_ECHO = "no echo";
 
   /** Smallest exit code that means that a program was not started. */
-  private static final int NOT_STARTED = 126;
+  private static final int EXIT_NOT_STARTED = 126;
 
-  private static final Pattern NO_RIGHT =
+  private static final Pattern PERMISSION_DENIED =
       Pattern.compile("not permitted|permission denied", Pattern.CASE_INSENSITIVE);
 
   private final Target target;
@@ -55,29 +55,29 @@ final class Prober {
 
   private interface Probe {
     /** Returns normally if the target answered. */
-    void ask(long deadlineNanos) throws IOException, InterruptedException;
+    void probe(long deadlineNanos) throws IOException, InterruptedException;
   }
 
   /** The outcome of an attempt. */
   enum Attempt {
-    ASKED,
+    SENT,
     /** The probe could not be sent; other probes may still decide. */
-    NOT_ASKED,
+    NOT_SENT,
     /**
      * The probe could not be sent, and without it the others cannot show that the target is down.
      */
-    BLIND
+    INCONCLUSIVE
   }
 
   /**
    * The result of one attempt.
    *
-   * @param fault a reason to display; empty if the target answered
+   * @param error a reason to display; empty if the target answered
    */
-  record Answer(Prober asker, String fault, Attempt attempt) {}
+  record Answer(Prober prober, String error, Attempt attempt) {}
 
   interface Listener {
-    void answered(Answer answer);
+    void onAnswer(Answer answer);
   }
 
   Target target() {
@@ -98,22 +98,22 @@ final class Prober {
   }
 
   private static List<Prober> ofHost(Target target) {
-    List<Prober> askers = new ArrayList<>();
-    askers.add(new Prober(target, deadline -> connect(target, USUAL_PORTS, deadline)));
+    List<Prober> probers = new ArrayList<>();
+    probers.add(new Prober(target, deadline -> connect(target, COMMON_PORTS, deadline)));
     Optional<String> ping = ProgramFile.find("/usr/bin/ping", "/bin/ping");
     if (target.via().isEmpty() && (ThisUser.isRoot() || ping.isEmpty())) {
-      askers.add(new Prober(target, deadline -> echo(target, deadline)));
+      probers.add(new Prober(target, deadline -> echo(target, deadline)));
     } else {
       ping.ifPresent(
           program ->
-              askers.add(new Prober(target, end -> ping(program, target, end), Optional.empty())));
+              probers.add(new Prober(target, end -> ping(program, target, end), Optional.empty())));
     }
-    return askers;
+    return probers;
   }
 
   private static void connect(Target target, List<Integer> ports, long deadlineNanos)
       throws IOException {
-    PortProbe.any(target.host(), ports, target.via(), true, deadlineNanos);
+    PortProbe.connectToAny(target.host(), ports, target.via(), true, deadlineNanos);
   }
 
   /**
@@ -121,7 +121,7 @@ final class Prober {
    */
   private static void echo(Target target, long deadlineNanos) throws IOException {
     InetAddress address = EgressInterface.resolve(target.host())[0];
-    if (!address.isReachable(millis(deadlineNanos))) {
+    if (!address.isReachable(remainingMillis(deadlineNanos))) {
       throw new IOException(NO_ECHO);
     }
   }
@@ -132,15 +132,16 @@ final class Prober {
    */
   private static void ping(String ping, Target target, long deadlineNanos)
       throws IOException, InterruptedException {
-    long seconds = Math.max(1, TimeUnit.MILLISECONDS.toSeconds(millis(deadlineNanos)));
+    long seconds = Math.max(1, TimeUnit.MILLISECONDS.toSeconds(remainingMillis(deadlineNanos)));
     List<String> command = new ArrayList<>(List.of(ping, "-n", "-c1", "-W" + seconds));
     target.via().ifPresent(device -> command.add("-I" + device));
     command.add(target.host());
     Program.Ended ended = Program.run(command, deadlineNanos);
     if (ended.late()) {
       throw new IOException(NO_ECHO);
-    } else if (ended.exit() >= NOT_STARTED || NO_RIGHT.matcher(ended.output()).find()) {
-      throw new BlindException(
+    } else if (ended.exit() >= EXIT_NOT_STARTED
+        || PERMISSION_DENIED.matcher(ended.output()).find()) {
+      throw new PingDeniedException(
           "this user is not permitted to ping; run: sysctl -w net.ipv4.ping_group_range='0"
               + " 2147483647'");
     } else if (ended.exit() != 0) {
@@ -149,15 +150,15 @@ final class Prober {
   }
 
   /** Thrown if this user may not ping. Silent ports alone do not show that a target is down. */
-  private static final class BlindException extends IOException {
+  private static final class PingDeniedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    BlindException(String message) {
+    PingDeniedException(String message) {
       super(message);
     }
   }
 
-  private static int millis(long deadlineNanos) {
+  private static int remainingMillis(long deadlineNanos) {
     return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()));
   }
 
@@ -166,31 +167,31 @@ final class Prober {
    *
    * @return the thread, to be interrupted when the answer is no longer needed
    */
-  Thread ask(long deadlineNanos, Listener listener) {
-    return Daemons.start("reach", () -> listener.answered(answer(deadlineNanos)));
+  Thread probe(long deadlineNanos, Listener listener) {
+    return Daemons.start("reach", () -> listener.onAnswer(runProbe(deadlineNanos)));
   }
 
-  private Answer answer(long deadlineNanos) {
+  private Answer runProbe(long deadlineNanos) {
     if (!busy.compareAndSet(false, true)) {
-      return new Answer(this, "still no answer", Attempt.ASKED);
+      return new Answer(this, "still no answer", Attempt.SENT);
     }
     try {
       if (route.isPresent()) {
-        route.get().require(target.via().orElseThrow(), target.host(), deadlineNanos);
+        route.get().requireInterface(target.via().orElseThrow(), target.host(), deadlineNanos);
       }
-      probe.ask(deadlineNanos);
-      return new Answer(this, "", Attempt.ASKED);
+      probe.probe(deadlineNanos);
+      return new Answer(this, "", Attempt.SENT);
     } catch (BestRoute.WrongInterfaceException e) {
-      return new Answer(this, e.getMessage(), Attempt.NOT_ASKED);
-    } catch (BlindException e) {
-      return new Answer(this, e.getMessage(), Attempt.BLIND);
+      return new Answer(this, e.getMessage(), Attempt.NOT_SENT);
+    } catch (PingDeniedException e) {
+      return new Answer(this, e.getMessage(), Attempt.INCONCLUSIVE);
     } catch (IOException e) {
       String text = String.valueOf(e.getMessage());
-      Attempt attempt = text.contains(NO_FILES_LEFT) ? Attempt.NOT_ASKED : Attempt.ASKED;
+      Attempt attempt = text.contains(TOO_MANY_OPEN_FILES) ? Attempt.NOT_SENT : Attempt.SENT;
       return new Answer(this, text.isBlank() ? e.toString() : text, attempt);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Answer(this, "interrupted", Attempt.NOT_ASKED);
+      return new Answer(this, "interrupted", Attempt.NOT_SENT);
     } finally {
       busy.set(false);
     }

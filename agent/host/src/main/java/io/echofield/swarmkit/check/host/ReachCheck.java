@@ -20,39 +20,39 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReachCheck implements DetailedCheck {
   private final String name;
-  private final List<Prober> askers;
+  private final List<Prober> probers;
 
   ReachCheck(String name, List<Target> targets) {
     this.name = name;
-    this.askers = targets.stream().flatMap(target -> Prober.of(target).stream()).toList();
+    this.probers = targets.stream().flatMap(target -> Prober.of(target).stream()).toList();
   }
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     BlockingQueue<Prober.Answer> answers = new LinkedBlockingQueue<>();
     List<Thread> threads = new ArrayList<>();
-    Map<String, String> faults = new LinkedHashMap<>();
-    Map<String, String> unasked = new LinkedHashMap<>();
-    boolean blind = false;
+    Map<String, String> errorByTarget = new LinkedHashMap<>();
+    Map<String, String> skipReasonByTarget = new LinkedHashMap<>();
+    boolean inconclusive = false;
     try {
-      askers.forEach(asker -> threads.add(asker.ask(deadlineNanos, answers::add)));
-      for (int i = 0; i < askers.size(); i++) {
+      probers.forEach(prober -> threads.add(prober.probe(deadlineNanos, answers::add)));
+      for (int i = 0; i < probers.size(); i++) {
         long left = deadlineNanos + HangGuard.GRACE_NANOS - System.nanoTime();
         Prober.Answer answer = answers.poll(left, TimeUnit.NANOSECONDS);
         if (answer == null) {
           break;
         }
-        if (answer.fault().isEmpty()) {
-          return up(answer.asker().target(), System.nanoTime() - begun);
+        if (answer.error().isEmpty()) {
+          return upFindings(answer.prober().target(), System.nanoTime() - startNanos);
         }
-        blind |= answer.attempt() == Prober.Attempt.BLIND;
-        if (answer.attempt() != Prober.Attempt.ASKED) {
-          unasked.put(answer.asker().target().text(), answer.fault());
+        inconclusive |= answer.attempt() == Prober.Attempt.INCONCLUSIVE;
+        if (answer.attempt() != Prober.Attempt.SENT) {
+          skipReasonByTarget.put(answer.prober().target().text(), answer.error());
           continue;
         }
-        String fault = NamedFindings.timed(answer.fault(), deadlineNanos - begun);
-        faults.merge(answer.asker().target().text(), fault, ReachCheck::better);
+        String fault = NamedFindings.withWaitTime(answer.error(), deadlineNanos - startNanos);
+        errorByTarget.merge(answer.prober().target().text(), fault, ReachCheck::moreInformative);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -60,20 +60,20 @@ final class ReachCheck implements DetailedCheck {
     } finally {
       threads.forEach(Thread::interrupt);
     }
-    if (blind || (faults.isEmpty() && !unasked.isEmpty())) {
-      throw new CheckException("cannot check: " + reason(unasked));
+    if (inconclusive || (errorByTarget.isEmpty() && !skipReasonByTarget.isEmpty())) {
+      throw new CheckException("cannot check: " + reason(skipReasonByTarget));
     }
-    unasked.forEach(faults::putIfAbsent);
-    for (Prober asker : askers) {
-      faults.putIfAbsent(
-          asker.target().text(),
-          NamedFindings.timed(NamedFindings.NO_ANSWER, deadlineNanos - begun));
+    skipReasonByTarget.forEach(errorByTarget::putIfAbsent);
+    for (Prober prober : probers) {
+      errorByTarget.putIfAbsent(
+          prober.target().text(),
+          NamedFindings.withWaitTime(NamedFindings.NO_ANSWER, deadlineNanos - startNanos));
     }
     Reading down = new Reading(name + "_up", 0, HealthState.DEGRADED);
-    return NamedFindings.of(down, reason(faults));
+    return NamedFindings.of(down, reason(errorByTarget));
   }
 
-  private Findings up(Target target, long nanos) {
+  private Findings upFindings(Target target, long nanos) {
     if (target.via().isPresent()) {
       // Report no latency, because it would mostly measure process start-up.
       return Findings.of(List.of(new Reading(name + "_up", 1_000, HealthState.OK)));
@@ -86,17 +86,18 @@ final class ReachCheck implements DetailedCheck {
   }
 
   /** Returns the more informative of two errors. A missing echo is the least informative. */
-  private static String better(String one, String other) {
+  private static String moreInformative(String one, String other) {
     return one.equals(Prober.NO_ECHO) ? other : one;
   }
 
-  private static String reason(Map<String, String> faults) {
-    List<String> different = faults.values().stream().distinct().toList();
+  private static String reason(Map<String, String> errorByTarget) {
+    List<String> different = errorByTarget.values().stream().distinct().toList();
     if (different.size() == 1) {
-      return (faults.size() == 1 ? "" : "none of " + faults.size() + ": ") + different.get(0);
+      return (errorByTarget.size() == 1 ? "" : "none of " + errorByTarget.size() + ": ")
+          + different.get(0);
     }
     List<String> lines = new ArrayList<>();
-    faults.forEach((target, fault) -> lines.add(target + ": " + fault));
+    errorByTarget.forEach((target, fault) -> lines.add(target + ": " + fault));
     return String.join("; ", lines);
   }
 }

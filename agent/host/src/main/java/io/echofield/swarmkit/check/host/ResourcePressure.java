@@ -24,10 +24,10 @@ final class ResourcePressure {
   private static final long RUNNING_PER_PROCESSOR = 4;
 
   /** Minimum fraction of time spent waiting for a CPU that indicates an overload. */
-  private static final double CPU_PART = 0.5;
+  private static final double CPU_STALL_THRESHOLD = 0.5;
 
   /** Minimum fraction of time spent waiting for memory to be paged in that indicates a shortage. */
-  private static final double MEMORY_PART = 0.2;
+  private static final double MEMORY_STALL_THRESHOLD = 0.2;
 
   /** Rate of major page faults that indicates a memory shortage. It keeps an SD card busy. */
   private static final double FAULTS_PER_SECOND = 200;
@@ -36,9 +36,9 @@ final class ResourcePressure {
    * Share of the machine's CPU or RAM at which the service itself is the cause, so that a restart
    * helps.
    */
-  private static final double OWN_PART = 0.5;
+  private static final double SERVICE_SHARE_THRESHOLD = 0.5;
 
-  private static final Pattern TOTAL = Pattern.compile("(?m)^some .*\\btotal=([0-9]{1,18})$");
+  private static final Pattern STALL_TOTAL = Pattern.compile("(?m)^some .*\\btotal=([0-9]{1,18})$");
 
   /**
    * Matches the number of runnable processes in {@code /proc/loadavg}. The load average is
@@ -64,24 +64,24 @@ final class ResourcePressure {
    * @param memoryMicros time in which processes waited for memory; empty if it is not counted
    * @param faults major page faults
    * @param running processes that run or wait for a CPU, without this one
-   * @param ownMillis CPU time of the service
+   * @param serviceCpuMillis CPU time of the service
    */
-  record Mark(
+  record Snapshot(
       long nanos,
       OptionalLong cpuMicros,
       OptionalLong memoryMicros,
       long faults,
       long running,
-      long ownMillis) {}
+      long serviceCpuMillis) {}
 
   /** Returns the current counters, to compare later ones with them. */
-  Mark mark(Service service) {
-    return new Mark(
+  Snapshot snapshot(Service service) {
+    return new Snapshot(
         System.nanoTime(),
-        number("pressure/cpu", TOTAL),
-        number("pressure/memory", TOTAL),
-        number("vmstat", FAULTS).orElse(0),
-        number("loadavg", RUNNING).orElse(1) - 1,
+        readCounter("pressure/cpu", STALL_TOTAL),
+        readCounter("pressure/memory", STALL_TOTAL),
+        readCounter("vmstat", FAULTS).orElse(0),
+        readCounter("loadavg", RUNNING).orElse(1) - 1,
         Services.cpuMillis(service));
   }
 
@@ -89,21 +89,23 @@ final class ResourcePressure {
    * Describes the CPU or memory shortage since {@code before}; empty if there was none that
    * explains a slow response.
    */
-  Optional<String> since(Mark before, Service service) {
-    Mark now = mark(service);
+  Optional<String> shortageSince(Snapshot before, Service service) {
+    Snapshot now = snapshot(service);
     double seconds = (now.nanos() - before.nanos()) / (double) TimeUnit.SECONDS.toNanos(1);
-    double own = (now.ownMillis() - before.ownMillis()) / 1_000.0 / seconds / processors;
+    double own =
+        (now.serviceCpuMillis() - before.serviceCpuMillis()) / 1_000.0 / seconds / processors;
     long running = Math.min(before.running(), now.running());
-    if (own < OWN_PART
+    if (own < SERVICE_SHARE_THRESHOLD
         && running >= RUNNING_PER_PROCESSOR * processors
-        && part(before.cpuMicros(), now.cpuMicros(), seconds) >= CPU_PART) {
+        && stallFraction(before.cpuMicros(), now.cpuMicros(), seconds) >= CPU_STALL_THRESHOLD) {
       return Optional.of(running + " programs share " + processors + " processors");
     }
     boolean isShort =
         now.memoryMicros().isPresent()
-            ? part(before.memoryMicros(), now.memoryMicros(), seconds) >= MEMORY_PART
+            ? stallFraction(before.memoryMicros(), now.memoryMicros(), seconds)
+                >= MEMORY_STALL_THRESHOLD
             : (now.faults() - before.faults()) / seconds >= FAULTS_PER_SECOND;
-    return isShort && Services.memoryBytes(service) < OWN_PART * memoryBytes()
+    return isShort && Services.memoryBytes(service) < SERVICE_SHARE_THRESHOLD * memoryBytes()
         ? Optional.of("programs wait for memory")
         : Optional.empty();
   }
@@ -112,17 +114,17 @@ final class ResourcePressure {
    * Returns the fraction of time in which processes were stalled, or 1 if the kernel does not count
    * it.
    */
-  private static double part(OptionalLong before, OptionalLong now, double seconds) {
+  private static double stallFraction(OptionalLong before, OptionalLong now, double seconds) {
     return before.isPresent() && now.isPresent()
         ? (now.getAsLong() - before.getAsLong()) / 1e6 / seconds
         : 1;
   }
 
   private double memoryBytes() {
-    return number("meminfo", MEMORY).orElse(Long.MAX_VALUE / 1_024) * 1_024.0;
+    return readCounter("meminfo", MEMORY).orElse(Long.MAX_VALUE / 1_024) * 1_024.0;
   }
 
-  private OptionalLong number(String file, Pattern pattern) {
+  private OptionalLong readCounter(String file, Pattern pattern) {
     return KernelFiles.text(proc.resolve(file)).stream()
         .flatMap(text -> pattern.matcher(text).results())
         .mapToLong(found -> Long.parseLong(found.group(1)))

@@ -23,9 +23,9 @@ public record ResourceUsage(Resource resource, Optional<Limit> limit)
     private final long degradedMilli;
     private final long criticalMilli;
 
-    Resource(Limit usual) {
-      this.degradedMilli = usual.degradedMilli();
-      this.criticalMilli = usual.criticalMilli();
+    Resource(Limit defaultLimit) {
+      this.degradedMilli = defaultLimit.degradedMilli();
+      this.criticalMilli = defaultLimit.criticalMilli();
     }
 
     /** Returns the name of its check. */
@@ -33,7 +33,7 @@ public record ResourceUsage(Resource resource, Optional<Limit> limit)
       return name().toLowerCase(Locale.ROOT);
     }
 
-    public String reading() {
+    public String readingName() {
       return key() + "_pct";
     }
 

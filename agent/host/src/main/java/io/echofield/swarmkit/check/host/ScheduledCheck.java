@@ -25,36 +25,38 @@ final class ScheduledCheck implements DetailedCheck {
   private final HealthCheck check;
   private final long intervalNanos;
   private final long timeoutNanos;
-  private final Optional<ScheduledCheck> after;
+  private final Optional<ScheduledCheck> dependency;
   private final Optional<QuietHours> pause;
-  private final ReentrantLock looking = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
 
   // Guarded by lock.
-  private Findings found = Findings.of(List.of());
-  private Optional<CheckException> fault = Optional.empty();
-  private boolean hasLooked;
+  private Findings lastFindings = Findings.of(List.of());
+  private Optional<CheckException> lastFailure = Optional.empty();
+  private boolean hasRun;
   private long cycleDeadlineNanos;
-  private long begunNanos;
+  private long lastStartNanos;
 
-  ScheduledCheck(NamedCheck named, long cycleMillis, Optional<ScheduledCheck> after) {
-    this.name = named.name();
-    this.check = named.subject().check(name);
-    this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(named.intervalMillis().orElse(0));
+  ScheduledCheck(NamedCheck definition, long cycleMillis, Optional<ScheduledCheck> dependency) {
+    this.name = definition.name();
+    this.check = definition.subject().check(name);
+    this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(definition.intervalMillis().orElse(0));
     this.timeoutNanos =
         TimeUnit.MILLISECONDS.toNanos(
-            named.timeoutMillis().orElse(named.subject().usualTimeoutMillis(cycleMillis)));
-    this.after = after;
-    this.pause = named.pause();
+            definition
+                .timeoutMillis()
+                .orElse(definition.subject().usualTimeoutMillis(cycleMillis)));
+    this.dependency = dependency;
+    this.pause = definition.pause();
   }
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     if (pause.isPresent() && pause.get().covers(LocalTime.now(ZoneId.systemDefault()))) {
-      return waits("pause until " + pause.get().until());
+      return waitingFindings("pause until " + pause.get().until());
     }
     try {
       long left = Math.max(0, deadlineNanos - System.nanoTime());
-      if (!looking.tryLock(left, TimeUnit.NANOSECONDS)) {
+      if (!lock.tryLock(left, TimeUnit.NANOSECONDS)) {
         throw new CheckException("the previous run has not finished yet");
       }
     } catch (InterruptedException e) {
@@ -62,15 +64,15 @@ final class ScheduledCheck implements DetailedCheck {
       throw new CheckException("was interrupted", e);
     }
     try {
-      if (!hasLooked || !(deadlineNanos == cycleDeadlineNanos || isFresh())) {
-        lookNow(deadlineNanos);
+      if (!hasRun || !(deadlineNanos == cycleDeadlineNanos || isFresh())) {
+        runNow(deadlineNanos);
       }
-      if (fault.isPresent()) {
-        throw new CheckException(fault.get().getMessage(), fault.get());
+      if (lastFailure.isPresent()) {
+        throw new CheckException(lastFailure.get().getMessage(), lastFailure.get());
       }
-      return found;
+      return lastFindings;
     } finally {
-      looking.unlock();
+      lock.unlock();
     }
   }
 
@@ -79,32 +81,34 @@ final class ScheduledCheck implements DetailedCheck {
    * waits for several in a row before it acts.
    */
   private boolean isFresh() {
-    return fault.isEmpty()
-        && isWell(found)
-        && !found.readings().isEmpty()
-        && System.nanoTime() - begunNanos < intervalNanos;
+    return lastFailure.isEmpty()
+        && isHealthy(lastFindings)
+        && !lastFindings.readings().isEmpty()
+        && System.nanoTime() - lastStartNanos < intervalNanos;
   }
 
-  private void lookNow(long deadlineNanos) {
-    begunNanos = System.nanoTime();
+  private void runNow(long deadlineNanos) {
+    lastStartNanos = System.nanoTime();
     cycleDeadlineNanos = deadlineNanos;
-    hasLooked = true;
+    hasRun = true;
     try {
-      found = check.look(Math.min(deadlineNanos, begunNanos + timeoutNanos));
-      fault = Optional.empty();
-      if (!isWell(found) && after.isPresent() && after.get().isDown(deadlineNanos)) {
-        found = waits("not judged while " + after.get().name + " is down");
+      lastFindings = check.look(Math.min(deadlineNanos, lastStartNanos + timeoutNanos));
+      lastFailure = Optional.empty();
+      if (!isHealthy(lastFindings)
+          && dependency.isPresent()
+          && dependency.get().isDown(deadlineNanos)) {
+        lastFindings = waitingFindings("not judged while " + dependency.get().name + " is down");
       }
     } catch (CheckException e) {
-      fault = Optional.of(e);
+      lastFailure = Optional.of(e);
     }
   }
 
-  private Findings waits(String reason) {
+  private Findings waitingFindings(String reason) {
     return NamedFindings.detail(new Reading(name + "_waits", 1_000, HealthState.OK), reason);
   }
 
-  private static boolean isWell(Findings findings) {
+  private static boolean isHealthy(Findings findings) {
     return findings.readings().stream().allMatch(reading -> reading.state() == HealthState.OK);
   }
 
@@ -113,19 +117,19 @@ final class ScheduledCheck implements DetailedCheck {
     try {
       Findings now = look(deadlineNanos);
       return Stream.concat(now.readings().stream(), now.details().stream())
-          .anyMatch(reading -> is(reading, "_up", 0) || isAway(reading));
+          .anyMatch(reading -> matches(reading, "_up", 0) || isUnavailable(reading));
     } catch (CheckException e) {
       return false; // unknown, so the dependent check is evaluated on its own
     }
   }
 
-  private boolean isAway(Reading detail) {
-    return is(detail, "_waits", 1_000)
-        || is(detail, "_stopped", 1_000)
-        || is(detail, "_starting", 1_000);
+  private boolean isUnavailable(Reading detail) {
+    return matches(detail, "_waits", 1_000)
+        || matches(detail, "_stopped", 1_000)
+        || matches(detail, "_starting", 1_000);
   }
 
-  private boolean is(Reading reading, String suffix, long milli) {
+  private boolean matches(Reading reading, String suffix, long milli) {
     return reading.name().equals(name + suffix) && reading.milli() == milli;
   }
 }

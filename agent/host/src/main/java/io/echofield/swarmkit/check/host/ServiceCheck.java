@@ -28,47 +28,49 @@ final class ServiceCheck implements DetailedCheck {
    * Extra time for querying the service manager, once before and once after the probe. Both fit
    * between the longest check timeout, 15 s, and the 20 s after which a check fails.
    */
-  private static final long MANAGER_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long MANAGER_GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final String name;
-  private final LocalService wanted;
+  private final LocalService config;
   private final Services services;
-  private final ServiceProber proof;
-  private final ResourcePressure shortage;
+  private final ServiceProber prober;
+  private final ResourcePressure pressure;
   private final ServiceStarts starts = new ServiceStarts();
 
-  ServiceCheck(String name, LocalService wanted, Services services) {
-    this(name, wanted, services, new ResourcePressure(Path.of("/proc"), Path.of("/sys")));
+  ServiceCheck(String name, LocalService config, Services services) {
+    this(name, config, services, new ResourcePressure(Path.of("/proc"), Path.of("/sys")));
   }
 
-  ServiceCheck(String name, LocalService wanted, Services services, ResourcePressure shortage) {
-    this.shortage = shortage;
+  ServiceCheck(String name, LocalService config, Services services, ResourcePressure pressure) {
+    this.pressure = pressure;
     this.name = name;
-    this.wanted = wanted;
+    this.config = config;
     this.services = services;
-    this.proof = new ServiceProber(wanted.proof());
+    this.prober = new ServiceProber(config.probe());
   }
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
-    long asked = System.nanoTime();
+    long queryStartNanos = System.nanoTime();
     try {
-      Optional<Service> service = service(managerDeadline(deadlineNanos));
-      long begun = System.nanoTime();
-      long probeDeadline = deadlineNanos + Math.min(begun - asked, MANAGER_NANOS);
-      if (service.filter(this::canBeJudged).isPresent()) {
-        starts.seen(service.get(), begun);
-        Findings probed = judged(service.get(), begun, probeDeadline);
-        Findings judged =
-            service.get().pids().isEmpty() ? probed : confirmed(probed, probeDeadline);
-        return judged.and(numbers(service.get(), judged.readings().contains(up())));
+      Optional<Service> service = findService(managerDeadline(deadlineNanos));
+      long probeStartNanos = System.nanoTime();
+      long probeDeadline =
+          deadlineNanos + Math.min(probeStartNanos - queryStartNanos, MANAGER_GRACE_NANOS);
+      if (service.filter(this::canEvaluate).isPresent()) {
+        starts.observe(service.get(), probeStartNanos);
+        Findings probed = evaluate(service.get(), probeStartNanos, probeDeadline);
+        Findings findings =
+            service.get().pids().isEmpty() ? probed : confirmFailure(probed, probeDeadline);
+        return findings.and(processMetrics(service.get(), findings.readings().contains(up())));
       }
-      if (wanted.proof() instanceof ServiceProbe.Running) {
-        String none = "no service " + wanted.service() + " here: no unit, init script or container";
+      if (config.probe() instanceof ServiceProbe.Running) {
+        String none = "no service " + config.service() + " here: no unit, init script or container";
         throw new CheckException("cannot check: " + service.map(Service::reason).orElse(none));
       }
       // The service's process is unknown, but the probe can still be run.
-      return confirmed(up(proof.look(Long.MAX_VALUE, begun, probeDeadline)), probeDeadline);
+      return confirmFailure(
+          up(prober.probe(Long.MAX_VALUE, probeStartNanos, probeDeadline)), probeDeadline);
     } catch (IOException e) {
       throw new CheckException("cannot check: " + e.getMessage(), e);
     } catch (InterruptedException e) {
@@ -81,11 +83,12 @@ final class ServiceCheck implements DetailedCheck {
    * Returns the service; empty if no manager knows it, or if the query fails and the probe does not
    * depend on it.
    */
-  private Optional<Service> service(long deadlineNanos) throws IOException, InterruptedException {
+  private Optional<Service> findService(long deadlineNanos)
+      throws IOException, InterruptedException {
     try {
-      return services.look(wanted.service(), deadlineNanos);
+      return services.look(config.service(), deadlineNanos);
     } catch (IOException e) {
-      if (wanted.proof() instanceof ServiceProbe.Running) {
+      if (config.probe() instanceof ServiceProbe.Running) {
         throw e;
       }
       return Optional.empty();
@@ -93,17 +96,17 @@ final class ServiceCheck implements DetailedCheck {
   }
 
   /** Asks the manager again before a service counts as down: a stop also makes a probe fail. */
-  private Findings confirmed(Findings probed, long deadlineNanos) throws InterruptedException {
-    if (!probed.readings().contains(down())) {
+  private Findings confirmFailure(Findings probed, long deadlineNanos) throws InterruptedException {
+    if (!probed.readings().contains(downReading())) {
       return probed;
     }
     try {
       return services
-          .ask(wanted.service(), managerDeadline(deadlineNanos))
+          .ask(config.service(), managerDeadline(deadlineNanos))
           .map(
               now ->
                   switch (now.life()) {
-                    case STOPPED, UNSEEN -> stopped("stopped, it seems: " + now.reason());
+                    case STOPPED, UNSEEN -> stoppedFindings("stopped, it seems: " + now.reason());
                     case STARTING ->
                         now.loop().isEmpty() ? detail("_starting", now.reason()) : probed;
                     case RUNS, IDLE, DOWN, FAILING, UNKNOWN -> probed;
@@ -116,92 +119,93 @@ final class ServiceCheck implements DetailedCheck {
 
   private static long managerDeadline(long deadlineNanos) {
     long now = System.nanoTime();
-    return now + Math.max(deadlineNanos - now, MANAGER_NANOS);
+    return now + Math.max(deadlineNanos - now, MANAGER_GRACE_NANOS);
   }
 
-  private boolean canBeJudged(Service service) {
+  private boolean canEvaluate(Service service) {
     return switch (service.life()) {
       case RUNS, STARTING, STOPPED, IDLE, DOWN, FAILING -> true;
       case UNKNOWN -> false;
-      case UNSEEN -> !(wanted.proof() instanceof ServiceProbe.Running);
+      case UNSEEN -> !(config.probe() instanceof ServiceProbe.Running);
     };
   }
 
-  private Findings judged(Service service, long begunNanos, long deadlineNanos)
+  private Findings evaluate(Service service, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
     return switch (service.life()) {
       case STARTING ->
-          service.loop().isEmpty() || wanted.proof() instanceof ServiceProbe.Running
+          service.loop().isEmpty() || config.probe() instanceof ServiceProbe.Running
               ? detail("_starting", service.reason())
-              : running(service, begunNanos, deadlineNanos);
-      case STOPPED, DOWN, UNKNOWN -> withoutProcess(service, begunNanos, deadlineNanos);
+              : evaluateRunning(service, startNanos, deadlineNanos);
+      case STOPPED, DOWN, UNKNOWN -> evaluateWithoutProcess(service, startNanos, deadlineNanos);
       // Do not probe an idle service, because a request would start it.
-      case IDLE -> up(ServiceProber.Seen.fault(""));
+      case IDLE -> up(ServiceProber.Result.fault(""));
       // Only a response shows that the service has recovered, because each failure may write to its
       // log.
       case FAILING ->
-          service.loop().isEmpty() || !(wanted.proof() instanceof ServiceProbe.Answer)
-              ? up(ServiceProber.Seen.fault(service.reason()))
-              : running(service, begunNanos, deadlineNanos);
+          service.loop().isEmpty() || !(config.probe() instanceof ServiceProbe.Answer)
+              ? up(ServiceProber.Result.fault(service.reason()))
+              : evaluateRunning(service, startNanos, deadlineNanos);
       case UNSEEN -> {
-        String fault = proof.look(Long.MAX_VALUE, begunNanos, deadlineNanos).fault();
+        String fault = prober.probe(Long.MAX_VALUE, startNanos, deadlineNanos).fault();
         yield fault.isEmpty()
-            ? up(ServiceProber.Seen.fault(""))
-            : stopped(fault + "; stopped or failed? " + service.reason());
+            ? up(ServiceProber.Result.fault(""))
+            : stoppedFindings(fault + "; stopped or failed? " + service.reason());
       }
-      case RUNS -> running(service, begunNanos, deadlineNanos);
+      case RUNS -> evaluateRunning(service, startNanos, deadlineNanos);
     };
   }
 
-  private Findings running(Service service, long begunNanos, long deadlineNanos)
+  private Findings evaluateRunning(Service service, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
-    boolean hasTime = service.loop().isEmpty() && !service.pids().isEmpty();
-    long age = hasTime ? service.ageMillis() : Long.MAX_VALUE;
-    ResourcePressure.Mark before = shortage.mark(service);
-    ServiceProber.Seen seen = proof.look(age, begunNanos, deadlineNanos);
-    if (seen.fault().isEmpty()) {
-      starts.proven();
-      return up(seen);
+    boolean hasAge = service.loop().isEmpty() && !service.pids().isEmpty();
+    long age = hasAge ? service.ageMillis() : Long.MAX_VALUE;
+    ResourcePressure.Snapshot before = pressure.snapshot(service);
+    ServiceProber.Result result = prober.probe(age, startNanos, deadlineNanos);
+    if (result.fault().isEmpty()) {
+      starts.recordProbeSuccess();
+      return up(result);
     }
-    if ((!starts.isProven() && age < wanted.startMillis()) || seen.tooEarly()) {
-      return detail("_starting", seen.fault());
+    if ((!starts.hasProbeSucceeded() && age < config.startMillis()) || result.tooEarly()) {
+      return detail("_starting", result.fault());
     }
-    Optional<String> cause = seen.timedOut() ? shortage.since(before, service) : Optional.empty();
+    Optional<String> cause =
+        result.timedOut() ? pressure.shortageSince(before, service) : Optional.empty();
     if (cause.isEmpty()) {
       String loop = service.loop().map(often -> often + "; ").orElse("");
-      return up(ServiceProber.Seen.fault(loop + seen.fault()));
+      return up(ServiceProber.Result.fault(loop + result.fault()));
     }
-    return detail("_slow", seen.fault() + ", but this machine is busy: " + cause.get());
+    return detail("_slow", result.fault() + ", but this machine is busy: " + cause.get());
   }
 
   /** Evaluates a service without a known process. If it answers, it is up in any case. */
-  private Findings withoutProcess(Service service, long begunNanos, long deadlineNanos)
+  private Findings evaluateWithoutProcess(Service service, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
     boolean isHalted = service.life() == Service.Life.DOWN && !service.pids().isEmpty();
     String reason = service.reason();
-    if (wanted.proof() instanceof ServiceProbe.Answer answer) {
-      String fault = proof.look(Long.MAX_VALUE, begunNanos, deadlineNanos).fault();
+    if (config.probe() instanceof ServiceProbe.Answer answer) {
+      String fault = prober.probe(Long.MAX_VALUE, startNanos, deadlineNanos).fault();
       // The kernel accepts connections for a halted process.
       boolean proves = !isHalted || answer.target().kind() != Target.Kind.TCP;
       if (fault.isEmpty() && proves) {
-        return up(ServiceProber.Seen.fault(""));
+        return up(ServiceProber.Result.fault(""));
       }
       reason = isHalted && !fault.isEmpty() ? fault : reason;
     }
     return service.life() == Service.Life.STOPPED
-        ? stopped("stopped, it seems: " + reason)
-        : up(ServiceProber.Seen.fault(reason));
+        ? stoppedFindings("stopped, it seems: " + reason)
+        : up(ServiceProber.Result.fault(reason));
   }
 
-  private Findings up(ServiceProber.Seen seen) {
-    return NamedFindings.of(seen.fault().isEmpty() ? up() : down(), seen.fault());
+  private Findings up(ServiceProber.Result result) {
+    return NamedFindings.of(result.fault().isEmpty() ? up() : downReading(), result.fault());
   }
 
   /**
    * Reports a stopped service as degraded: nothing starts it again, and people may not know that it
    * does not run.
    */
-  private Findings stopped(String reason) {
+  private Findings stoppedFindings(String reason) {
     return NamedFindings.of(new Reading(name + "_stopped", 1_000, HealthState.DEGRADED), reason);
   }
 
@@ -213,17 +217,17 @@ final class ServiceCheck implements DetailedCheck {
     return new Reading(name + "_up", 1_000, HealthState.OK);
   }
 
-  private Reading down() {
+  private Reading downReading() {
     return new Reading(name + "_up", 0, HealthState.CRITICAL);
   }
 
-  private Findings numbers(Service service, boolean isUp) {
+  private Findings processMetrics(Service service, boolean isUp) {
     List<Reading> numbers = new ArrayList<>();
     if (!service.pids().isEmpty() || hasNoProcess(service.life(), isUp)) {
       numbers.add(number("_procs", service.pids().size()));
       numbers.add(number("_mb", Services.memoryBytes(service) / 1_000_000));
     }
-    numbers.add(number("_starts", starts.inLastHour(System.nanoTime())));
+    numbers.add(number("_starts", starts.countInLastHour(System.nanoTime())));
     return new Findings(List.of(), numbers, NamedFindings.NO_REASONS);
   }
 

@@ -13,21 +13,21 @@ import java.util.concurrent.TimeoutException;
 
 /** Checks whether a service does its work. */
 final class ServiceProber {
-  private final ServiceProbe proof;
-  private final HangGuard patience = new HangGuard();
+  private final ServiceProbe probe;
+  private final HangGuard hangGuard = new HangGuard();
 
   private final Optional<LastWrite> lastWrite;
   private final Optional<FolderDisk> disk;
 
-  ServiceProber(ServiceProbe proof) {
-    this.proof = proof;
+  ServiceProber(ServiceProbe probe) {
+    this.probe = probe;
     this.lastWrite =
-        proof instanceof ServiceProbe.WrittenFile written
+        probe instanceof ServiceProbe.WrittenFile written
             ? Optional.of(new LastWrite(written.file()))
             : Optional.empty();
     this.disk =
-        proof instanceof ServiceProbe.WrittenFile written
-            ? Optional.of(new FolderDisk(FilePattern.folder(written.file())))
+        probe instanceof ServiceProbe.WrittenFile written
+            ? Optional.of(new FolderDisk(FilePattern.baseFolder(written.file())))
             : Optional.empty();
   }
 
@@ -38,13 +38,13 @@ final class ServiceProber {
    * @param tooEarly whether the service has not run long enough to tell
    * @param timedOut whether the service did not answer, or even accept, in time
    */
-  record Seen(String fault, boolean tooEarly, boolean timedOut) {
-    static Seen fault(String fault) {
-      return new Seen(fault, false, false);
+  record Result(String fault, boolean tooEarly, boolean timedOut) {
+    static Result fault(String fault) {
+      return new Result(fault, false, false);
     }
 
-    static Seen timeout(String fault) {
-      return new Seen(fault, false, true);
+    static Result timeout(String fault) {
+      return new Result(fault, false, true);
     }
   }
 
@@ -52,44 +52,45 @@ final class ServiceProber {
    * Runs the probe once.
    *
    * @param ageMillis how long the service has been running: an older file proves nothing
-   * @param begunNanos when the whole check began, for the timeout message
+   * @param startNanos when the whole check began, for the timeout message
    */
-  Seen look(long ageMillis, long begunNanos, long deadlineNanos)
+  Result probe(long ageMillis, long startNanos, long deadlineNanos)
       throws IOException, InterruptedException {
-    if (proof instanceof ServiceProbe.Answer answer) {
-      Seen seen = answerFault(answer.target(), deadlineNanos);
+    if (probe instanceof ServiceProbe.Answer answer) {
+      Result seen = probeTarget(answer.target(), deadlineNanos);
       return seen.timedOut()
-          ? Seen.timeout(NamedFindings.timed(seen.fault(), deadlineNanos - begunNanos))
+          ? Result.timeout(NamedFindings.withWaitTime(seen.fault(), deadlineNanos - startNanos))
           : seen;
     }
-    if (proof instanceof ServiceProbe.WrittenFile written) {
-      return writtenFault(written, ageMillis, deadlineNanos);
+    if (probe instanceof ServiceProbe.WrittenFile written) {
+      return probeFile(written, ageMillis, deadlineNanos);
     }
-    return Seen.fault("");
+    return Result.fault("");
   }
 
-  private Seen answerFault(Target target, long deadlineNanos)
+  private Result probeTarget(Target target, long deadlineNanos)
       throws IOException, InterruptedException {
     try {
-      return patience.call(() -> ask(target, deadlineNanos), deadlineNanos + HangGuard.GRACE_NANOS);
+      return hangGuard.call(
+          () -> sendRequest(target, deadlineNanos), deadlineNanos + HangGuard.GRACE_NANOS);
     } catch (TimeoutException e) {
-      return Seen.timeout(NamedFindings.NO_ANSWER);
+      return Result.timeout(NamedFindings.NO_ANSWER);
     }
   }
 
-  private static Seen ask(Target target, long deadlineNanos) {
+  private static Result sendRequest(Target target, long deadlineNanos) {
     try {
       if (target.kind() == Target.Kind.TCP) {
         List<Integer> port = List.of(target.port());
-        PortProbe.any(target.host(), port, target.via(), false, deadlineNanos);
-        return Seen.fault("");
+        PortProbe.connectToAny(target.host(), port, target.via(), false, deadlineNanos);
+        return Result.fault("");
       }
       int status = HttpProbe.status(target, deadlineNanos);
-      return Seen.fault(status >= 200 && status < 400 ? "" : "HTTP " + status);
+      return Result.fault(status >= 200 && status < 400 ? "" : "HTTP " + status);
     } catch (NoAnswerException e) {
-      return Seen.timeout(e.getMessage());
+      return Result.timeout(e.getMessage());
     } catch (IOException e) {
-      return Seen.fault(String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT));
+      return Result.fault(String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT));
     }
   }
 
@@ -100,7 +101,7 @@ final class ServiceProber {
   private void requireDisk(long deadlineNanos) throws IOException, InterruptedException {
     try {
       Optional<FolderDisk.Missing> missing =
-          patience.call(() -> disk.orElseThrow().missing(), deadlineNanos);
+          hangGuard.call(() -> disk.orElseThrow().missing(), deadlineNanos);
       if (missing.isPresent()) {
         throw new IOException(missing.get().reason() + "; " + missing.get().next());
       }
@@ -109,22 +110,22 @@ final class ServiceProber {
     }
   }
 
-  private Seen writtenFault(ServiceProbe.WrittenFile written, long ageMillis, long deadlineNanos)
+  private Result probeFile(ServiceProbe.WrittenFile written, long ageMillis, long deadlineNanos)
       throws IOException, InterruptedException {
     Path file = written.file();
-    long usualMillis = Math.min(ageMillis, written.withinMillis());
+    long toleratedMillis = Math.min(ageMillis, written.withinMillis());
     boolean tooEarly = ageMillis < written.withinMillis();
     Optional<LastWrite.Silence> silence;
     try {
-      silence = patience.call(() -> lastWrite.orElseThrow().look(usualMillis), deadlineNanos);
+      silence = hangGuard.call(() -> lastWrite.orElseThrow().poll(toleratedMillis), deadlineNanos);
     } catch (AccessDeniedException e) {
       throw new IOException("permission denied: " + file, e);
     } catch (TimeoutException e) {
       throw new IOException("the disk that holds " + file + " is not responding", e);
     }
-    if (silence.filter(seen -> seen.millis() <= usualMillis).isPresent()) {
+    if (silence.filter(seen -> seen.millis() <= toleratedMillis).isPresent()) {
       disk.orElseThrow().use();
-      return Seen.fault("");
+      return Result.fault("");
     }
     requireDisk(deadlineNanos);
     String fault =
@@ -134,6 +135,6 @@ final class ServiceProber {
                     seen.newest()
                         .map(name -> name + " silent for " + Spans.approximate(seen.millis())))
             .orElse("no file " + file);
-    return new Seen(fault, tooEarly, false);
+    return new Result(fault, tooEarly, false);
   }
 }

@@ -12,33 +12,33 @@ final class ServiceStarts {
   /** Maximum number of starts that are remembered and counted. */
   private static final int STARTS_MAX = 1_000;
 
-  private final Deque<Long> beganNanos = new ArrayDeque<>();
+  private final Deque<Long> startTimesNanos = new ArrayDeque<>();
   private long mainPid;
-  private boolean proven;
+  private boolean probeSucceeded;
 
-  void seen(Service service, long nowNanos) {
+  void observe(Service service, long nowNanos) {
     long pid = service.pids().isEmpty() ? 0 : service.pids().get(0);
     if (pid != 0 && pid != mainPid) {
       mainPid = pid;
-      proven = false;
-      beganNanos.add(nowNanos - TimeUnit.MILLISECONDS.toNanos(service.ageMillis()));
-      if (beganNanos.size() > STARTS_MAX) {
-        beganNanos.remove();
+      probeSucceeded = false;
+      startTimesNanos.add(nowNanos - TimeUnit.MILLISECONDS.toNanos(service.ageMillis()));
+      if (startTimesNanos.size() > STARTS_MAX) {
+        startTimesNanos.remove();
       }
     }
   }
 
   /** Records that a probe has succeeded since the service last started. */
-  void proven() {
-    proven = true;
+  void recordProbeSuccess() {
+    probeSucceeded = true;
   }
 
-  boolean isProven() {
-    return proven;
+  boolean hasProbeSucceeded() {
+    return probeSucceeded;
   }
 
-  int inLastHour(long nowNanos) {
-    beganNanos.removeIf(began -> nowNanos - began > HOUR_NANOS);
-    return beganNanos.size();
+  int countInLastHour(long nowNanos) {
+    startTimesNanos.removeIf(began -> nowNanos - began > HOUR_NANOS);
+    return startTimesNanos.size();
   }
 }

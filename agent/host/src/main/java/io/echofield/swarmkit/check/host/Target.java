@@ -46,7 +46,7 @@ public record Target(Kind kind, String host, int port, String path, Optional<Str
       String name = line.substring("name ".length()).strip();
       return isHost(name) && device.isEmpty()
           ? new Decoded.Accepted<>(new Target(Kind.NAME, name, 0, "", device))
-          : refused(text);
+          : reject(text);
     }
     if (isHost(line)) {
       return new Decoded.Accepted<>(new Target(Kind.HOST, line, 0, "", device));
@@ -61,34 +61,34 @@ public record Target(Kind kind, String host, int port, String path, Optional<Str
       String scheme = String.valueOf(uri.getScheme()).toUpperCase(Locale.ROOT);
       String host = String.valueOf(uri.getHost()).replaceAll("[\\[\\]]", "");
       if (uri.getUserInfo() != null || uri.getHost() == null || uri.getPort() > PORT_MAX) {
-        return refused(text);
+        return reject(text);
       }
       String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
       String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
       return switch (scheme) {
-        case "HTTP" -> accepted(Kind.HTTP, host, uri.getPort(), 80, path + query, via);
-        case "HTTPS" -> accepted(Kind.HTTPS, host, uri.getPort(), 443, path + query, via);
+        case "HTTP" -> accept(Kind.HTTP, host, uri.getPort(), 80, path + query, via);
+        case "HTTPS" -> accept(Kind.HTTPS, host, uri.getPort(), 443, path + query, via);
         case "TCP" ->
             uri.getPort() > 0 && uri.getRawPath().isEmpty()
-                ? accepted(Kind.TCP, host, uri.getPort(), 0, "", via)
-                : refused(text);
-        default -> refused(text);
+                ? accept(Kind.TCP, host, uri.getPort(), 0, "", via)
+                : reject(text);
+        default -> reject(text);
       };
     } catch (URISyntaxException e) {
-      return refused(text);
+      return reject(text);
     }
   }
 
-  private static Decoded<Target> accepted(
-      Kind kind, String host, int port, int usualPort, String path, Optional<String> via) {
-    return new Decoded.Accepted<>(new Target(kind, host, port > 0 ? port : usualPort, path, via));
+  private static Decoded<Target> accept(
+      Kind kind, String host, int port, int defaultPort, String path, Optional<String> via) {
+    return new Decoded.Accepted<>(new Target(kind, host, port > 0 ? port : defaultPort, path, via));
   }
 
   private static boolean isHost(String text) {
     return HOST.matcher(text).matches();
   }
 
-  private static Decoded<Target> refused(String text) {
+  private static Decoded<Target> reject(String text) {
     String shown = Texts.withoutControls(text);
     return new Decoded.Rejected<>(
         "must be an address, not `"

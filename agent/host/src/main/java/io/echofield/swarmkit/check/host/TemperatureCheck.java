@@ -29,16 +29,17 @@ public final class TemperatureCheck implements DetailedCheck {
   private static final long HIGHEST_MILLI = 124_999;
 
   private final Path sys;
-  private final List<String> ignored;
-  private final Hysteresis judge;
+  private final List<String> ignoredSensors;
+  private final Hysteresis hysteresis;
 
   /**
-   * Creates the check; {@code ignored} lists sensors to skip, by any of their {@link Sensor#names}.
+   * Creates the check; {@code ignoredSensors} lists sensors to skip, by any of their {@link
+   * Sensor#names}.
    */
-  public TemperatureCheck(Path sys, Limit limit, List<String> ignored) {
+  public TemperatureCheck(Path sys, Limit limit, List<String> ignoredSensors) {
     this.sys = sys;
-    this.ignored = List.copyOf(ignored);
-    this.judge = Hysteresis.high(limit);
+    this.ignoredSensors = List.copyOf(ignoredSensors);
+    this.hysteresis = Hysteresis.high(limit);
   }
 
   @Override
@@ -50,12 +51,13 @@ public final class TemperatureCheck implements DetailedCheck {
         // A sensor on a slow bus took too long: use the values read so far.
         break;
       }
-      OptionalLong milli = KernelFiles.number(sensor.value());
+      OptionalLong milli = KernelFiles.number(sensor.valueFile());
       if (milli.isPresent()
           && milli.getAsLong() >= LOWEST_MILLI
           && milli.getAsLong() <= HIGHEST_MILLI
           && (hottest.isEmpty() || isHotter(milli.getAsLong(), highest))
-          && (ignored.isEmpty() || sensor.names().stream().noneMatch(ignored::contains))) {
+          && (ignoredSensors.isEmpty()
+              || sensor.names().stream().noneMatch(ignoredSensors::contains))) {
         hottest = Optional.of(sensor);
         highest = milli.getAsLong();
       }
@@ -63,7 +65,7 @@ public final class TemperatureCheck implements DetailedCheck {
     if (hottest.isEmpty()) {
       return Findings.of(List.of());
     }
-    Reading reading = new Reading("temp_c", highest, judge.judge(highest));
+    Reading reading = new Reading("temp_c", highest, hysteresis.classify(highest));
     SortedMap<String, String> reasons = new TreeMap<>();
     if (reading.state() != HealthState.OK) {
       reasons.put(reading.name(), "sensor " + hottest.get().names().get(0));
@@ -104,25 +106,25 @@ public final class TemperatureCheck implements DetailedCheck {
   /**
    * A temperature sensor.
    *
-   * @param type file that contains the name of the chip or of what it measures
+   * @param typeFile file that contains the name of the chip or of what it measures
    */
-  private record Sensor(Path value, Path type) {
+  private record Sensor(Path valueFile, Path typeFile) {
     /**
      * Returns the sensor's names: its type ({@code cpu-thermal}, {@code nvme}), its label, and the
      * name of its folder ({@code thermal_zone1}). The best name is first.
      */
     List<String> names() {
-      String file = value.getFileName().toString();
+      String file = valueFile.getFileName().toString();
       List<String> names = new ArrayList<>();
-      KernelFiles.text(type)
+      KernelFiles.text(typeFile)
           .map(String::strip)
           .filter(name -> !name.isEmpty())
           .ifPresent(names::add);
       if (file.endsWith("_input")) {
         String label = file.substring(0, file.length() - "input".length()) + "label";
-        KernelFiles.text(value.resolveSibling(label)).map(String::strip).ifPresent(names::add);
+        KernelFiles.text(valueFile.resolveSibling(label)).map(String::strip).ifPresent(names::add);
       }
-      names.add(type.getParent().getFileName().toString());
+      names.add(typeFile.getParent().getFileName().toString());
       return names;
     }
   }

@@ -21,7 +21,7 @@ final class UsageCheck implements DetailedCheck {
    * Matches the CPU times user, nice, system, idle, iowait, irq, softirq and steal. Guest time is
    * included in user.
    */
-  private static final Pattern TIMES = Pattern.compile("cpu +" + "([0-9]{1,17})\\s".repeat(8));
+  private static final Pattern CPU_TIMES = Pattern.compile("cpu +" + "([0-9]{1,17})\\s".repeat(8));
 
   private static final int IDLE = 4;
   private static final int IOWAIT = 5;
@@ -29,35 +29,37 @@ final class UsageCheck implements DetailedCheck {
   /** Sampling period of the first run, which has no previous sample to compare with. */
   private static final long FIRST_SAMPLE_MILLIS = 300;
 
-  private record Ticks(long busy, long all) {}
+  private record Ticks(long busy, long total) {}
 
   private final Path proc;
   private final ResourceUsage.Resource resource;
-  private final Optional<Hysteresis> judge;
+  private final Optional<Hysteresis> hysteresis;
 
   // Volatile, because successive runs use different threads.
-  private volatile Optional<Ticks> before = Optional.empty();
+  private volatile Optional<Ticks> previousTicks = Optional.empty();
 
   UsageCheck(Path proc, ResourceUsage usage) {
     this.proc = proc;
     this.resource = usage.resource();
-    this.judge = usage.limit().map(Hysteresis::high);
+    this.hysteresis = usage.limit().map(Hysteresis::high);
   }
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     boolean isCpu = resource == ResourceUsage.Resource.CPU;
     // The first sample is short, and shows mostly the start of the agent.
-    boolean isJudged = judge.isPresent() && !(isCpu && before.isEmpty());
-    long percent = isCpu ? cpu() : swap();
-    HealthState state = isJudged ? judge.orElseThrow().judge(percent) : HealthState.OK;
-    Reading reading = new Reading(resource.reading(), percent, state);
-    return judge.isPresent() ? NamedFindings.of(reading, "") : NamedFindings.detail(reading, "");
+    boolean applyLimits = hysteresis.isPresent() && !(isCpu && previousTicks.isEmpty());
+    long percent = isCpu ? measureCpu() : measureSwap();
+    HealthState state = applyLimits ? hysteresis.orElseThrow().classify(percent) : HealthState.OK;
+    Reading reading = new Reading(resource.readingName(), percent, state);
+    return hysteresis.isPresent()
+        ? NamedFindings.of(reading, "")
+        : NamedFindings.detail(reading, "");
   }
 
-  private long cpu() throws CheckException {
-    if (before.isEmpty()) {
-      before = Optional.of(ticks());
+  private long measureCpu() throws CheckException {
+    if (previousTicks.isEmpty()) {
+      previousTicks = Optional.of(readTicks());
       try {
         Thread.sleep(FIRST_SAMPLE_MILLIS);
       } catch (InterruptedException e) {
@@ -65,36 +67,36 @@ final class UsageCheck implements DetailedCheck {
         throw new CheckException("was interrupted", e);
       }
     }
-    Ticks last = before.orElseThrow();
-    Ticks now = ticks();
-    before = Optional.of(now);
+    Ticks last = previousTicks.orElseThrow();
+    Ticks now = readTicks();
+    previousTicks = Optional.of(now);
     // The kernel's count of iowait can decrease.
-    return percent(now.busy() - last.busy(), now.all() - last.all());
+    return percent(now.busy() - last.busy(), now.total() - last.total());
   }
 
-  private Ticks ticks() throws CheckException {
+  private Ticks readTicks() throws CheckException {
     Path file = proc.resolve("stat");
-    Matcher times = TIMES.matcher(read(file));
+    Matcher times = CPU_TIMES.matcher(read(file));
     if (!times.lookingAt()) {
       throw new CheckException(file + " does not begin with CPU times");
     }
-    long all = 0;
+    long total = 0;
     for (int field = 1; field <= times.groupCount(); field++) {
-      all += Long.parseLong(times.group(field));
+      total += Long.parseLong(times.group(field));
     }
     long idle = Long.parseLong(times.group(IDLE)) + Long.parseLong(times.group(IOWAIT));
-    return new Ticks(all - idle, all);
+    return new Ticks(total - idle, total);
   }
 
   /** Returns the swap usage in thousandths of a percent; 0 on a machine without swap space. */
-  private long swap() throws CheckException {
+  private long measureSwap() throws CheckException {
     String text = read(proc.resolve("meminfo"));
-    long total = MemoryCheck.bytes(text, "SwapTotal").orElse(0);
-    return percent(total - MemoryCheck.bytes(text, "SwapFree").orElse(total), total);
+    long total = MemoryCheck.parseBytes(text, "SwapTotal").orElse(0);
+    return percent(total - MemoryCheck.parseBytes(text, "SwapFree").orElse(total), total);
   }
 
-  private static long percent(long part, long whole) {
-    return whole <= 0 ? 0 : ReadingMath.percentMilli(Math.max(0, Math.min(part, whole)), whole);
+  private static long percent(long part, long total) {
+    return total <= 0 ? 0 : ReadingMath.percentMilli(Math.max(0, Math.min(part, total)), total);
   }
 
   private static String read(Path file) throws CheckException {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class AddressFile {
   private static final int BYTES_MAX = 1 << 20;
-  private static final Pattern FORM = Pattern.compile("file:(.*?)(?:#([0-9]{1,4}))?");
+  private static final Pattern FILE_REFERENCE = Pattern.compile("file:(.*?)(?:#([0-9]{1,4}))?");
 
   private AddressFile() {}
 
@@ -31,7 +31,7 @@ public final class AddressFile {
      * Returns an error if the line is not valid text, for example because it was saved in a legacy
      * code page.
      */
-    public Optional<String> fault(Path file) {
+    public Optional<String> encodingError(Path file) {
       return text.indexOf(FileText.UNREADABLE) < 0 && text.indexOf('\0') < 0
           ? Optional.empty()
           : Optional.of(file + ":" + line + ": not text; save the file as UTF-8");
@@ -39,7 +39,7 @@ public final class AddressFile {
   }
 
   /** Returns the error message for a file that {@link #read} rejected as too large. */
-  public static String tooLong(Path file) {
+  public static String tooLargeMessage(Path file) {
     return file + " is larger than 1 MiB; use a file with one address per line";
   }
 
@@ -63,7 +63,7 @@ public final class AddressFile {
 
   /** Returns the file of an address like {@code file:PATH} or {@code file:PATH#2}. */
   public static Path path(String address) {
-    return Path.of(matched(address).group(1));
+    return Path.of(matchReference(address).group(1));
   }
 
   /** Returns the {@code file:} reference to the nth address in a file, counted from 1. */
@@ -82,14 +82,14 @@ public final class AddressFile {
     if (!address.startsWith(Destination.FILE)) {
       return address;
     }
-    Matcher form = matched(address);
+    Matcher form = matchReference(address);
     int number = form.group(2) == null ? 1 : Integer.parseInt(form.group(2));
     Path file = Path.of(form.group(1));
     List<Line> lines;
     try {
       lines = read(file);
     } catch (FileText.TooLongException e) {
-      throw new IOException(tooLong(file), e);
+      throw new IOException(tooLargeMessage(file), e);
     } catch (IOException e) {
       throw new IOException("cannot read " + file + "; its group must be that of the node", e);
     }
@@ -97,15 +97,15 @@ public final class AddressFile {
       throw new IOException(file + " has no " + (number == 1 ? "address" : "address " + number));
     }
     Line line = lines.get(number - 1);
-    Optional<String> fault = line.fault(file);
+    Optional<String> fault = line.encodingError(file);
     if (fault.isPresent()) {
       throw new IOException(fault.get());
     }
     return line.text();
   }
 
-  private static Matcher matched(String address) {
-    Matcher form = FORM.matcher(address);
+  private static Matcher matchReference(String address) {
+    Matcher form = FILE_REFERENCE.matcher(address);
     if (!form.matches()) {
       throw new IllegalArgumentException("not a file reference: " + address);
     }

@@ -29,7 +29,7 @@ final class AddressSender implements AlertSender {
   @Override
   public String name() {
     try {
-      return address(destination.address()).name();
+      return resolveAddress(destination.address()).name();
     } catch (DeliveryException e) {
       return destination.name();
     }
@@ -37,7 +37,7 @@ final class AddressSender implements AlertSender {
 
   @Override
   public String send(Alert alert, long deadlineNanos) throws DeliveryException {
-    Address to = address(destination.address());
+    Address to = resolveAddress(destination.address());
     return CallDeadline.call(to.name(), deadlineNanos, () -> services.apply(to).send(to, alert));
   }
 
@@ -49,8 +49,9 @@ final class AddressSender implements AlertSender {
   @Override
   public boolean isOpen(long deadlineNanos) {
     try {
-      Address to = address(destination.address());
-      return CallDeadline.call(to.name(), deadlineNanos, () -> ServerProbe.is(to, proxies));
+      Address to = resolveAddress(destination.address());
+      return CallDeadline.call(
+          to.name(), deadlineNanos, () -> ServerProbe.isReachable(to, proxies));
     } catch (DeliveryException e) {
       return false;
     }
@@ -61,16 +62,17 @@ final class AddressSender implements AlertSender {
    *
    * @throws DeliveryException if the address cannot be read or is invalid
    */
-  static Address address(String text) throws DeliveryException {
+  static Address resolveAddress(String text) throws DeliveryException {
     Decoded<Address> read;
     try {
       read = Address.parseTolerant(AddressFile.resolve(text));
     } catch (IOException e) {
       throw new DeliveryException(e.getMessage(), true, e);
     }
-    String place =
+    String source =
         text.startsWith(Destination.FILE) ? text.substring(Destination.FILE.length()) : "notices";
     return Decoding.orThrow(
-        read, reason -> new DeliveryException("an address in " + place + " " + reason, true, null));
+        read,
+        reason -> new DeliveryException("an address in " + source + " " + reason, true, null));
   }
 }

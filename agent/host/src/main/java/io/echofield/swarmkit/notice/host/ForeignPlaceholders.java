@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
  * effects.
  */
 final class ForeignPlaceholders {
-  private static final String WORD =
+  private static final String VARIABLE_NAME =
       "(?i:text|message|msg|body|title|subject|node|host|hostname|incident|time|token)";
 
-  private static final Pattern CERTAIN =
+  private static final Pattern DEFINITE_PLACEHOLDER =
       Pattern.compile(
           String.join(
               "|",
@@ -20,35 +20,35 @@ final class ForeignPlaceholders {
               "<%=",
               // Variables of shells and Nagios.
               "[$%]\\{[\\w.]+[}:]",
-              "(?<![\\w$])\\$(?:" + WORD + "|[A-Z]+_[A-Z_]+)(?![\\w$])",
+              "(?<![\\w$])\\$(?:" + VARIABLE_NAME + "|[A-Z]+_[A-Z_]+)(?![\\w$])",
               "\\$[A-Z]{4,}\\$",
               // Placeholders of Windows and Python.
-              "%" + WORD + "%",
+              "%" + VARIABLE_NAME + "%",
               "%\\(\\w+\\)s",
               // A placeholder with spaces inside its braces, or percent-encoded by a browser.
-              "\\{(?:\\s+" + WORD + "\\s*|" + WORD + "\\s+)}",
-              "%7[Bb]" + WORD + "%7[Dd]"));
+              "\\{(?:\\s+" + VARIABLE_NAME + "\\s*|" + VARIABLE_NAME + "\\s+)}",
+              "%7[Bb]" + VARIABLE_NAME + "%7[Dd]"));
 
   /**
    * Matches text that is treated as a placeholder only if the template has none for the alert's
    * text.
    */
-  private static final Pattern LIKELY =
+  private static final Pattern LIKELY_PLACEHOLDER =
       Pattern.compile(
           "%s\\b|\\$[0-9A-Z]|\\{[0-9]}|\"\\{}\"|\\[[A-Z_]{4,}]|__[A-Z]+__|<[A-Z_]+>(?!.*</)");
 
   private ForeignPlaceholders() {}
 
   /** Whether a URL, header or template contains another tool's placeholder. */
-  static boolean areIn(String text) {
-    return CERTAIN.matcher(text).find();
+  static boolean containsAny(String text) {
+    return DEFINITE_PLACEHOLDER.matcher(text).find();
   }
 
   /**
    * Whether a template without a placeholder for the alert's text probably contains another tool's
    * placeholder.
    */
-  static boolean seemToBeIn(String template) {
-    return LIKELY.matcher(template).find();
+  static boolean containsLikely(String template) {
+    return LIKELY_PLACEHOLDER.matcher(template).find();
   }
 }

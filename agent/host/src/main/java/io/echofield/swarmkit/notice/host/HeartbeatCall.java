@@ -23,7 +23,7 @@ public final class HeartbeatCall {
   /** Returns the service's display name, without any secret. */
   public static String name(String url) {
     try {
-      return AddressSender.address(url).name();
+      return AddressSender.resolveAddress(url).name();
     } catch (DeliveryException e) {
       return Destination.of(Destination.Kind.URL, url).name();
     }
@@ -38,7 +38,7 @@ public final class HeartbeatCall {
    * @throws DeliveryException if the service did not accept the call; the message omits the URL
    */
   public String call(String url, long deadlineNanos) throws DeliveryException {
-    Address to = AddressSender.address(url);
+    Address to = AddressSender.resolveAddress(url);
     return CallDeadline.call(
         to.name(),
         deadlineNanos,

@@ -23,15 +23,15 @@ final class HeloName {
   static Optional<String> find() {
     try {
       String host = FileText.read(HOST_NAME, BYTES_MAX).strip();
-      return of(host, host.contains(".") ? host : canonical());
+      return of(host, host.contains(".") ? host : canonicalHostName());
     } catch (IOException e) {
       // The host name file exists only on Linux.
-      String name = canonical();
+      String name = canonicalHostName();
       return of(name, name);
     }
   }
 
-  private static String canonical() {
+  private static String canonicalHostName() {
     try {
       return InetAddress.getLocalHost().getCanonicalHostName();
     } catch (UnknownHostException e) {
@@ -52,8 +52,8 @@ final class HeloName {
   }
 
   /** Returns an address literal: {@code [192.0.2.7]}. Source: RFC 5321, 4.1.3. */
-  static String literal(InetAddress own) {
-    String text = own.getHostAddress().replaceFirst("%.*", "");
-    return "[" + (own instanceof Inet6Address ? "IPv6:" : "") + text + "]";
+  static String literal(InetAddress localAddress) {
+    String text = localAddress.getHostAddress().replaceFirst("%.*", "");
+    return "[" + (localAddress instanceof Inet6Address ? "IPv6:" : "") + text + "]";
   }
 }

@@ -44,7 +44,7 @@ public final class HostSenders implements AlertSenders {
   @Override
   public AlertSender to(Destination destination) {
     String name = destination.name();
-    return new CleaningSender(
+    return new SanitisingSender(
         switch (destination.kind()) {
           case TOPIC -> new TopicSender(name, destination.address(), publisher);
           case PROGRAM ->
@@ -70,10 +70,10 @@ public final class HostSenders implements AlertSenders {
   }
 
   /** Sanitises the strings of every alert before passing it to the delegate. */
-  private static final class CleaningSender implements AlertSender {
+  private static final class SanitisingSender implements AlertSender {
     private final AlertSender sender;
 
-    CleaningSender(AlertSender sender) {
+    SanitisingSender(AlertSender sender) {
       this.sender = sender;
     }
 
@@ -97,7 +97,7 @@ public final class HostSenders implements AlertSenders {
 
     @Override
     public AlertSender only(String receiver) {
-      return new CleaningSender(sender.only(receiver));
+      return new SanitisingSender(sender.only(receiver));
     }
 
     @Override

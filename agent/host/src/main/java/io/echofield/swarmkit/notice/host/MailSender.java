@@ -27,14 +27,14 @@ import javax.net.ssl.SSLSocket;
 
 /** Submits mails to a mail server. */
 final class MailSender implements DeliveryService {
-  private static final int WORDS_CHARACTERS_MAX = 240;
+  private static final int REPLY_CHARACTERS_MAX = 240;
 
   /** Matches a reply that rejects the HELO name. Postfix and others send it only after RCPT. */
-  private static final Pattern ABOUT_NAME =
+  private static final Pattern HELO_REJECTION =
       Pattern.compile("\\b(helo|ehlo|fqdn)\\b|qualified host", Pattern.CASE_INSENSITIVE);
 
   /** Matches a line break in an SMTP reply, with the status codes that each line repeats. */
-  private static final Pattern NEXT_LINE =
+  private static final Pattern CONTINUATION =
       Pattern.compile("\\R[0-9]{3}[ -]([245]\\.[0-9]+\\.[0-9]+ )?");
 
   private final Tls tls;
@@ -60,29 +60,31 @@ final class MailSender implements DeliveryService {
 
   @Override
   public String send(Address to, Alert alert) throws DeliveryException {
-    List<String> receivers =
-        all(to).stream().filter(each -> receiver.isEmpty() || each.equals(receiver)).toList();
-    if (receivers.isEmpty()) {
+    List<String> recipients =
+        allRecipients(to).stream()
+            .filter(each -> receiver.isEmpty() || each.equals(receiver))
+            .toList();
+    if (recipients.isEmpty()) {
       return "not sent: the receiver was removed";
     }
     Optional<String> name = HeloName.find();
-    Attempt attempt = attempt(to, alert, receivers, name);
-    if (name.isPresent() && refusesName(attempt.dialogue(), receivers.size())) {
+    Attempt attempt = attempt(to, alert, recipients, name);
+    if (name.isPresent() && rejectsHeloName(attempt.dialogue(), recipients.size())) {
       // A strict server requires a HELO name that resolves, so retry with an address literal.
-      Attempt second = attempt(to, alert, receivers, Optional.empty());
-      attempt = refusesName(second.dialogue(), receivers.size()) ? attempt : second;
+      Attempt second = attempt(to, alert, recipients, Optional.empty());
+      attempt = rejectsHeloName(second.dialogue(), recipients.size()) ? attempt : second;
     }
     if (attempt.dialogue().receipt().isEmpty()) {
-      throw failed(attempt, to, receivers.size());
+      throw toDeliveryException(attempt, to, recipients.size());
     }
-    return accepted(attempt.dialogue(), to, receivers);
+    return acceptedResult(attempt.dialogue(), to, recipients);
   }
 
-  private static List<String> all(Address to) {
+  private static List<String> allRecipients(Address to) {
     return Stream.of(to.options().get("to").split(",", -1)).distinct().toList();
   }
 
-  private Attempt attempt(Address to, Alert alert, List<String> receivers, Optional<String> name)
+  private Attempt attempt(Address to, Alert alert, List<String> recipients, Optional<String> name)
       throws DeliveryException {
     // Unlike other sockets, that of a channel is closed when its thread is interrupted.
     try (SocketChannel channel = SocketChannel.open()) {
@@ -100,10 +102,10 @@ final class MailSender implements DeliveryService {
       SmtpDialogue dialogue = new SmtpDialogue(session, to, socket);
       try (dialogue) {
         MimeMessage mail = AlertMail.of(session, alert, to.options().get("from"));
-        mail.setRecipients(MimeMessage.RecipientType.TO, addresses(all(to)));
+        mail.setRecipients(MimeMessage.RecipientType.TO, addresses(allRecipients(to)));
         mail.saveChanges();
-        dialogue.connect(to.tls() ? secured(socket, to) : socket);
-        dialogue.sendMessage(mail, addresses(receivers));
+        dialogue.connect(to.tls() ? startTls(socket, to) : socket);
+        dialogue.sendMessage(mail, addresses(recipients));
       } catch (MessagingException e) {
         return new Attempt(dialogue, Optional.of(e));
       }
@@ -113,11 +115,11 @@ final class MailSender implements DeliveryService {
     }
   }
 
-  private static InternetAddress[] addresses(List<String> receivers) throws MessagingException {
-    return InternetAddress.parse(String.join(",", receivers));
+  private static InternetAddress[] addresses(List<String> recipients) throws MessagingException {
+    return InternetAddress.parse(String.join(",", recipients));
   }
 
-  private Socket secured(Socket socket, Address to) throws IOException {
+  private Socket startTls(Socket socket, Address to) throws IOException {
     SSLSocket secure = (SSLSocket) tls.over(socket, to.host(), to.port());
     SSLParameters parameters = secure.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -128,16 +130,17 @@ final class MailSender implements DeliveryService {
 
   private Session session(Address to, String name, boolean local) throws IOException {
     boolean hasAccount = !to.user().isEmpty();
-    String encrypts = to.tls() ? "no" : to.options().getOrDefault("tls", "");
+    String tlsOption = to.tls() ? "no" : to.options().getOrDefault("tls", "");
     // Loopback traffic cannot be intercepted, but many servers accept a login only after STARTTLS.
-    boolean relaxed = local && encrypts.isEmpty();
+    boolean relaxed = local && tlsOption.isEmpty();
     Properties settings = new Properties();
     settings.put("mail.smtp.auth", String.valueOf(hasAccount));
     settings.put(
-        "mail.smtp.starttls.enable", String.valueOf(relaxed ? hasAccount : !encrypts.equals("no")));
+        "mail.smtp.starttls.enable",
+        String.valueOf(relaxed ? hasAccount : !tlsOption.equals("no")));
     settings.put(
         "mail.smtp.starttls.required",
-        String.valueOf(encrypts.equals("yes") || (encrypts.isEmpty() && hasAccount && !local)));
+        String.valueOf(tlsOption.equals("yes") || (tlsOption.isEmpty() && hasAccount && !local)));
     settings.put("mail.smtp.ssl.checkserveridentity", String.valueOf(!relaxed));
     if (relaxed) {
       // A local server's certificate is usually self-signed, or issued for its public name.
@@ -154,18 +157,18 @@ final class MailSender implements DeliveryService {
    * Returns the result of an email that was accepted; throws if some of its recipients were
    * rejected.
    */
-  private static String accepted(SmtpDialogue dialogue, Address to, List<String> receivers)
+  private static String acceptedResult(SmtpDialogue dialogue, Address to, List<String> recipients)
       throws DeliveryException {
-    List<Reply> replies = dialogue.receivers();
+    List<Reply> replies = dialogue.recipientReplies();
     Optional<Reply> worst =
         replies.stream().filter(Reply::isRefusal).max(Comparator.comparing(Reply::isPermanent));
     if (worst.isEmpty()) {
-      return "accepted: " + words(dialogue.receipt().orElseThrow(), to);
+      return "accepted: " + redactReply(dialogue.receipt().orElseThrow(), to);
     }
     List<String> deferred = new ArrayList<>();
     for (int i = 0; i < replies.size(); i++) {
       if (replies.get(i).isRefusal() && !replies.get(i).isPermanent()) {
-        deferred.add(receivers.get(i));
+        deferred.add(recipients.get(i));
       }
     }
     throw DeliveryException.partly(
@@ -173,13 +176,13 @@ final class MailSender implements DeliveryService {
             + " accepted the mail for "
             + replies.stream().filter(reply -> !reply.isRefusal()).count()
             + " of "
-            + receivers.size()
+            + recipients.size()
             + " receivers; "
             + (worst.get().isPermanent() ? "refused" : "deferred")
             + " for receiver "
             + (replies.indexOf(worst.get()) + 1)
             + ": "
-            + words(worst.get().text(), to),
+            + redactReply(worst.get().text(), to),
         deferred,
         worst.get().isPermanent());
   }
@@ -187,9 +190,9 @@ final class MailSender implements DeliveryService {
   /**
    * Returns the reply that rejected the email for all recipients, preferring a temporary rejection.
    */
-  private static Optional<Reply> refusal(SmtpDialogue dialogue, int receivers) {
-    List<Reply> replies = dialogue.receivers();
-    boolean all = replies.size() == receivers && replies.stream().allMatch(Reply::isRefusal);
+  private static Optional<Reply> refusal(SmtpDialogue dialogue, int recipients) {
+    List<Reply> replies = dialogue.recipientReplies();
+    boolean all = replies.size() == recipients && replies.stream().allMatch(Reply::isRefusal);
     return dialogue
         .refusal()
         .or(
@@ -199,28 +202,31 @@ final class MailSender implements DeliveryService {
                     .min(Comparator.comparing(Reply::isPermanent)));
   }
 
-  private static boolean refusesName(SmtpDialogue dialogue, int receivers) {
-    return !dialogue.isHandedOver()
-        && refusal(dialogue, receivers)
+  private static boolean rejectsHeloName(SmtpDialogue dialogue, int recipients) {
+    return !dialogue.isDataSent()
+        && refusal(dialogue, recipients)
             .filter(
                 reply ->
                     (reply.command().matches("EHLO|HELO") && reply.isPermanent())
-                        || ABOUT_NAME.matcher(reply.text()).find())
+                        || HELO_REJECTION.matcher(reply.text()).find())
             .isPresent();
   }
 
-  private DeliveryException failed(Attempt attempt, Address to, int receivers) {
+  private DeliveryException toDeliveryException(Attempt attempt, Address to, int recipients) {
     MessagingException e = attempt.failure().orElseThrow();
-    Optional<Reply> refusal = refusal(attempt.dialogue(), receivers);
+    Optional<Reply> refusal = refusal(attempt.dialogue(), recipients);
     String message = String.valueOf(e.getMessage());
     if (refusal.isPresent()) {
       Reply reply = refusal.get();
-      String whom = receiver.isEmpty() ? "" : " for receiver " + (all(to).indexOf(receiver) + 1);
+      String whom =
+          receiver.isEmpty() ? "" : " for receiver " + (allRecipients(to).indexOf(receiver) + 1);
       String what =
           e instanceof AuthenticationFailedException ? "user or password" : "the mail" + whom;
       return new DeliveryException(
-          to.name() + " refuses " + what + ": " + words(reply.text(), to), reply.isPermanent(), e);
-    } else if (attempt.dialogue().isHandedOver()) {
+          to.name() + " refuses " + what + ": " + redactReply(reply.text(), to),
+          reply.isPermanent(),
+          e);
+    } else if (attempt.dialogue().isDataSent()) {
       return DeliveryException.unknown(
           to.name() + " did not confirm the mail; it may have arrived", e);
     } else if (message.contains("STARTTLS is required")) {
@@ -239,8 +245,8 @@ final class MailSender implements DeliveryService {
     return new DeliveryException(ServerProbe.reason(e, to), e);
   }
 
-  private static String words(String reply, Address to) {
+  private static String redactReply(String reply, Address to) {
     return new SecretRedactor(to, List.of())
-        .hide(NEXT_LINE.matcher(reply).replaceAll(" "), WORDS_CHARACTERS_MAX);
+        .redact(CONTINUATION.matcher(reply).replaceAll(" "), REPLY_CHARACTERS_MAX);
   }
 }

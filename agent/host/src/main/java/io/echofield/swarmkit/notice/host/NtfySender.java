@@ -16,9 +16,9 @@ final class NtfySender implements DeliveryService {
   /**
    * Priority of urgent alerts. At 4 and above, phones show the notification on top of other apps.
    */
-  private static final int URGENT = 4;
+  private static final int URGENT_PRIORITY = 4;
 
-  private static final int USUAL = 3;
+  private static final int DEFAULT_PRIORITY = 3;
 
   private final WebClient web;
 
@@ -29,13 +29,13 @@ final class NtfySender implements DeliveryService {
   @Override
   public String send(Address to, Alert alert) throws DeliveryException {
     Map<String, String> headers = new TreeMap<>();
-    headers.put("Content-Type", Template.Form.JSON.type());
+    headers.put("Content-Type", Template.Format.JSON.contentType());
     if (to.options().containsKey("token")) {
       headers.put("Authorization", "Bearer " + to.options().get("token"));
     } else if (!to.user().isEmpty() || !to.password().isEmpty()) {
       headers.put("Authorization", HttpText.basicLogin(to.user(), to.password()));
     }
-    int priority = alert.urgent() ? URGENT : USUAL;
+    int priority = alert.urgent() ? URGENT_PRIORITY : DEFAULT_PRIORITY;
     String topic = "{\"topic\":\"" + to.path() + "\",\"priority\":" + priority;
     String click = alert.link().isEmpty() ? "" : ",\"click\":\"{link}\"";
     String template = topic + click + ",\"title\":\"{node}\",\"message\":\"{text}\"}";
@@ -44,6 +44,6 @@ final class NtfySender implements DeliveryService {
         URI.create(to.origin() + "/"),
         "POST",
         headers,
-        Template.fill(template, Template.Form.JSON, alert));
+        Template.fill(template, Template.Format.JSON, alert));
   }
 }

@@ -20,17 +20,17 @@ final class ProgramSender implements AlertSender {
 
   private final String name;
   private final String command;
-  private final Function<Alert, String> input;
+  private final Function<Alert, String> formatter;
 
   /**
    * Creates an instance.
    *
-   * @param input formats an alert for the program's standard input
+   * @param formatter formats an alert for the program's standard input
    */
-  ProgramSender(String name, String command, Function<Alert, String> input) {
+  ProgramSender(String name, String command, Function<Alert, String> formatter) {
     this.name = name;
     this.command = command;
-    this.input = input;
+    this.formatter = formatter;
   }
 
   @Override
@@ -47,19 +47,20 @@ final class ProgramSender implements AlertSender {
     long now = System.nanoTime();
     // Reserve time to kill the program before the deadline.
     long left = deadlineNanos - now - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX);
-    Program.Ended ended;
+    Program.Ended result;
     try {
-      ended = Program.tell(line.words(), input.apply(alert), now + Math.min(left, RUN_NANOS_MAX));
+      result =
+          Program.tell(line.words(), formatter.apply(alert), now + Math.min(left, RUN_NANOS_MAX));
     } catch (IOException e) {
       throw new DeliveryException(name + " could not be started: " + e.getMessage(), true, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw DeliveryException.unknown(name + " was interrupted", e);
     }
-    if (ended.late()) {
+    if (result.late()) {
       throw DeliveryException.unknown(name + " timed out", null);
-    } else if (ended.exit() != 0) {
-      throw new DeliveryException(name + " exited with code " + ended.exit(), null);
+    } else if (result.exit() != 0) {
+      throw new DeliveryException(name + " exited with code " + result.exit(), null);
     }
     return "accepted";
   }

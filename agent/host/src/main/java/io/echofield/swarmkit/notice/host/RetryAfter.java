@@ -21,15 +21,15 @@ final class RetryAfter {
   private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
 
   /** The three date formats of RFC 9110, 5.6.7, without the name of the day. */
-  private static final List<DateTimeFormatter> DATES =
+  private static final List<DateTimeFormatter> DATE_FORMATS =
       List.of(
-          form("d MMM uuuu HH:mm:ss 'GMT'"),
-          form("dd-MMM-uu HH:mm:ss 'GMT'"),
-          form("MMM d HH:mm:ss uuuu"));
+          formatter("d MMM uuuu HH:mm:ss 'GMT'"),
+          formatter("dd-MMM-uu HH:mm:ss 'GMT'"),
+          formatter("MMM d HH:mm:ss uuuu"));
 
   private RetryAfter() {}
 
-  private static DateTimeFormatter form(String pattern) {
+  private static DateTimeFormatter formatter(String pattern) {
     return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).withZone(ZoneOffset.UTC);
   }
 
@@ -39,34 +39,34 @@ final class RetryAfter {
    */
   static Duration of(HttpHeaders headers, Instant now) {
     String value = headers.firstValue("Retry-After").orElse("").strip();
-    Instant from = headers.firstValue("Date").flatMap(RetryAfter::date).orElse(now);
-    return date(value)
-        .map(until -> bounded((double) Duration.between(from, until).toSeconds()))
+    Instant from = headers.firstValue("Date").flatMap(RetryAfter::parseDate).orElse(now);
+    return parseDate(value)
+        .map(until -> clamp((double) Duration.between(from, until).toSeconds()))
         .orElseGet(() -> seconds(value));
   }
 
   static Duration seconds(String number) {
-    return bounded(parsed(number));
+    return clamp(parseNumber(number));
   }
 
   static Duration millis(String number) {
-    return bounded(parsed(number) / 1_000);
+    return clamp(parseNumber(number) / 1_000);
   }
 
-  private static double parsed(String number) {
+  private static double parseNumber(String number) {
     return NUMBER.matcher(number).matches() ? Double.parseDouble(number) : 0;
   }
 
-  private static Duration bounded(double seconds) {
+  private static Duration clamp(double seconds) {
     return Duration.ofSeconds(Math.max(0, Math.min((long) Math.ceil(seconds), MAX.toSeconds())));
   }
 
-  private static Optional<Instant> date(String text) {
+  private static Optional<Instant> parseDate(String text) {
     String rest = text.strip().replaceFirst("^[A-Za-z]+,? +", "").replaceAll(" +", " ");
-    return DATES.stream().flatMap(form -> date(rest, form).stream()).findFirst();
+    return DATE_FORMATS.stream().flatMap(form -> parseDate(rest, form).stream()).findFirst();
   }
 
-  private static Optional<Instant> date(String text, DateTimeFormatter form) {
+  private static Optional<Instant> parseDate(String text, DateTimeFormatter form) {
     try {
       return Optional.of(form.parse(text, Instant::from));
     } catch (DateTimeParseException e) {

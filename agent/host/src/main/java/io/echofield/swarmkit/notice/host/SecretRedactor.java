@@ -25,17 +25,17 @@ final class SecretRedactor {
    */
   private static final Set<String> OPTIONS = Set.of("from", "to", "tls", "token", "server");
 
-  private static final String HIDDEN = "...";
+  private static final String REDACTED = "...";
   private static final int SECRET_CHARACTERS_MIN = 3;
 
   /**
    * Minimum length of a secret that is redacted even inside a word. Shorter words in headers, such
    * as Basic and Bearer, are not secrets.
    */
-  private static final int LONG_CHARACTERS_MIN = 8;
+  private static final int LONG_SECRET_CHARACTERS_MIN = 8;
 
   /** Matches common, non-secret words in a path, such as {@code api} and {@code v3}. */
-  private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|[a-z][0-9]|[a-z.]{1,16}");
+  private static final Pattern COMMON_WORD = Pattern.compile("[a-z]{1,12}|[a-z][0-9]|[a-z.]{1,16}");
 
   private static final Pattern MAIL_ADDRESS = Pattern.compile("(?<![^\\s<>])[^\\s<>@]*+@[^\\s<>]+");
 
@@ -45,9 +45,9 @@ final class SecretRedactor {
           Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
   /**
-   * @param more other secrets, such as headers
+   * @param extraSecrets other secrets, such as headers
    */
-  SecretRedactor(Address address, Collection<String> more) {
+  SecretRedactor(Address address, Collection<String> extraSecrets) {
     if (address.service() == Service.MAIL) {
       // A server may repeat a line of the login that it did not understand.
       secrets.add(base64(address.password()));
@@ -58,9 +58,9 @@ final class SecretRedactor {
     secrets.add(address.user());
     secrets.add(address.password());
     secrets.add(address.path());
-    for (String value : more) {
+    for (String value : extraSecrets) {
       Stream.of(value.split(" ", -1))
-          .filter(word -> word.length() >= LONG_CHARACTERS_MIN)
+          .filter(word -> word.length() >= LONG_SECRET_CHARACTERS_MIN)
           .forEach(secrets::add);
     }
     secrets.removeIf(secret -> secret.length() < SECRET_CHARACTERS_MIN);
@@ -75,7 +75,7 @@ final class SecretRedactor {
             .replace(address.host() + ":" + address.port(), "/")
             .replace(address.host(), "/");
     for (String part : own.split("[/?&=#@:,]", -1)) {
-      if (!OPTIONS.contains(part) && (!isWebhook || !WORD.matcher(part).matches())) {
+      if (!OPTIONS.contains(part) && (!isWebhook || !COMMON_WORD.matcher(part).matches())) {
         secrets.add(part);
         secrets.add(HttpText.decoded(part));
       }
@@ -87,18 +87,18 @@ final class SecretRedactor {
   }
 
   /** Returns a server's response as one line, with dots in place of secrets and mail addresses. */
-  String hide(String answer, int charactersMax) {
+  String redact(String answer, int charactersMax) {
     String words = answer;
     for (String secret : secrets) {
-      String same = Pattern.quote(secret);
+      String quoted = Pattern.quote(secret);
       words =
           words.replaceAll(
-              secret.length() >= LONG_CHARACTERS_MIN
-                  ? "(?i)" + same
-                  : "(?<!\\p{Alnum})" + same + "(?!\\p{Alnum})",
-              HIDDEN);
+              secret.length() >= LONG_SECRET_CHARACTERS_MIN
+                  ? "(?i)" + quoted
+                  : "(?<!\\p{Alnum})" + quoted + "(?!\\p{Alnum})",
+              REDACTED);
     }
-    words = MAIL_ADDRESS.matcher(words).replaceAll(HIDDEN);
+    words = MAIL_ADDRESS.matcher(words).replaceAll(REDACTED);
     // Sanitise word by word, because AlertText.clean would truncate a long reason.
     String clean =
         Stream.of(words.split("\\s+", charactersMax))

@@ -26,12 +26,12 @@ final class ServerProbe {
   private ServerProbe() {}
 
   /** Whether the server accepts a connection. Sends it no data. */
-  static boolean is(Address address, ClientProxies proxies) {
+  static boolean isReachable(Address address, ClientProxies proxies) {
     if (address.service() != Address.Service.MAIL) {
       try {
         Optional<ProxyServer> proxy = proxies.find(URI.create(address.origin()));
         if (proxy.isPresent()) {
-          boolean open = isBy(proxy.get(), address);
+          boolean open = isReachableVia(proxy.get(), address);
           if (open || proxy.get().isConfigured()) {
             return open;
           }
@@ -45,7 +45,7 @@ final class ServerProbe {
     return Sockets.accepts(address.host(), address.port(), CONNECT_MILLIS_MAX);
   }
 
-  private static boolean isBy(ProxyServer proxy, Address address) {
+  private static boolean isReachableVia(ProxyServer proxy, Address address) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), CONNECT_MILLIS_MAX);
       if (address.tls()) { // Few proxies allow a tunnel to a port without TLS.
@@ -67,7 +67,7 @@ final class ServerProbe {
       } else if (cause instanceof NoRouteToHostException) {
         return "there is no route to " + service.name();
       } else if (cause instanceof SSLException) {
-        String why = last(cause);
+        String why = rootMessage(cause);
         if (why.contains("plaintext connection") && service.service() == Address.Service.NTFY) {
           // In Apprise, ntfy:// means plain HTTP.
           return service.name() + " answers without TLS; for such a server write ntfy+http://";
@@ -77,14 +77,14 @@ final class ServerProbe {
             : "no secure connection to " + service.name() + ": " + why;
       }
     }
-    return "no connection to " + service.name() + ": " + last(e);
+    return "no connection to " + service.name() + ": " + rootMessage(e);
   }
 
   /**
    * Returns the first line of the innermost message in a chain of causes, which is the most
    * specific. Some exceptions have none.
    */
-  private static String last(Throwable e) {
+  private static String rootMessage(Throwable e) {
     String message = "";
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       message = cause.getMessage() == null ? message : cause.getMessage();

@@ -54,10 +54,10 @@ final class SmtpDialogue extends SMTPTransport {
   private final Socket socket;
 
   // State of the SMTP session.
-  private final List<Reply> receivers = new ArrayList<>();
+  private final List<Reply> recipientReplies = new ArrayList<>();
   private String command = "";
   private Optional<Reply> refusal = Optional.empty();
-  private boolean handedOver;
+  private boolean dataSent;
   private Optional<String> receipt = Optional.empty();
 
   /** Creates a session; {@code socket} is the plain connection underneath TLS. */
@@ -81,7 +81,7 @@ final class SmtpDialogue extends SMTPTransport {
   protected void sendCommand(String line) throws MessagingException {
     command = line.split(" ", 2)[0];
     if (isClosing()) {
-      patience(CLOSING_MILLIS_MAX);
+      setReadTimeout(CLOSING_MILLIS_MAX);
     }
     super.sendCommand(line);
   }
@@ -90,7 +90,7 @@ final class SmtpDialogue extends SMTPTransport {
     return command.equals("RSET") || command.equals("QUIT");
   }
 
-  private void patience(int millis) throws MessagingException {
+  private void setReadTimeout(int millis) throws MessagingException {
     try {
       socket.setSoTimeout(millis);
     } catch (IOException e) {
@@ -104,7 +104,7 @@ final class SmtpDialogue extends SMTPTransport {
     if (code > 0 && !isClosing()) {
       Reply reply = new Reply(command, code, getLastServerResponse());
       if (command.equals("RCPT")) {
-        receivers.add(reply);
+        recipientReplies.add(reply);
       } else if (!reply.isRefusal()) {
         refusal = Optional.empty();
       } else if (refusal.isEmpty() || refusal.get().isPermanent()) {
@@ -117,8 +117,8 @@ final class SmtpDialogue extends SMTPTransport {
 
   @Override
   protected void finishData() throws IOException, MessagingException {
-    patience(MAIL_MILLIS_MAX);
-    handedOver = true;
+    setReadTimeout(MAIL_MILLIS_MAX);
+    dataSent = true;
     super.finishData();
     receipt = Optional.of(getLastServerResponse());
   }
@@ -134,12 +134,12 @@ final class SmtpDialogue extends SMTPTransport {
   }
 
   /** Returns the replies about the recipients, in their order. */
-  List<Reply> receivers() {
-    return List.copyOf(receivers);
+  List<Reply> recipientReplies() {
+    return List.copyOf(recipientReplies);
   }
 
   /** Whether the whole mail was sent, so that the server may have it without saying so. */
-  boolean isHandedOver() {
-    return handedOver;
+  boolean isDataSent() {
+    return dataSent;
   }
 }

@@ -29,7 +29,7 @@ final class TelegramSender implements DeliveryService {
         to,
         URI.create(to.url() + "/bot" + to.user() + "/sendMessage"),
         "POST",
-        Map.of("Content-Type", Template.Form.JSON.type()),
-        Template.fill(template, Template.Form.JSON, alert));
+        Map.of("Content-Type", Template.Format.JSON.contentType()),
+        Template.fill(template, Template.Format.JSON, alert));
   }
 }

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 public final class Template {
   /** The kind of text around a placeholder. */
-  enum Form {
+  enum Format {
     JSON("application/json"),
     URL("application/x-www-form-urlencoded"),
     MARKUP("application/xml"),
@@ -33,50 +33,50 @@ public final class Template {
 
     private final String type;
 
-    Form(String type) {
+    Format(String type) {
       this.type = type;
     }
 
     /** Returns the default Content-Type of a body in this format. */
-    String type() {
+    String contentType() {
       return type;
     }
 
-    private String escaped(String text) {
+    private String escape(String text) {
       return switch (this) {
-        case JSON -> json(text);
-        case URL -> encoded(text);
-        case MARKUP -> entities(text);
+        case JSON -> escapeJson(text);
+        case URL -> urlEncode(text);
+        case MARKUP -> escapeMarkup(text);
         case PLAIN -> text;
         case HEADER -> text.replaceAll("[^ -~]", "?");
       };
     }
   }
 
-  private static final String USUAL =
+  private static final String DEFAULT_TEMPLATE =
       "{\"text\":\"{text}\",\"node\":\"{node}\",\"time\":\"{time}\",\"incident\":\"{incident}\"}";
 
-  private static final List<String> NAMES =
+  private static final List<String> PLACEHOLDER_NAMES =
       List.of("text", "node", "incident", "time", "id", "markdown", "html", "link");
 
-  private static final Pattern PLACE = Pattern.compile("\\{([a-z]+)}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
 
   /**
    * Matches anything that looks like a placeholder, including {@code {Text}} and Zabbix's {@code
    * {ALERT.MESSAGE}}.
    */
-  private static final Pattern LIKE_PLACE = Pattern.compile("\\{([A-Za-z_.]+)}");
+  private static final Pattern POSSIBLE_PLACEHOLDER = Pattern.compile("\\{([A-Za-z_.]+)}");
 
-  private static final Pattern TEXT_PLACE = Pattern.compile("\\{(?:text|markdown|html)}");
+  private static final Pattern TEXT_PLACEHOLDER = Pattern.compile("\\{(?:text|markdown|html)}");
 
   /** Matches form data as {@code curl -d} sends it: several fields, or one with a common name. */
-  private static final Pattern LIKE_FORM =
+  private static final Pattern FORM_DATA =
       Pattern.compile("\\w+=[^&]*&[\\w.\\[\\]-]+=|(?:text|message|msg|body|content|payload)=\\{");
 
   /** The beginning of a form's last field, if its value is JSON. */
   private static final Pattern JSON_FIELD = Pattern.compile("=(?:\\[\\s*)?\\{\\s*\"[^&]*$");
 
-  private static final String FOREIGN =
+  private static final String FOREIGN_PLACEHOLDER_ERROR =
       "has a placeholder of another tool; write {text} for the alert, and no variables";
 
   /**
@@ -86,7 +86,7 @@ public final class Template {
       Pattern.compile("[\\\\`*_~|<>\\[\\]()&!]|^[#+=-]|(?<=^[0-9]{1,9})[.)]");
 
   /** Matches characters that must be percent-encoded in a URL, as browsers do. */
-  private static final Pattern NOT_IN_URLS = Pattern.compile("[^!-~]|[\"<>\\\\^`{|}]");
+  private static final Pattern URL_UNSAFE = Pattern.compile("[^!-~]|[\"<>\\\\^`{|}]");
 
   /** Sample alert for validating templates. It reveals errors such as an unquoted placeholder. */
   private static final Alert SAMPLE =
@@ -98,8 +98,10 @@ public final class Template {
   private Template() {}
 
   /** Returns the default JSON template, used for MQTT topics and for webhooks without their own. */
-  static String usual(Alert alert) {
-    return alert.link().isEmpty() ? USUAL : USUAL.replaceFirst("}$", ",\"link\":\"{link}\"}");
+  static String defaultTemplate(Alert alert) {
+    return alert.link().isEmpty()
+        ? DEFAULT_TEMPLATE
+        : DEFAULT_TEMPLATE.replaceFirst("}$", ",\"link\":\"{link}\"}");
   }
 
   /**
@@ -108,12 +110,12 @@ public final class Template {
    *
    * @param contentType the value of the Content-Type header; empty if there is none
    */
-  public static Optional<String> fault(String template, String contentType) {
-    boolean lacksText = !TEXT_PLACE.matcher(template).find();
-    if (lacksText && ForeignPlaceholders.seemToBeIn(template)) {
-      return Optional.of(FOREIGN);
+  public static Optional<String> bodyError(String template, String contentType) {
+    boolean lacksText = !TEXT_PLACEHOLDER.matcher(template).find();
+    if (lacksText && ForeignPlaceholders.containsLikely(template)) {
+      return Optional.of(FOREIGN_PLACEHOLDER_ERROR);
     }
-    return unknownPlace(template)
+    return placeholderError(template)
         .or(
             () ->
                 isUsable(template, contentType)
@@ -128,14 +130,17 @@ public final class Template {
    * unexpanded.
    */
   public static boolean isUsable(String template, String contentType) {
-    Form form = form(template, contentType);
-    return PLACE.matcher(template).results().allMatch(place -> NAMES.contains(place.group(1)))
-        && (form != Form.JSON || isJson(fill(template, form, SAMPLE)));
+    Format format = formatOf(template, contentType);
+    return PLACEHOLDER
+            .matcher(template)
+            .results()
+            .allMatch(placeholder -> PLACEHOLDER_NAMES.contains(placeholder.group(1)))
+        && (format != Format.JSON || isJson(fill(template, format, SAMPLE)));
   }
 
-  /** Validates a webhook URL; see {@link #fault}. */
-  public static Optional<String> urlFault(String url) {
-    return unknownPlace(withoutUser(url))
+  /** Validates a webhook URL; see {@link #bodyError}. */
+  public static Optional<String> urlError(String url) {
+    return placeholderError(withoutUser(url))
         .or(
             () ->
                 isUsableUrl(url)
@@ -147,59 +152,59 @@ public final class Template {
   public static boolean isUsableUrl(String url) {
     try {
       uri(url, SAMPLE);
-      return isUsable(withoutUser(url), Form.PLAIN.type());
+      return isUsable(withoutUser(url), Format.PLAIN.contentType());
     } catch (IllegalArgumentException e) {
       return false;
     }
   }
 
-  /** Validates a header value; see {@link #fault}. */
-  public static Optional<String> headerFault(String value) {
-    return unknownPlace(value);
+  /** Validates a header value; see {@link #bodyError}. */
+  public static Optional<String> headerError(String value) {
+    return placeholderError(value);
   }
 
-  private static Optional<String> unknownPlace(String template) {
-    if (ForeignPlaceholders.areIn(template)) {
-      return Optional.of(FOREIGN);
+  private static Optional<String> placeholderError(String template) {
+    if (ForeignPlaceholders.containsAny(template)) {
+      return Optional.of(FOREIGN_PLACEHOLDER_ERROR);
     }
-    return LIKE_PLACE
+    return POSSIBLE_PLACEHOLDER
         .matcher(template)
         .results()
-        .map(place -> place.group(1))
-        .filter(name -> !NAMES.contains(name))
+        .map(placeholder -> placeholder.group(1))
+        .filter(name -> !PLACEHOLDER_NAMES.contains(name))
         .findFirst()
         .map(
             name ->
                 "has an unknown placeholder {"
                     + name
                     + "}; use one of {"
-                    + String.join("}, {", NAMES)
+                    + String.join("}, {", PLACEHOLDER_NAMES)
                     + "}");
   }
 
-  static Form form(String template, String contentType) {
+  static Format formatOf(String template, String contentType) {
     String type = contentType.toLowerCase(Locale.ROOT);
     if (type.contains("json")) {
-      return Form.JSON;
+      return Format.JSON;
     } else if (type.contains("urlencoded")) {
-      return Form.URL;
+      return Format.URL;
     } else if (type.contains("xml") || type.contains("html")) {
-      return Form.MARKUP;
+      return Format.MARKUP;
     }
-    return type.isEmpty() ? formByLooks(template.strip()) : Form.PLAIN;
+    return type.isEmpty() ? guessFormat(template.strip()) : Format.PLAIN;
   }
 
-  private static Form formByLooks(String text) {
+  private static Format guessFormat(String text) {
     if (looksLikeJson(text)) {
-      return Form.JSON;
-    } else if (LIKE_FORM.matcher(text).lookingAt()) {
-      return Form.URL;
+      return Format.JSON;
+    } else if (FORM_DATA.matcher(text).lookingAt()) {
+      return Format.URL;
     }
-    return text.startsWith("<?xml") ? Form.MARKUP : Form.PLAIN;
+    return text.startsWith("<?xml") ? Format.MARKUP : Format.PLAIN;
   }
 
   private static boolean looksLikeJson(String text) {
-    return (text.startsWith("{") && !PLACE.matcher(text).lookingAt())
+    return (text.startsWith("{") && !PLACEHOLDER.matcher(text).lookingAt())
         || (text.startsWith("[") && text.endsWith("]"));
   }
 
@@ -217,28 +222,31 @@ public final class Template {
     }
   }
 
-  static String fill(String template, Form form, Alert alert) {
-    return PLACE
+  static String fill(String template, Format format, Alert alert) {
+    return PLACEHOLDER
         .matcher(template)
         .replaceAll(
-            place ->
+            placeholder ->
                 Matcher.quoteReplacement(
-                    NAMES.contains(place.group(1))
-                        ? escaped(
-                            part(place.group(1), alert), form, template.substring(0, place.start()))
-                        : place.group()));
+                    PLACEHOLDER_NAMES.contains(placeholder.group(1))
+                        ? escape(
+                            placeholderValue(placeholder.group(1), alert),
+                            format,
+                            template.substring(0, placeholder.start()))
+                        : placeholder.group()));
   }
 
   /** Escapes twice for JSON within a form, as in {@code payload={"text": "{text}"}}. */
-  private static String escaped(String part, Form form, String before) {
-    return form.escaped(form == Form.URL && JSON_FIELD.matcher(before).find() ? json(part) : part);
+  private static String escape(String part, Format format, String before) {
+    return format.escape(
+        format == Format.URL && JSON_FIELD.matcher(before).find() ? escapeJson(part) : part);
   }
 
   private static String withoutUser(String url) {
     return url.replaceFirst("^([^:/]+://)[^/?#]*@", "$1");
   }
 
-  private static String part(String name, Alert alert) {
+  private static String placeholderValue(String name, Alert alert) {
     return switch (name) {
       case "text" -> alert.text();
       case "node" -> alert.node();
@@ -247,17 +255,17 @@ public final class Template {
       case "time" -> alert.time().truncatedTo(ChronoUnit.SECONDS).toString();
       case "id" -> id(alert);
       case "markdown" -> MARKDOWN.matcher(alert.text()).replaceAll("\\\\$0");
-      default -> entities(alert.text());
+      default -> escapeMarkup(alert.text());
     };
   }
 
   /** Returns the URL with its placeholders expanded and its user info removed. */
   static URI uri(String template, Alert alert) {
-    String url = withoutUser(fill(template, Form.URL, alert));
+    String url = withoutUser(fill(template, Format.URL, alert));
     return URI.create(
-        NOT_IN_URLS
+        URL_UNSAFE
             .matcher(url)
-            .replaceAll(found -> Matcher.quoteReplacement(encoded(found.group()))));
+            .replaceAll(found -> Matcher.quoteReplacement(urlEncode(found.group()))));
   }
 
   /** Returns an ID that is unique to the alert and stays the same when it is resent. */
@@ -268,18 +276,18 @@ public final class Template {
     return HexFormat.of().formatHex(hash, 0, 16);
   }
 
-  private static String json(String text) {
+  private static String escapeJson(String text) {
     return new String(JsonStringEncoder.getInstance().quoteAsString(text));
   }
 
   /**
    * Percent-encodes a string. A space becomes %20, because a plus means a space only in the query.
    */
-  private static String encoded(String text) {
+  private static String urlEncode(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private static String entities(String text) {
+  private static String escapeMarkup(String text) {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 }

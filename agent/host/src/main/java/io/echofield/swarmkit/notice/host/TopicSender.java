@@ -25,7 +25,9 @@ final class TopicSender implements AlertSender {
   @Override
   public String send(Alert alert, long deadlineNanos) throws DeliveryException {
     publisher.publish(
-        topic, Template.fill(Template.usual(alert), Template.Form.JSON, alert), deadlineNanos);
+        topic,
+        Template.fill(Template.defaultTemplate(alert), Template.Format.JSON, alert),
+        deadlineNanos);
     return "published";
   }
 }

@@ -15,7 +15,7 @@ final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
   static final int BYTES_MAX = 8_192;
 
   /** Timeout for reading the body. After it, the part received so far is used. */
-  private static final long SECONDS_MAX = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final CompletableFuture<String> text = new CompletableFuture<>();
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -27,11 +27,11 @@ final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
   }
 
   @Override
-  public void onSubscribe(Flow.Subscription given) {
-    subscription = given;
-    CompletableFuture.delayedExecutor(SECONDS_MAX, TimeUnit.SECONDS, Runnable::run)
-        .execute(this::cut);
-    given.request(Long.MAX_VALUE);
+  public void onSubscribe(Flow.Subscription newSubscription) {
+    subscription = newSubscription;
+    CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
+        .execute(this::truncate);
+    newSubscription.request(Long.MAX_VALUE);
   }
 
   @Override
@@ -42,11 +42,11 @@ final class TruncatedBody implements HttpResponse.BodySubscriber<String> {
       bytes.writeBytes(next);
     }
     if (bytes.size() == BYTES_MAX) {
-      cut();
+      truncate();
     }
   }
 
-  private void cut() {
+  private void truncate() {
     if (!text.isDone()) {
       onComplete();
       subscription.cancel();

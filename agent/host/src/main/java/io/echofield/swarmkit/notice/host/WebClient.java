@@ -28,30 +28,30 @@ import javax.net.ssl.SSLHandshakeException;
 
 /** Calls web services. Thread-safe. */
 final class WebClient {
-  private static final Duration CONNECT_MAX = Duration.ofMillis(ServerProbe.CONNECT_MILLIS_MAX);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(ServerProbe.CONNECT_MILLIS_MAX);
 
   /**
    * Response timeout; HTTP defines none. It is long because gateways, like mail servers, respond
    * only after sending the message.
    */
-  private static final Duration ANSWER_MAX = Duration.ofMinutes(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
 
-  private static final int WORDS_CHARACTERS_MAX = 110;
+  private static final int EXCERPT_CHARACTERS_MAX = 110;
 
   /**
    * Statuses with which a proxy reports that a forwarded request timed out; 524 is Cloudflare's.
    */
-  private static final Set<Integer> UNANSWERED = Set.of(504, 524);
+  private static final Set<Integer> GATEWAY_TIMEOUT_STATUSES = Set.of(504, 524);
 
   /** Transient errors: request timeout and rate limit. */
-  private static final Set<Integer> PASSING = Set.of(408, 425, 429);
+  private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 425, 429);
 
   private final Tls tls;
   private final ClientProxies proxies;
 
   // The clients are created lazily, because each starts its own threads.
-  private HttpClient direct;
-  private HttpClient proxied;
+  private HttpClient directClient;
+  private HttpClient proxiedClient;
   private ProxyServer proxy;
 
   WebClient(Tls tls, ClientProxies proxies) {
@@ -74,34 +74,34 @@ final class WebClient {
     try {
       HttpRequest.Builder builder =
           HttpRequest.newBuilder(target)
-              .timeout(ANSWER_MAX)
+              .timeout(RESPONSE_TIMEOUT)
               .method(
                   method,
                   body.isEmpty()
                       ? HttpRequest.BodyPublishers.noBody()
                       : HttpRequest.BodyPublishers.ofString(body));
       headers.forEach(builder::setHeader);
-      closeAfterwards(builder);
+      disableKeepAlive(builder);
       request = builder.build();
     } catch (IllegalArgumentException e) {
       // Omit the cause, because its message contains the URL or a header, which may be secret.
       throw new DeliveryException("the address of " + name + " is invalid", true, null);
     }
-    HttpResponse<String> answer;
+    HttpResponse<String> response;
     try {
-      answer = send(request);
+      response = send(request);
     } catch (ProxyException e) {
       throw new DeliveryException(
           "cannot reach " + name + ": " + e.getMessage() + "; " + e.next(), e);
     } catch (IOException e) {
-      throw failed(e, service);
+      throw toDeliveryException(e, service);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw DeliveryException.unknown(name + " did not answer in time", e);
     }
-    int status = answer.statusCode();
+    int status = response.statusCode();
     Optional<LoginPage> login =
-        LoginPage.of(status, answer.headers().firstValue("Location"), target.toString());
+        LoginPage.of(status, response.headers().firstValue("Location"), target.toString());
     if (login.isPresent()) {
       // A captive portal is a temporary failure. Show only its site, because the path may contain
       // secrets.
@@ -117,19 +117,19 @@ final class WebClient {
       throw new DeliveryException(
           name
               + " redirects to "
-              + host(answer)
+              + redirectOrigin(response)
               + "; redirects are not followed, so use the new address",
           true,
           null);
     }
-    return judged(answer, service, new SecretRedactor(service, headers.values()));
+    return checkResponse(response, service, new SecretRedactor(service, headers.values()));
   }
 
   /**
    * Disables keep-alive. Routers drop idle connections, and a request on one would wait for the
    * whole timeout.
    */
-  private static void closeAfterwards(HttpRequest.Builder request) {
+  private static void disableKeepAlive(HttpRequest.Builder request) {
     try {
       request.setHeader("Connection", "close");
     } catch (IllegalArgumentException e) {
@@ -140,30 +140,34 @@ final class WebClient {
   }
 
   /** Returns the status and a short excerpt of a successful response; throws for any other. */
-  private static String judged(HttpResponse<String> answer, Address service, SecretRedactor secrets)
+  private static String checkResponse(
+      HttpResponse<String> response, Address service, SecretRedactor secrets)
       throws DeliveryException {
-    int status = answer.statusCode();
-    AnswerBody body = new AnswerBody(answer.body());
-    String words = secrets.hide(body.reason(), WORDS_CHARACTERS_MAX);
-    String rest = words.isEmpty() ? "" : ": " + words;
+    int status = response.statusCode();
+    AnswerBody body = new AnswerBody(response.body());
+    String excerpt = secrets.redact(body.reason(), EXCERPT_CHARACTERS_MAX);
+    String rest = excerpt.isEmpty() ? "" : ": " + excerpt;
     String answered = service.name() + " answered " + status;
-    if (UNANSWERED.contains(status) && retryAfter(answer, body).isZero()) {
+    if (GATEWAY_TIMEOUT_STATUSES.contains(status) && retryAfter(response, body).isZero()) {
       throw DeliveryException.unknown(answered + rest, null);
     } else if (status >= 400) {
-      throw refused(
-          answered + rest, status < 500 && !PASSING.contains(status), retryAfter(answer, body));
+      throw rejection(
+          answered + rest,
+          status < 500 && !TRANSIENT_STATUSES.contains(status),
+          retryAfter(response, body));
     } else if (body.isError()) {
       String code =
           body.code()
-              .map(each -> "error " + secrets.hide(each, WORDS_CHARACTERS_MAX))
+              .map(each -> "error " + secrets.redact(each, EXCERPT_CHARACTERS_MAX))
               .orElse("an error");
-      throw refused(answered + " with " + code + rest, !body.isPassing(), retryAfter(answer, body));
+      throw rejection(
+          answered + " with " + code + rest, !body.isTransient(), retryAfter(response, body));
     } else if (body.isUptimeKuma()) {
       throw new DeliveryException(
           answered + " with the dashboard of Uptime Kuma; write the URL of a push monitor",
           true,
           null);
-    } else if (body.isPage() && service.service() != Address.Service.WEBHOOK) {
+    } else if (body.isHtml() && service.service() != Address.Service.WEBHOOK) {
       throw new DeliveryException(
           answered + " with a web page; check the host, and whether this network asks for a login",
           null);
@@ -171,16 +175,17 @@ final class WebClient {
     return "answered " + status + rest;
   }
 
-  private static Duration retryAfter(HttpResponse<?> answer, AnswerBody body) {
+  private static Duration retryAfter(HttpResponse<?> response, AnswerBody body) {
     return Collections.max(
-        List.of(RetryAfter.of(answer.headers(), Instant.now()), body.retryAfter()));
+        List.of(RetryAfter.of(response.headers(), Instant.now()), body.retryAfter()));
   }
 
-  private static DeliveryException refused(String message, boolean lasting, Duration retryAfter) {
+  private static DeliveryException rejection(
+      String message, boolean permanent, Duration retryAfter) {
     long seconds = retryAfter.toSeconds();
     String time = seconds < 120 ? seconds + " s" : retryAfter.toMinutes() + " min";
     return retryAfter.isZero()
-        ? new DeliveryException(message, lasting, null)
+        ? new DeliveryException(message, permanent, null)
         : DeliveryException.busy(message + "; it asked to wait " + time, retryAfter);
   }
 
@@ -192,27 +197,27 @@ final class WebClient {
     URI target = request.uri();
     ProxyException refusal;
     // Keeps the status even if the rest of the response is lost.
-    AtomicInteger said = new AtomicInteger();
+    AtomicInteger receivedStatus = new AtomicInteger();
     try {
-      Optional<ProxyServer> by = proxies.find(target);
-      if (by.isEmpty()) {
-        return direct().send(request, info -> new TruncatedBody());
+      Optional<ProxyServer> selectedProxy = proxies.find(target);
+      if (selectedProxy.isEmpty()) {
+        return directClient().send(request, info -> new TruncatedBody());
       }
       HttpRequest.Builder withLogin = HttpRequest.newBuilder(request, (name, value) -> true);
-      ClientProxies.login(by.get(), withLogin);
-      HttpResponse<String> answer =
-          proxied(by.get())
+      ClientProxies.login(selectedProxy.get(), withLogin);
+      HttpResponse<String> response =
+          proxiedClient(selectedProxy.get())
               .send(
                   withLogin.build(),
                   info -> {
-                    said.set(info.statusCode());
+                    receivedStatus.set(info.statusCode());
                     return new TruncatedBody();
                   });
-      int status = answer.statusCode();
+      int status = response.statusCode();
       Optional<ProxyException> refused = proxies.refusalBy(target, status);
       if (refused.isEmpty()
           || (refused.get().isOnlyWay() && status != ClientProxies.LOGIN_WANTED)) {
-        return answer; // The response may contain the service's own explanation.
+        return response; // The response may contain the service's own explanation.
       }
       refusal = refused.get();
     } catch (ProxyException e) {
@@ -221,48 +226,48 @@ final class WebClient {
       refusal =
           proxies
               .refusal(target, e)
-              .or(() -> proxies.refusalBy(target, said.get()))
+              .or(() -> proxies.refusalBy(target, receivedStatus.get()))
               .orElseThrow(() -> e);
     }
     if (refusal.isOnlyWay()) {
       throw refusal;
     }
     try {
-      return direct().send(request, info -> new TruncatedBody());
+      return directClient().send(request, info -> new TruncatedBody());
     } catch (IOException e) {
       throw refusal.orDirectly(e);
     }
   }
 
-  private synchronized HttpClient direct() throws IOException {
-    if (direct == null) {
-      direct = builder().build();
+  private synchronized HttpClient directClient() throws IOException {
+    if (directClient == null) {
+      directClient = builder().build();
     }
-    return direct;
+    return directClient;
   }
 
-  private synchronized HttpClient proxied(ProxyServer by) throws IOException {
-    if (!by.equals(proxy)) {
+  private synchronized HttpClient proxiedClient(ProxyServer selectedProxy) throws IOException {
+    if (!selectedProxy.equals(proxy)) {
       HttpClient.Builder builder = builder();
-      ClientProxies.use(by, builder);
-      proxied = builder.build();
-      proxy = by;
+      ClientProxies.use(selectedProxy, builder);
+      proxiedClient = builder.build();
+      proxy = selectedProxy;
     }
-    return proxied;
+    return proxiedClient;
   }
 
   private HttpClient.Builder builder() throws IOException {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
         .followRedirects(HttpClient.Redirect.NEVER)
-        .connectTimeout(CONNECT_MAX)
+        .connectTimeout(CONNECT_TIMEOUT)
         .sslContext(tls.context());
   }
 
   /** Returns the origin of a redirect's target. */
-  private static String host(HttpResponse<?> answer) {
+  private static String redirectOrigin(HttpResponse<?> response) {
     try {
-      URI target = answer.uri().resolve(answer.headers().firstValue("Location").orElse(""));
+      URI target = response.uri().resolve(response.headers().firstValue("Location").orElse(""));
       String port = target.getPort() < 0 ? "" : ":" + target.getPort();
       return target.getHost() == null
           ? "nowhere"
@@ -272,14 +277,14 @@ final class WebClient {
     }
   }
 
-  private static DeliveryException failed(IOException e, Address service) {
+  private static DeliveryException toDeliveryException(IOException e, Address service) {
     String name = service.name();
     if (e instanceof HttpConnectTimeoutException) {
       return new DeliveryException(
-          "no connection to " + name + " within " + CONNECT_MAX.toSeconds() + " s", e);
+          "no connection to " + name + " within " + CONNECT_TIMEOUT.toSeconds() + " s", e);
     } else if (e instanceof HttpTimeoutException) {
       return DeliveryException.unknown(
-          name + " did not answer within " + ANSWER_MAX.toMinutes() + " min", e);
+          name + " did not answer within " + RESPONSE_TIMEOUT.toMinutes() + " min", e);
     }
     String reason = ServerProbe.reason(e, service);
     if (ExceptionCauses.has(e, ConnectException.class)

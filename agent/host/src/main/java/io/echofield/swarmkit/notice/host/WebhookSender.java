@@ -13,37 +13,41 @@ import java.util.TreeMap;
 
 /** Sends alerts to a webhook, in the format that its template defines. */
 final class WebhookSender implements DeliveryService {
-  private static final String TYPE = "Content-Type";
+  private static final String CONTENT_TYPE = "Content-Type";
 
   private final WebClient web;
-  private final Destination form;
+  private final Destination destination;
 
   /**
    * Creates an instance.
    *
-   * @param form supplies the HTTP method, headers and template
+   * @param destination supplies the HTTP method, headers and template
    */
-  WebhookSender(WebClient web, Destination form) {
+  WebhookSender(WebClient web, Destination destination) {
     this.web = web;
-    this.form = form;
+    this.destination = destination;
   }
 
   @Override
   public String send(Address to, Alert alert) throws DeliveryException {
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    for (Map.Entry<String, String> header : form.headers().entrySet()) {
+    for (Map.Entry<String, String> header : destination.headers().entrySet()) {
       headers.put(
-          header.getKey(), Template.fill(resolved(header.getValue()), Template.Form.HEADER, alert));
+          header.getKey(),
+          Template.fill(resolveHeader(header.getValue()), Template.Format.HEADER, alert));
     }
     if (!to.user().isEmpty() || !to.password().isEmpty()) {
       headers.putIfAbsent("Authorization", HttpText.basicLogin(to.user(), to.password()));
     }
-    String method = form.method().isEmpty() ? "POST" : form.method();
+    String method = destination.method().isEmpty() ? "POST" : destination.method();
     String body = "";
     if (!method.equals("GET")) {
-      String template = form.template().isEmpty() ? Template.usual(alert) : form.template();
-      Template.Form kind = Template.form(template, headers.getOrDefault(TYPE, ""));
-      headers.putIfAbsent(TYPE, kind.type());
+      String template =
+          destination.template().isEmpty()
+              ? Template.defaultTemplate(alert)
+              : destination.template();
+      Template.Format kind = Template.formatOf(template, headers.getOrDefault(CONTENT_TYPE, ""));
+      headers.putIfAbsent(CONTENT_TYPE, kind.contentType());
       body = Template.fill(template, kind, alert);
     }
     return web.call(to, target(to, alert), method, headers, body);
@@ -60,7 +64,7 @@ final class WebhookSender implements DeliveryService {
     }
   }
 
-  private static String resolved(String value) throws DeliveryException {
+  private static String resolveHeader(String value) throws DeliveryException {
     try {
       return AddressFile.resolve(value);
     } catch (IOException e) {

@@ -27,7 +27,7 @@ import java.util.SortedMap;
  *       first
  *   <li>{@code as}: the user who deletes
  *   <li>{@code sure}: {@code true} allows deleting outside temporary and log directories, see
- *       {@link CleanableFolder#rehearsal}
+ *       {@link CleanableFolder#dryRunReason}
  *   <li>{@code max_files}: default {@value #FILES_DEFAULT}, at most {@value #FILES_MAX}
  * </ul>
  *
@@ -51,10 +51,10 @@ public final class CleanDirectoryHandler implements RemediationHandler {
   static final int FILES_DEFAULT = 10_000;
 
   /** Value of {@code until} with which all old files are deleted. */
-  private static final int ALL = 100;
+  private static final int DELETE_ALL_PERCENT = 100;
 
   /** Budget of file accesses for deleting files in order of age. */
-  private static final int ORDER_LOOKS = 100_000;
+  private static final int ORDERING_ACCESSES_MAX = 100_000;
 
   private final Path dataFolder;
   private final Path home;
@@ -85,43 +85,43 @@ public final class CleanDirectoryHandler implements RemediationHandler {
    * Returns which files would be deleted, such as {@code 3 files, 3.0 kB, in /srv/video}; empty if
    * none.
    */
-  public Optional<String> rehearse(SortedMap<String, String> parameters, long deadlineNanos)
+  public Optional<String> preview(SortedMap<String, String> parameters, long deadlineNanos)
       throws RemedyException {
     return Optional.of(sweep(parameters, true, deadlineNanos))
         .filter(FolderCleanup::foundFiles)
-        .map(sweep -> OneLine.result(sweep.files()));
+        .map(sweep -> OneLine.result(sweep.describeDeleted()));
   }
 
   private FolderCleanup sweep(
       SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
-    Parameters.only(
+    Parameters.rejectUnknown(
         parameters,
         "path",
         "older_than",
         "recursive",
         "until",
         "max_files",
-        ProgramHandler.AS,
-        CleanableFolder.SURE);
-    Parameters.flag(parameters, CleanableFolder.SURE);
+        ProgramHandler.RUN_AS,
+        CleanableFolder.SURE_PARAMETER);
+    Parameters.flag(parameters, CleanableFolder.SURE_PARAMETER);
     boolean recursive = Parameters.flag(parameters, "recursive");
     int filesMax = Parameters.count(parameters, "max_files", FILES_DEFAULT, FILES_MAX);
-    int until = Parameters.count(parameters, "until", ALL, ALL);
+    int until = Parameters.count(parameters, "until", DELETE_ALL_PERCENT, DELETE_ALL_PERCENT);
     long olderThan = Parameters.spanMillis(parameters, "older_than");
     String path = Parameters.required(parameters, "path");
-    Path folder = CleanableFolder.named(path, dataFolder, home);
+    Path folder = CleanableFolder.validatePath(path, dataFolder, home);
     if (ProgramHandler.isAsRoot(parameters) && !folder.equals(Path.of(path))) {
       // Root must not follow a symbolic link that other users could redirect.
       throw OneLine.failure("root follows no link to " + path + "; name " + folder);
     }
-    refuseWithoutDisk(Path.of(path), folder);
-    NeededFiles needed = CleanableFolder.needed(path, folder, dataFolder, deadlineNanos);
+    requireMounted(Path.of(path), folder);
+    NeededFiles needed = CleanableFolder.findNeededFiles(path, folder, dataFolder, deadlineNanos);
     Optional<String> rehearsal =
-        CleanableFolder.rehearsal(
+        CleanableFolder.dryRunReason(
             parameters,
-            CleanableFolder.byLink(folder, CleanableFolder::realOrNamed),
-            CleanableFolder.realOrNamed(dataFolder));
+            CleanableFolder.conventionalPath(folder, CleanableFolder::realOrNormalised),
+            CleanableFolder.realOrNormalised(dataFolder));
     if (!dryRun && rehearsal.isPresent()) {
       throw OneLine.failure("refused: " + rehearsal.get());
     }
@@ -131,25 +131,25 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     }
     FolderCleanup sweep =
         new FolderCleanup(
-            needed, recursive, filesMax, dryRun, () -> isFree(folder, until), deadlineNanos);
+            needed, recursive, filesMax, dryRun, () -> hasFreeSpace(folder, until), deadlineNanos);
     try {
-      long youngest = clock.millis() - olderThan;
-      if (until < ALL && !dryRun) {
-        for (long changedBefore : steps(sweep.survey(youngest))) {
+      long cutoffMillis = clock.millis() - olderThan;
+      if (until < DELETE_ALL_PERCENT && !dryRun) {
+        for (long changedBefore : cutoffTimes(sweep.survey(cutoffMillis))) {
           sweep.run(changedBefore);
         }
       }
-      sweep.run(youngest);
+      sweep.run(cutoffMillis);
     } catch (IOException e) {
       throw new RemedyException(
           OneLine.result("cannot clean " + folder + ": " + e + "; until then " + sweep.result()),
           e);
     }
-    if (sweep.nothingWorked()) {
+    if (sweep.allDeletionsFailed()) {
       throw OneLine.failure(sweep.result());
     }
-    if (!dryRun && !CleanableFolder.isOwn(folder, dataFolder)) {
-      judge(sweep, folder, deadlineNanos);
+    if (!dryRun && !CleanableFolder.isInDataFolder(folder, dataFolder)) {
+      requireSpaceFreed(sweep, folder, deadlineNanos);
     }
     return sweep;
   }
@@ -158,9 +158,9 @@ public final class CleanDirectoryHandler implements RemediationHandler {
    * Returns the cut-off times of successive deletion passes: one per file if there are few files,
    * otherwise one per group of similar age.
    */
-  static List<Long> steps(List<Long> ascending) {
+  static List<Long> cutoffTimes(List<Long> ascending) {
     int files = Math.max(1, ascending.size());
-    int group = Math.max(1, files / Math.max(1, ORDER_LOOKS / files));
+    int group = Math.max(1, files / Math.max(1, ORDERING_ACCESSES_MAX / files));
     List<Long> steps = new ArrayList<>();
     for (int last = group - 1; last < ascending.size(); last += group) {
       steps.add(ascending.get(last) + 1);
@@ -168,7 +168,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     return steps;
   }
 
-  private void refuseWithoutDisk(Path path, Path folder) throws RemedyException {
+  private void requireMounted(Path path, Path folder) throws RemedyException {
     Optional<Path> missing = mounts.missing(path).or(() -> mounts.missing(folder));
     if (missing.isPresent()) {
       throw OneLine.failure(
@@ -177,37 +177,39 @@ public final class CleanDirectoryHandler implements RemediationHandler {
   }
 
   /** Fails with the reason if cleaning did not help. */
-  private static void judge(FolderCleanup sweep, Path folder, long deadlineNanos)
+  private static void requireSpaceFreed(FolderCleanup sweep, Path folder, long deadlineNanos)
       throws RemedyException {
-    FullDiskDiagnosis filler = new FullDiskDiagnosis(folder, deadlineNanos);
-    Optional<FullDiskDiagnosis.Holder> holder = filler.holder();
-    if (sweep.nothingOld()) {
+    FullDiskDiagnosis diagnosis = new FullDiskDiagnosis(folder, deadlineNanos);
+    Optional<FullDiskDiagnosis.Holder> holder = diagnosis.deletedFileHolder();
+    if (sweep.foundNoOldFiles()) {
       String why =
           holder
               .map(FullDiskDiagnosis.Holder::text)
-              .or(() -> files(filler))
+              .or(() -> describeFiles(diagnosis))
               .map(text -> "; " + text)
               .orElse("");
-      String nothing = sweep.keptWritten() ? "nothing to delete in " : "nothing old enough in ";
-      throw OneLine.failure(nothing + folder + ", " + sweep.kept() + why);
+      String nothing =
+          sweep.hasKeptOpenFiles() ? "nothing to delete in " : "nothing old enough in ";
+      throw OneLine.failure(nothing + folder + ", " + sweep.describeKept() + why);
     }
-    if (holder.isPresent() && holder.get().bytes() > sweep.bytes() / 2) {
+    if (holder.isPresent() && holder.get().bytes() > sweep.deletedBytes() / 2) {
       throw OneLine.failure(
           sweep.result() + ", but the space did not come back: " + holder.get().text());
     }
   }
 
-  private static Optional<String> files(FullDiskDiagnosis filler) {
+  private static Optional<String> describeFiles(FullDiskDiagnosis diagnosis) {
     try {
-      return filler.files();
+      return diagnosis.describeFiles();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();
     }
   }
 
-  private static boolean isFree(Path folder, int percent) {
+  private static boolean hasFreeSpace(Path folder, int percent) {
     File disk = folder.toFile();
-    return percent < ALL && disk.getUsableSpace() >= disk.getTotalSpace() / 100 * percent;
+    return percent < DELETE_ALL_PERCENT
+        && disk.getUsableSpace() >= disk.getTotalSpace() / 100 * percent;
   }
 }

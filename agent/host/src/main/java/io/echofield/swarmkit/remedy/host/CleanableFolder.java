@@ -21,32 +21,32 @@ import java.util.stream.Stream;
  */
 public final class CleanableFolder {
   /** Name of the parameter that allows deleting outside temporary and log directories. */
-  public static final String SURE = "sure";
+  public static final String SURE_PARAMETER = "sure";
 
   /** Space-separated folders for transient data, relative to the file system root. */
-  static final String PASSING =
+  static final String TRANSIENT_FOLDER_NAMES =
       "data home media mnt run/media srv tmp var/cache var/log var/spool var/tmp";
 
-  private static final List<Path> PASSING_FOLDERS = paths(PASSING);
+  private static final List<Path> TRANSIENT_FOLDERS = paths(TRANSIENT_FOLDER_NAMES);
 
   /** Transient-data folders in which packages also install files. */
-  private static final List<Path> WITH_PACKAGES = paths("var/cache var/log var/spool");
+  private static final List<Path> PACKAGE_FOLDERS = paths("var/cache var/log var/spool");
 
   private static final Path SPOOL = Path.of("/var/spool");
   private static final Path SYSTEM_TEMP = Path.of("/tmp");
   private static final String TEMP = "tmp";
-  private static final List<Path> OF_THE_SYSTEM =
+  private static final List<Path> SYSTEM_FOLDERS =
       paths(
           "bin boot dev efi etc lib lib32 lib64 nix proc sbin snap sys sysroot usr"
               + " var/spool/at var/spool/cron");
-  private static final List<Path> OF_HOMES = paths("home Users");
+  private static final List<Path> HOME_ROOTS = paths("home Users");
 
   /**
    * The folder with the state of many programs, where settings cannot be told from disposable data.
    */
-  private static final Path OF_PROGRAMS = Path.of("/var/lib");
+  private static final Path VAR_LIB = Path.of("/var/lib");
 
-  private static final long LOOK_SECONDS_MAX = 5;
+  private static final long SCAN_SECONDS_MAX = 5;
 
   private CleanableFolder() {}
 
@@ -62,19 +62,19 @@ public final class CleanableFolder {
    * @throws RemedyException with the reason if it may not be cleaned
    */
   public static Path check(String text, Path dataFolder, Path home) throws RemedyException {
-    Path folder = named(text, dataFolder, home);
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOOK_SECONDS_MAX);
-    needed(text, folder, dataFolder, deadline);
+    Path folder = validatePath(text, dataFolder, home);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SCAN_SECONDS_MAX);
+    findNeededFiles(text, folder, dataFolder, deadline);
     return folder;
   }
 
   /** Returns the protected files below a folder; fails if the folder itself is protected. */
-  static NeededFiles needed(String text, Path folder, Path dataFolder, long deadlineNanos)
+  static NeededFiles findNeededFiles(String text, Path folder, Path dataFolder, long deadlineNanos)
       throws RemedyException {
     try {
       NeededFiles needed =
-          NeededFiles.around(folder, mayHavePackages(folder) && !isOwn(folder, dataFolder));
-      refuse(text, needed.ban(deadlineNanos));
+          NeededFiles.scan(folder, mayHavePackages(folder) && !isInDataFolder(folder, dataFolder));
+      refuseIfPresent(text, needed.banReason(deadlineNanos));
       return needed;
     } catch (IOException e) {
       throw new RemedyException(OneLine.result("cannot read " + folder + ": " + e), e);
@@ -82,21 +82,21 @@ public final class CleanableFolder {
   }
 
   /** Validates a folder by its path, without reading its contents, and returns its real path. */
-  static Path named(String text, Path dataFolder, Path home) throws RemedyException {
+  static Path validatePath(String text, Path dataFolder, Path home) throws RemedyException {
     Path path = path(text);
     if (!path.isAbsolute() || !path.equals(path.normalize())) {
-      throw refused(text, "it must be absolute and without . or ..");
+      throw refusal(text, "it must be absolute and without . or ..");
     }
     if (Files.isSymbolicLink(path)) {
-      throw refused(text, "it is a symbolic link; name the folder that it leads to");
+      throw refusal(text, "it is a symbolic link; name the folder that it leads to");
     }
     if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-      throw refused(text, "there is no such folder");
+      throw refusal(text, "there is no such folder");
     }
-    Path real = real(path);
-    refuse(text, ban(real, real(dataFolder), real(home)));
-    Path byLink = byLink(real, CleanableFolder::realOrNamed);
-    refuse(text, ban(byLink, real(dataFolder), real(home)));
+    Path real = realPath(path);
+    refuseIfPresent(text, banReason(real, realPath(dataFolder), realPath(home)));
+    Path conventional = conventionalPath(real, CleanableFolder::realOrNormalised);
+    refuseIfPresent(text, banReason(conventional, realPath(dataFolder), realPath(home)));
     return real;
   }
 
@@ -107,22 +107,22 @@ public final class CleanableFolder {
    *
    * @param target resolves a symbolic link
    */
-  static Path byLink(Path real, UnaryOperator<Path> target) {
-    boolean isUsual = PASSING_FOLDERS.stream().anyMatch(real::startsWith);
-    return (isUsual ? OF_HOMES : PASSING_FOLDERS)
+  static Path conventionalPath(Path real, UnaryOperator<Path> target) {
+    boolean isConventional = TRANSIENT_FOLDERS.stream().anyMatch(real::startsWith);
+    return (isConventional ? HOME_ROOTS : TRANSIENT_FOLDERS)
         .stream()
             .filter(link -> !target.apply(link).equals(link))
             .filter(link -> target.apply(link).getNameCount() > 0)
             .filter(link -> real.startsWith(target.apply(link)))
-            .filter(link -> !real.equals(target.apply(link)) || OF_HOMES.contains(link))
+            .filter(link -> !real.equals(target.apply(link)) || HOME_ROOTS.contains(link))
             .findFirst()
             .map(link -> link.resolve(target.apply(link).relativize(real)))
             .orElse(real);
   }
 
-  private static void refuse(String text, Optional<String> why) throws RemedyException {
-    if (why.isPresent()) {
-      throw refused(text, why.get());
+  private static void refuseIfPresent(String text, Optional<String> reason) throws RemedyException {
+    if (reason.isPresent()) {
+      throw refusal(text, reason.get());
     }
   }
 
@@ -134,36 +134,38 @@ public final class CleanableFolder {
    * @param parameters the parameters of {@link CleanDirectoryHandler}
    * @param dataFolder the node's data folder, whose {@code tmp} needs no confirmation
    */
-  public static Optional<String> rehearsal(SortedMap<String, String> parameters, Path dataFolder) {
+  public static Optional<String> dryRunReason(
+      SortedMap<String, String> parameters, Path dataFolder) {
     try {
       return Optional.ofNullable(parameters.get("path"))
           .map(path -> Path.of(path).normalize())
-          .flatMap(folder -> rehearsal(parameters, folder, dataFolder));
+          .flatMap(folder -> dryRunReason(parameters, folder, dataFolder));
     } catch (InvalidPathException e) {
       return Optional.empty();
     }
   }
 
   /** Returns why cleaning a resolved folder is restricted to dry runs; empty if it is not. */
-  static Optional<String> rehearsal(SortedMap<String, String> parameters, Path folder, Path data) {
-    if (YesNo.of(parameters.getOrDefault(SURE, "")).orElse(false)) {
+  static Optional<String> dryRunReason(
+      SortedMap<String, String> parameters, Path folder, Path data) {
+    if (YesNo.of(parameters.getOrDefault(SURE_PARAMETER, "")).orElse(false)) {
       return Optional.empty();
     }
-    boolean passes =
-        (PASSING_FOLDERS.stream().anyMatch(folder::startsWith) && !folder.equals(SPOOL))
+    boolean isTransient =
+        (TRANSIENT_FOLDERS.stream().anyMatch(folder::startsWith) && !folder.equals(SPOOL))
             || folder.startsWith(data.resolve(TEMP));
     // Only the handler knows its user's home folder, so pass the data folder in its place.
-    return passes || ban(folder, data, data).isPresent()
+    return isTransient || banReason(folder, data, data).isPresent()
         ? Optional.empty()
         : Optional.of(
             folder
                 + " is not a folder where data comes and goes; to let this action delete there, "
                 + "write "
-                + SURE
+                + SURE_PARAMETER
                 + ": true");
   }
 
-  static Path realOrNamed(Path path) {
+  static Path realOrNormalised(Path path) {
     try {
       return path.toRealPath();
     } catch (IOException e) {
@@ -173,30 +175,30 @@ public final class CleanableFolder {
 
   /** Returns the system folders, including nested ones such as {@code /var/spool/cron}. */
   static Stream<Path> systemFolders() {
-    return OF_THE_SYSTEM.stream();
+    return SYSTEM_FOLDERS.stream();
   }
 
   /** Whether packages may have put files into a folder or below it. */
   private static boolean mayHavePackages(Path folder) {
-    return WITH_PACKAGES.stream().anyMatch(folder::startsWith)
-        || PASSING_FOLDERS.stream().noneMatch(folder::startsWith);
+    return PACKAGE_FOLDERS.stream().anyMatch(folder::startsWith)
+        || TRANSIENT_FOLDERS.stream().noneMatch(folder::startsWith);
   }
 
   /**
    * Returns why a folder is never cleaned on any machine, and what to choose instead; empty if it
    * may be cleaned. Compares only names, so the folders need not exist.
    */
-  public static Optional<String> ban(Path folder, Path dataFolder, Path home) {
-    if (OF_THE_SYSTEM.stream().anyMatch(folder::startsWith)) {
+  public static Optional<String> banReason(Path folder, Path dataFolder, Path home) {
+    if (SYSTEM_FOLDERS.stream().anyMatch(folder::startsWith)) {
       return Optional.of("it belongs to the system; name a folder with files of your own");
     }
     if (folder.getNameCount() < 2 && !folder.equals(SYSTEM_TEMP)) {
       return Optional.of("it is the root or a folder directly below it; name one further below");
     }
-    if (folder.equals(OF_PROGRAMS)) {
+    if (folder.equals(VAR_LIB)) {
       return Optional.of("it has the data of many programs; name the folder of one of them");
     }
-    if (OF_HOMES.contains(folder.getParent()) || home.startsWith(folder)) {
+    if (HOME_ROOTS.contains(folder.getParent()) || home.startsWith(folder)) {
       return Optional.of("it is a home folder or holds one; name one further below");
     }
     boolean isOther = folder.startsWith(dataFolder) && !folder.startsWith(dataFolder.resolve(TEMP));
@@ -208,8 +210,8 @@ public final class CleanableFolder {
   /**
    * Whether a folder is inside the node's data folder, of which only {@code tmp} can be cleaned.
    */
-  static boolean isOwn(Path real, Path dataFolder) throws RemedyException {
-    return real.startsWith(real(dataFolder));
+  static boolean isInDataFolder(Path real, Path dataFolder) throws RemedyException {
+    return real.startsWith(realPath(dataFolder));
   }
 
   private static Path path(String text) throws RemedyException {
@@ -220,7 +222,7 @@ public final class CleanableFolder {
     }
   }
 
-  private static Path real(Path path) throws RemedyException {
+  private static Path realPath(Path path) throws RemedyException {
     try {
       return Files.exists(path) ? path.toRealPath() : path;
     } catch (IOException e) {
@@ -228,7 +230,7 @@ public final class CleanableFolder {
     }
   }
 
-  private static RemedyException refused(String text, String why) {
-    return OneLine.failure(FailureText.notCleaned(text, why));
+  private static RemedyException refusal(String text, String reason) {
+    return OneLine.failure(FailureText.notCleaned(text, reason));
   }
 }

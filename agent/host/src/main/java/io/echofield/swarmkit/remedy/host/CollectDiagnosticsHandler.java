@@ -40,28 +40,31 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
   /** Maximum length of a report in characters. The rest is truncated. */
   static final int FILE_CHARACTERS_MAX = 65_536;
 
-  private static final DateTimeFormatter STAMP =
+  private static final DateTimeFormatter TIMESTAMP_FORMAT =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final long MEGABYTE = 1_000_000;
-  private static final int BUSIEST_MAX = 8;
+  private static final int TOP_PROCESSES_MAX = 8;
   private static final int MOUNTS_MAX = 100;
 
   private final Path dataFolder;
   private final InstantSource clock;
   private final Supplier<String> nodeSummary;
-  private final Consumer<Path> written;
+  private final Consumer<Path> reportListener;
 
   /**
    * Creates an instance.
    *
-   * @param written receives each new report
+   * @param reportListener receives each new report
    */
   public CollectDiagnosticsHandler(
-      Path dataFolder, InstantSource clock, Supplier<String> nodeSummary, Consumer<Path> written) {
+      Path dataFolder,
+      InstantSource clock,
+      Supplier<String> nodeSummary,
+      Consumer<Path> reportListener) {
     this.dataFolder = dataFolder;
     this.clock = clock;
     this.nodeSummary = nodeSummary;
-    this.written = written;
+    this.reportListener = reportListener;
   }
 
   /**
@@ -76,27 +79,27 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
-    Parameters.only(parameters);
+    Parameters.rejectUnknown(parameters);
     Path folder = dataFolder.resolve(FOLDER);
     Instant now = clock.instant();
-    Path file = folder.resolve(ReportTexts.FILE_PREFIX + STAMP.format(now) + ".txt");
+    Path file = folder.resolve(ReportTexts.FILE_PREFIX + TIMESTAMP_FORMAT.format(now) + ".txt");
     if (dryRun) {
       return OneLine.result("would write " + file);
     }
     try {
       AtomicFile.createFolders(folder);
-      String text = text(now);
+      String text = buildReport(now);
       String kept = text.substring(0, Math.min(text.length(), FILE_CHARACTERS_MAX));
       AtomicFile.write(folder.resolve("new.part"), file, kept.getBytes(StandardCharsets.UTF_8));
       dropOldest(folder);
-      written.accept(file);
+      reportListener.accept(file);
     } catch (IOException e) {
       throw new RemedyException("cannot write diagnostics to " + folder, e);
     }
     return OneLine.result("wrote " + file);
   }
 
-  private String text(Instant now) throws IOException {
+  private String buildReport(Instant now) throws IOException {
     Runtime runtime = Runtime.getRuntime();
     FileStore store = Files.getFileStore(dataFolder);
     StringBuilder text = new StringBuilder();
@@ -115,11 +118,11 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
         List.of("uptime", "loadavg", "meminfo", "pressure/memory", "pressure/io")) {
       Path file = Path.of("/proc").resolve(kernel);
       if (Files.isReadable(file)) {
-        text.append("--- ").append(file).append('\n').append(kernel(file));
+        text.append("--- ").append(file).append('\n').append(readKernelFile(file));
       }
     }
     text.append("--- most memory, then most CPU time\n");
-    for (TopProcesses.Usage usage : busiest()) {
+    for (TopProcesses.Usage usage : topProcesses()) {
       text.append(
           Texts.format(
               "%d %s %d MB %.0f %%\n",
@@ -130,7 +133,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
   }
 
   /** Reads a file of the kernel. Some kernels list pressure files that cannot be read. */
-  private static String kernel(Path file) {
+  private static String readKernelFile(Path file) {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
@@ -138,9 +141,9 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
     }
   }
 
-  private static List<TopProcesses.Usage> busiest() {
+  private static List<TopProcesses.Usage> topProcesses() {
     try {
-      return TopProcesses.now(BUSIEST_MAX);
+      return TopProcesses.now(TOP_PROCESSES_MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return List.of();
@@ -152,7 +155,7 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
    * they may contain user names.
    */
   private static String mounts() {
-    return kernel(Path.of("/proc/self/mounts"))
+    return readKernelFile(Path.of("/proc/self/mounts"))
         .lines()
         .limit(MOUNTS_MAX)
         .map(line -> line.split(" "))

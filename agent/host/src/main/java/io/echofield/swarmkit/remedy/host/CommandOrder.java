@@ -16,18 +16,24 @@ import java.util.concurrent.TimeUnit;
  * script, so with exactly the same rights.
  */
 public final class CommandOrder {
-  private static final long MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
+  private static final long TIMEOUT_MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
 
   public static final Action ACTION =
       Action.of(
               RemoteCommands.ACTION.text(),
               Orders.SCRIPT,
               RiskClass.R2,
-              Map.of(ScriptHandler.FILE, "run", ScriptHandler.TIMEOUT, Long.toString(MILLIS_MAX)),
+              Map.of(
+                  ScriptHandler.FILE,
+                  "run",
+                  ScriptHandler.TIMEOUT,
+                  Long.toString(TIMEOUT_MILLIS_MAX)),
               List.of(
                   Parameter.required(RemoteCommands.COMMAND, new Parameter.Anything()),
                   Parameter.optional(
-                      RemoteCommands.MAX_TIME, new Parameter.Span(1_000, MILLIS_MAX), "10m"),
+                      RemoteCommands.MAX_TIME,
+                      new Parameter.Span(1_000, TIMEOUT_MILLIS_MAX),
+                      "10m"),
                   Parameter.optional(
                       CommandInput.PARAMETER, new Parameter.Anything(), CommandInput.NONE)))
           .withHelp("for echofield run");
@@ -39,8 +45,9 @@ public final class CommandOrder {
    * as truncated.
    */
   public static CommandOutput ofResult(String result) {
-    boolean isEmpty = result.isEmpty() || result.equals(ScriptOutput.NOTHING);
-    return CommandOutput.plain(isEmpty ? "" : result + "\n", !result.startsWith(OneLine.CUT));
+    boolean isEmpty = result.isEmpty() || result.equals(ScriptOutput.NO_OUTPUT);
+    return CommandOutput.plain(
+        isEmpty ? "" : result + "\n", !result.startsWith(OneLine.TRUNCATION_MARKER));
   }
 
   /**
@@ -51,8 +58,10 @@ public final class CommandOrder {
     String printed =
         (output.isBinary() && output.complete() ? "(binary output)\n" : output.outText())
             + output.errors();
-    String end = ScriptOutput.end(printed);
-    boolean isCut = end.startsWith(OneLine.CUT);
-    return isCut || ofResult(end).equals(output) ? end : ScriptOutput.end(OneLine.CUT + end);
+    String end = ScriptOutput.tail(printed);
+    boolean isCut = end.startsWith(OneLine.TRUNCATION_MARKER);
+    return isCut || ofResult(end).equals(output)
+        ? end
+        : ScriptOutput.tail(OneLine.TRUNCATION_MARKER + end);
   }
 }

@@ -29,13 +29,13 @@ public final class DiagnosedHandler implements RemediationHandler {
     if (dryRun) {
       return handler.run(parameters, true, deadlineNanos);
     }
-    refuseMissing(parameters, deadlineNanos);
+    requireTarget(parameters, deadlineNanos);
     String traces = diagnose(deadlineNanos);
     return OneLine.result(handler.run(parameters, false, deadlineNanos) + "; " + traces);
   }
 
   /** Fails if the action's target does not exist. */
-  private void refuseMissing(SortedMap<String, String> parameters, long deadlineNanos)
+  private void requireTarget(SortedMap<String, String> parameters, long deadlineNanos)
       throws RemedyException {
     try {
       handler.run(parameters, true, deadlineNanos);

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * rotation renames it every day.
  */
 final class FileAge {
-  private static final Pattern NUMBERED = Pattern.compile(".+\\.[0-9]{1,4}(\\.(gz|xz|bz2|zst))?");
+  private static final Pattern NUMBERED_LOG =
+      Pattern.compile(".+\\.[0-9]{1,4}(\\.(gz|xz|bz2|zst))?");
 
   private FileAge() {}
 
@@ -30,7 +31,7 @@ final class FileAge {
    * @param clock corrects both timestamps
    * @throws IOException if the file was replaced after {@code attributes} were read
    */
-  static long millis(Path path, BasicFileAttributes attributes, FileClock clock)
+  static long lastChangeMillis(Path path, BasicFileAttributes attributes, FileClock clock)
       throws IOException {
     Map<String, Object> now =
         Files.readAttributes(path, "unix:ctime,fileKey", LinkOption.NOFOLLOW_LINKS);
@@ -38,11 +39,11 @@ final class FileAge {
       throw new IOException(path + " was swapped while it was looked at");
     }
     FileTime modified = attributes.lastModifiedTime();
-    FileTime born = attributes.creationTime();
+    FileTime created = attributes.creationTime();
     // If the creation time is unknown, the JDK returns the modification time instead.
-    boolean byBirth =
-        NUMBERED.matcher(path.getFileName().toString()).matches() && !born.equals(modified);
-    FileTime arrived = byBirth ? born : (FileTime) now.get("ctime");
+    boolean useCreationTime =
+        NUMBERED_LOG.matcher(path.getFileName().toString()).matches() && !created.equals(modified);
+    FileTime arrived = useCreationTime ? created : (FileTime) now.get("ctime");
     return Math.max(clock.correct(modified.toMillis()), clock.correct(arrived.toMillis()));
   }
 }

@@ -30,7 +30,7 @@ final class FolderCleanup {
 
   private static final int EXAMPLES_MAX = 2;
 
-  private final NeededFiles needed;
+  private final NeededFiles neededFiles;
   private final Path root;
   private final boolean recursive;
   private final int filesMax;
@@ -38,51 +38,51 @@ final class FolderCleanup {
   private final long deadlineNanos;
 
   /** Called before each file: whether enough space is free. */
-  private final BooleanSupplier enough;
+  private final BooleanSupplier hasEnoughSpace;
 
   /** Some files that a dry run would delete. */
   private final List<String> examples = new ArrayList<>();
 
   private long changedBeforeMillis;
   private Object device = "";
-  private long files;
-  private long bytes;
-  private long kept;
-  private long failed;
-  private long vanished;
+  private long deletedFiles;
+  private long deletedBytes;
+  private long keptFiles;
+  private long failedFiles;
+  private long vanishedFiles;
   private Optional<IOException> firstFailure = Optional.empty();
-  private String stopped = "";
+  private String stopReason = "";
 
   /** Files that processes had open for writing at the beginning. */
-  private Optional<Map<Object, OpenFiles.Use>> written = Optional.empty();
+  private Optional<Map<Object, OpenFiles.Use>> writerByFileKey = Optional.empty();
 
   private Optional<FileClock> clock = Optional.empty();
 
   /** Number of protected folders that were skipped. */
-  private long leftOut;
+  private long skippedFolders;
 
-  private String firstLeftOut = "";
+  private String firstSkippedFolder = "";
 
-  private long keptWritten;
-  private long biggestBytes;
-  private String biggest = "";
+  private long keptOpenFiles;
+  private long largestOpenFileBytes;
+  private String largestOpenFile = "";
 
   /** Collects the timestamps of deletable files during {@link #survey}; empty otherwise. */
-  private Optional<List<Long>> surveyed = Optional.empty();
+  private Optional<List<Long>> surveyedTimes = Optional.empty();
 
   FolderCleanup(
-      NeededFiles needed,
+      NeededFiles neededFiles,
       boolean recursive,
       int filesMax,
       boolean dryRun,
-      BooleanSupplier enough,
+      BooleanSupplier hasEnoughSpace,
       long deadlineNanos) {
-    this.needed = needed;
-    this.root = needed.root();
+    this.neededFiles = neededFiles;
+    this.root = neededFiles.root();
     this.recursive = recursive;
     this.filesMax = filesMax;
     this.dryRun = dryRun;
-    this.enough = enough;
+    this.hasEnoughSpace = hasEnoughSpace;
     this.deadlineNanos = deadlineNanos;
   }
 
@@ -93,20 +93,20 @@ final class FolderCleanup {
    * @throws IOException if the folder itself cannot be read
    */
   void run(long changedBeforeMillis) throws IOException {
-    if (!stopped.isEmpty()) {
+    if (!stopReason.isEmpty()) {
       return;
     }
     this.changedBeforeMillis = changedBeforeMillis;
-    kept = 0;
-    keptWritten = 0;
-    leftOut = 0;
-    biggestBytes = -1;
+    keptFiles = 0;
+    keptOpenFiles = 0;
+    skippedFolders = 0;
+    largestOpenFileBytes = -1;
     device = device(root);
-    if (written.isEmpty()) {
-      written = Optional.of(OpenFiles.written(deadlineNanos));
+    if (writerByFileKey.isEmpty()) {
+      writerByFileKey = Optional.of(OpenFiles.written(deadlineNanos));
       clock = Optional.of(FileClock.read());
     }
-    Path top = top();
+    Path top = topReadableAncestor();
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(top)) {
       if (!(stream instanceof SecureDirectoryStream<Path> secure)) {
         throw new IOException("this system has no safe way to walk a folder");
@@ -119,7 +119,7 @@ final class FolderCleanup {
    * Returns the highest folder from which this user may list all folders down to the one to clean.
    * For root this is {@code /}, so that no user can insert a symbolic link into the path.
    */
-  private Path top() {
+  private Path topReadableAncestor() {
     Path top = root.getParent();
     while (top.getParent() != null && Files.isReadable(top.getParent())) {
       top = top.getParent();
@@ -144,87 +144,89 @@ final class FolderCleanup {
    */
   List<Long> survey(long changedBefore) throws IOException {
     List<Long> times = new ArrayList<>();
-    surveyed = Optional.of(times);
+    surveyedTimes = Optional.of(times);
     run(changedBefore);
-    surveyed = Optional.empty();
+    surveyedTimes = Optional.empty();
     Collections.sort(times);
     return times;
   }
 
   /** Whether there were files to delete but none could be deleted. */
-  boolean nothingWorked() {
-    return files == 0 && failed > 0;
+  boolean allDeletionsFailed() {
+    return deletedFiles == 0 && failedFiles > 0;
   }
 
   /** Whether all files were checked and none was old enough. */
-  boolean nothingOld() {
-    return files == 0 && failed == 0 && stopped.isEmpty();
+  boolean foundNoOldFiles() {
+    return deletedFiles == 0 && failedFiles == 0 && stopReason.isEmpty();
   }
 
   /** Whether old files stayed because a process has them open for writing. */
-  boolean keptWritten() {
-    return keptWritten > 0;
+  boolean hasKeptOpenFiles() {
+    return keptOpenFiles > 0;
   }
 
   /**
    * Describes the kept files and skipped folders. After an early stop the total is unknown, so it
    * is given only if open files were kept.
    */
-  String kept() {
+  String describeKept() {
     List<String> parts = new ArrayList<>();
-    if (stopped.isEmpty() || keptWritten > 0) {
+    if (stopReason.isEmpty() || keptOpenFiles > 0) {
       parts.add(
           "kept "
-              + kept
-              + (keptWritten == 0
+              + keptFiles
+              + (keptOpenFiles == 0
                   ? ""
-                  : ", " + keptWritten + " of them open for writing: " + biggest));
+                  : ", " + keptOpenFiles + " of them open for writing: " + largestOpenFile));
     }
-    if (leftOut > 0) {
-      String folders = leftOut == 1 ? " folder, " : " folders, first: ";
-      parts.add("left out " + leftOut + folders + firstLeftOut);
+    if (skippedFolders > 0) {
+      String folders = skippedFolders == 1 ? " folder, " : " folders, first: ";
+      parts.add("left out " + skippedFolders + folders + firstSkippedFolder);
     }
     return String.join("; ", parts);
   }
 
-  long bytes() {
-    return bytes;
+  long deletedBytes() {
+    return deletedBytes;
   }
 
   boolean foundFiles() {
-    return files > 0;
+    return deletedFiles > 0;
   }
 
   /** Describes in one line what was done, or would have been. */
   String result() {
-    return (dryRun ? "would delete " : "deleted ") + files();
+    return (dryRun ? "would delete " : "deleted ") + describeDeleted();
   }
 
   /** Describes the files that were deleted, or would be in a dry run. */
-  String files() {
+  String describeDeleted() {
     StringBuilder text = new StringBuilder();
-    text.append(files).append(files == 1 ? " file, " : " files, ").append(Texts.size(bytes));
+    text.append(deletedFiles)
+        .append(deletedFiles == 1 ? " file, " : " files, ")
+        .append(Texts.size(deletedBytes));
     text.append(", in ").append(root);
     if (!examples.isEmpty()) {
       text.append(", such as ").append(String.join(" and ", examples));
     }
-    String stayed = kept();
+    String stayed = describeKept();
     text.append(stayed.isEmpty() ? "" : "; ").append(stayed);
-    if (vanished > 0) {
-      text.append("; vanished meanwhile ").append(vanished);
+    if (vanishedFiles > 0) {
+      text.append("; vanished meanwhile ").append(vanishedFiles);
     }
-    if (failed > 0) {
-      text.append("; failed ").append(failed);
+    if (failedFiles > 0) {
+      text.append("; failed ").append(failedFiles);
       firstFailure.ifPresent(first -> text.append(", first: ").append(first));
     }
-    return text.append(stopped).toString();
+    return text.append(stopReason).toString();
   }
 
   private void clean(SecureDirectoryStream<Path> folder, Path path, int depth) throws IOException {
-    Optional<String> why = needed.reason(folder, path, deadlineNanos);
+    Optional<String> why = neededFiles.reason(folder, path, deadlineNanos);
     if (why.isPresent()) {
-      if (leftOut++ == 0) {
-        firstLeftOut = path + " " + why.get();
+      if (skippedFolders++ == 0) {
+        firstSkippedFolder = path + " " + why.get();
       }
       return;
     }
@@ -237,22 +239,22 @@ final class FolderCleanup {
 
   private void cleanEach(SecureDirectoryStream<Path> folder, Path path, int depth) {
     for (Path entry : folder) {
-      if (files >= filesMax) {
-        stopped = "; stopped at " + filesMax + " files, there may be more";
+      if (deletedFiles >= filesMax) {
+        stopReason = "; stopped at " + filesMax + " files, there may be more";
       } else if (System.nanoTime() - deadlineNanos >= 0) {
-        stopped = "; stopped at the deadline, there may be more";
-      } else if (enough.getAsBoolean()) {
-        stopped = "; enough is free now";
+        stopReason = "; stopped at the deadline, there may be more";
+      } else if (hasEnoughSpace.getAsBoolean()) {
+        stopReason = "; enough is free now";
       }
-      if (!stopped.isEmpty()) {
+      if (!stopReason.isEmpty()) {
         return;
       }
       try {
         visit(folder, path.resolve(entry.getFileName()), depth);
       } catch (NoSuchFileException e) {
-        vanished++;
+        vanishedFiles++;
       } catch (IOException e) {
-        failed++;
+        failedFiles++;
         firstFailure = firstFailure.or(() -> Optional.of(e));
       }
     }
@@ -268,15 +270,15 @@ final class FolderCleanup {
         }
       }
     } else if (attributes.isRegularFile()
-        && FileAge.millis(path, attributes, clock.orElseThrow()) < changedBeforeMillis
-        && !needed.keeps(folder, path)) {
-      OpenFiles.Use use = written.orElseThrow().get(attributes.fileKey());
+        && FileAge.lastChangeMillis(path, attributes, clock.orElseThrow()) < changedBeforeMillis
+        && !neededFiles.mustKeep(folder, path)) {
+      OpenFiles.Use use = writerByFileKey.orElseThrow().get(attributes.fileKey());
       if (use != null) {
-        keep(path, attributes.size(), use);
+        keepOpenFile(path, attributes.size(), use);
         return;
       }
-      if (surveyed.isPresent()) {
-        surveyed.get().add(FileAge.millis(path, attributes, clock.orElseThrow()));
+      if (surveyedTimes.isPresent()) {
+        surveyedTimes.get().add(FileAge.lastChangeMillis(path, attributes, clock.orElseThrow()));
         return;
       }
       if (!dryRun) {
@@ -284,10 +286,10 @@ final class FolderCleanup {
       } else if (examples.size() < EXAMPLES_MAX) {
         examples.add(root.relativize(path).toString());
       }
-      files++;
-      bytes += attributes.size();
+      deletedFiles++;
+      deletedBytes += attributes.size();
     } else {
-      kept++;
+      keptFiles++;
     }
   }
 
@@ -295,12 +297,12 @@ final class FolderCleanup {
    * Keeps a file that a process has open for writing: it would continue to write to the deleted
    * file, and the space would not become free.
    */
-  private void keep(Path path, long size, OpenFiles.Use use) {
-    kept++;
-    keptWritten++;
-    if (size > biggestBytes) {
-      biggestBytes = size;
-      biggest =
+  private void keepOpenFile(Path path, long size, OpenFiles.Use use) {
+    keptFiles++;
+    keptOpenFiles++;
+    if (size > largestOpenFileBytes) {
+      largestOpenFileBytes = size;
+      largestOpenFile =
           root.relativize(path)
               + ", "
               + Texts.size(size)

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** Finds out why a disk is still full after one of its folders was cleaned. */
 final class FullDiskDiagnosis {
-  private static final long LOOK_MILLIS = 2_000;
+  private static final long SAMPLE_MILLIS = 2_000;
   private static final long DAY_SECONDS = TimeUnit.DAYS.toSeconds(1);
   private static final int FILES_MAX = 20_000;
   private static final int DEPTH_MAX = 8;
@@ -53,10 +53,10 @@ final class FullDiskDiagnosis {
    * Returns the process that keeps most of this folder's deleted files open, so that their space
    * does not become free.
    */
-  Optional<Holder> holder() {
+  Optional<Holder> deletedFileHolder() {
     Map<Long, Long> bytes = new TreeMap<>();
     Map<Long, String> names = new TreeMap<>();
-    for (OpenFiles.Use use : uses()) {
+    for (OpenFiles.Use use : openFiles()) {
       if (use.deleted() && use.path().startsWith(folder) && use.bytes() > 0) {
         bytes.merge(use.pid(), use.bytes(), Long::sum);
         names.put(use.pid(), use.process());
@@ -73,65 +73,72 @@ final class FullDiskDiagnosis {
    * already hold, or nothing grows because the disk has no space left, it names the largest files
    * instead.
    */
-  Optional<String> files() throws InterruptedException {
-    Map<String, Sized> before = look();
-    if (deadlineNanos - System.nanoTime() < TimeUnit.MILLISECONDS.toNanos(2 * LOOK_MILLIS)) {
-      return fullest(inFolder(before)).map(this::size);
+  Optional<String> describeFiles() throws InterruptedException {
+    Map<String, FileSize> before = scanSizes();
+    if (deadlineNanos - System.nanoTime() < TimeUnit.MILLISECONDS.toNanos(2 * SAMPLE_MILLIS)) {
+      return filesOfLargestFolder(inFolder(before)).map(this::describeSize);
     }
     long start = System.nanoTime();
-    TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-    Map<String, Sized> after = look();
+    TimeUnit.MILLISECONDS.sleep(SAMPLE_MILLIS);
+    Map<String, FileSize> after = scanSizes();
     double seconds = (System.nanoTime() - start) / 1e9;
-    List<Sized> growth = new ArrayList<>();
+    List<FileSize> growth = new ArrayList<>();
     after.forEach(
         (key, file) -> {
           long more = file.bytes() - bytesBefore(before, key, file);
-          growth.add(new Sized(file.path(), Math.round(more / seconds)));
+          growth.add(new FileSize(file.path(), Math.round(more / seconds)));
         });
-    Optional<List<Sized>> there = fullest(inFolder(after));
-    return fullest(growth)
-        .filter(grown -> sum(grown) * DAY_SECONDS >= there.map(FullDiskDiagnosis::sum).orElse(0L))
-        .map(grown -> described(grown, "grows", "grow", "/s"))
-        .or(() -> there.map(this::size));
+    Optional<List<FileSize>> existing = filesOfLargestFolder(inFolder(after));
+    return filesOfLargestFolder(growth)
+        .filter(
+            grown -> sum(grown) * DAY_SECONDS >= existing.map(FullDiskDiagnosis::sum).orElse(0L))
+        .map(grown -> describe(grown, "grows", "grow", "/s"))
+        .or(() -> existing.map(this::describeSize));
   }
 
   /**
    * Returns a file's size in the first listing. Treats a file as new only if the first listing was
    * complete; otherwise its growth is unknown.
    */
-  private long bytesBefore(Map<String, Sized> before, String key, Sized file) {
+  private long bytesBefore(Map<String, FileSize> before, String key, FileSize file) {
     boolean isNew = file.path().startsWith(folder) && before.size() < FILES_MAX;
-    return Optional.ofNullable(before.get(key)).map(Sized::bytes).orElse(isNew ? 0 : file.bytes());
+    return Optional.ofNullable(before.get(key))
+        .map(FileSize::bytes)
+        .orElse(isNew ? 0 : file.bytes());
   }
 
-  private List<Sized> inFolder(Map<String, Sized> files) {
+  private List<FileSize> inFolder(Map<String, FileSize> files) {
     return files.values().stream().filter(file -> file.path().startsWith(folder)).toList();
   }
 
   /** Returns the files of the folder that holds most bytes, without empty files. */
-  private static Optional<List<Sized>> fullest(List<Sized> files) {
-    Map<Path, List<Sized>> folders =
+  private static Optional<List<FileSize>> filesOfLargestFolder(List<FileSize> files) {
+    Map<Path, List<FileSize>> folders =
         files.stream()
             .filter(file -> file.bytes() > 0)
             .collect(Collectors.groupingBy(file -> file.path().getParent()));
     return folders.values().stream().max(Comparator.comparingLong(FullDiskDiagnosis::sum));
   }
 
-  private String size(List<Sized> files) {
-    return described(files, "has", "have", "");
+  private String describeSize(List<FileSize> files) {
+    return describe(files, "has", "have", "");
   }
 
   /** Names the largest file, and counts the others if together they are larger. */
-  private String described(List<Sized> files, String one, String several, String unit) {
-    Sized most = Collections.max(files, Comparator.comparingLong(Sized::bytes));
+  private String describe(
+      List<FileSize> files, String singularVerb, String pluralVerb, String unit) {
+    FileSize most = Collections.max(files, Comparator.comparingLong(FileSize::bytes));
     boolean alone = most.bytes() >= sum(files) / 2;
-    String who = alone ? " " + one : " and " + (files.size() - 1) + " files beside it " + several;
+    String who =
+        alone
+            ? " " + singularVerb
+            : " and " + (files.size() - 1) + " files beside it " + pluralVerb;
     String amount = Texts.size(alone ? most.bytes() : sum(files)) + unit;
-    return name(most.path()) + who + " " + amount + writer(most.path());
+    return name(most.path()) + who + " " + amount + describeWriter(most.path());
   }
 
-  private static long sum(List<Sized> files) {
-    return files.stream().mapToLong(Sized::bytes).sum();
+  private static long sum(List<FileSize> files) {
+    return files.stream().mapToLong(FileSize::bytes).sum();
   }
 
   /**
@@ -139,9 +146,9 @@ final class FullDiskDiagnosis {
    * closed it already, and may have failed to write the next one. So otherwise names the process
    * that has written most among those writing to the same folder.
    */
-  private String writer(Path file) {
+  private String describeWriter(Path file) {
     List<OpenFiles.Use> written =
-        uses().stream().filter(use -> use.written() && !use.deleted()).toList();
+        openFiles().stream().filter(use -> use.written() && !use.deleted()).toList();
     return written.stream()
         .filter(use -> use.path().equals(file))
         .findFirst()
@@ -167,7 +174,7 @@ final class FullDiskDiagnosis {
     return (file.startsWith(folder) ? folder.relativize(file) : file).toString();
   }
 
-  private List<OpenFiles.Use> uses() {
+  private List<OpenFiles.Use> openFiles() {
     try {
       return OpenFiles.on(folder, deadlineNanos);
     } catch (IOException e) {
@@ -180,13 +187,14 @@ final class FullDiskDiagnosis {
    * Returns the files in the folder, and those elsewhere on its disk that a process has open for
    * writing. Keyed by inode, so that a rename is not mistaken for growth.
    */
-  private Map<String, Sized> look() {
-    Map<String, Sized> files = new TreeMap<>();
-    uses().stream()
+  private Map<String, FileSize> scanSizes() {
+    Map<String, FileSize> files = new TreeMap<>();
+    openFiles().stream()
         .filter(use -> use.written() && !use.deleted())
-        .forEach(use -> files.put(key(use.path()), new Sized(use.path(), use.bytes())));
+        .forEach(use -> files.put(key(use.path()), new FileSize(use.path(), use.bytes())));
     try {
-      Files.walkFileTree(folder, EnumSet.noneOf(FileVisitOption.class), DEPTH_MAX, sizes(files));
+      Files.walkFileTree(
+          folder, EnumSet.noneOf(FileVisitOption.class), DEPTH_MAX, sizeCollector(files));
     } catch (IOException e) {
       // Use the files found so far.
       return files;
@@ -208,15 +216,15 @@ final class FullDiskDiagnosis {
   }
 
   /** A file with its size, or with its growth per second. */
-  private record Sized(Path path, long bytes) {}
+  private record FileSize(Path path, long bytes) {}
 
-  private static FileVisitor<Path> sizes(Map<String, Sized> files) {
+  private static FileVisitor<Path> sizeCollector(Map<String, FileSize> files) {
     return new SimpleFileVisitor<>() {
 
       @Override
       public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
         if (attributes.isRegularFile()) {
-          files.put(key(attributes), new Sized(file, attributes.size()));
+          files.put(key(attributes), new FileSize(file, attributes.size()));
         }
         return files.size() < FILES_MAX ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
       }

@@ -19,13 +19,14 @@ import java.util.Map;
  */
 final class GitIndex {
   static final String FOLDER = ".git";
-  private static final String LINK = "gitdir: ";
+  private static final String GITDIR_PREFIX = "gitdir: ";
   private static final int SIGNATURE = 0x44495243; // "DIRC" in ASCII.
-  private static final int SPLIT = 0x6c696e6b; // "link" in ASCII: the split index extension.
+  private static final int SPLIT_EXTENSION =
+      0x6c696e6b; // "link" in ASCII: the split index extension.
   private static final int HEADER_BYTES = 12;
   private static final int HASH_BYTES = 20;
   private static final int STAT_BYTES = 40;
-  private static final int EXTENDED = 0x4000;
+  private static final int EXTENDED_FLAG = 0x4000;
   private static final int NAME_MAX = 0xFFF;
 
   private final Path tree;
@@ -45,14 +46,14 @@ final class GitIndex {
    *     to one
    * @throws IOException if the index cannot be read or understood
    */
-  static Map<Path, String> tracked(Path tree, Path folder) throws IOException {
+  static Map<Path, String> firstTrackedFileByFolder(Path tree, Path folder) throws IOException {
     Path git = tree.resolve(FOLDER);
     if (Files.isRegularFile(git)) {
       String link = Files.readString(git).strip();
-      if (!link.startsWith(LINK)) {
+      if (!link.startsWith(GITDIR_PREFIX)) {
         throw new IOException(git + " names no folder");
       }
-      git = tree.resolve(link.substring(LINK.length()));
+      git = tree.resolve(link.substring(GITDIR_PREFIX.length()));
     }
     Path index = git.resolve("index");
     return Files.notExists(index, LinkOption.NOFOLLOW_LINKS)
@@ -70,7 +71,7 @@ final class GitIndex {
         throw new IOException(index + " has an unknown format");
       }
       for (int left = in.readInt(); left > 0; left--) {
-        String name = name(in);
+        String name = readEntryName(in);
         int slash = name.lastIndexOf('/');
         if (name.startsWith(prefix) && !name.startsWith(FOLDER, slash + 1)) {
           folders.putIfAbsent(tree.resolve(name.substring(0, slash)), name.substring(slash + 1));
@@ -81,11 +82,11 @@ final class GitIndex {
     return folders;
   }
 
-  private String name(DataInputStream in) throws IOException {
+  private String readEntryName(DataInputStream in) throws IOException {
     in.skipNBytes(STAT_BYTES + HASH_BYTES);
     int flags = in.readUnsignedShort();
     int bytes = STAT_BYTES + HASH_BYTES + Short.BYTES;
-    if ((flags & EXTENDED) != 0) {
+    if ((flags & EXTENDED_FLAG) != 0) {
       in.readShort();
       bytes += Short.BYTES;
     }
@@ -109,7 +110,7 @@ final class GitIndex {
     while (position < end) {
       int extension = in.readInt();
       long bytes = Integer.toUnsignedLong(in.readInt());
-      if (extension == SPLIT) {
+      if (extension == SPLIT_EXTENSION) {
         throw new IOException(index + " is split");
       }
       in.skipNBytes(bytes);

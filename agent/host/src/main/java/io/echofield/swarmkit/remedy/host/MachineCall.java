@@ -17,7 +17,7 @@ interface MachineCall<T> {
    *
    * @param deadlineNanos the handler's deadline
    */
-  static <T> T within(long deadlineNanos, MachineCall<T> call) throws RemedyException {
+  static <T> T runWithin(long deadlineNanos, MachineCall<T> call) throws RemedyException {
     try {
       return call.run(deadlineNanos - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX));
     } catch (IOException e) {

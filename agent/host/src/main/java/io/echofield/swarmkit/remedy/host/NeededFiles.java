@@ -32,14 +32,14 @@ final class NeededFiles {
   /**
    * Folders that all programs share. A database in one of them does not protect the other files.
    */
-  private static final List<Path> SHARED = List.of(Path.of("/tmp"), Path.of("/var/tmp"));
+  private static final List<Path> SHARED_FOLDERS = List.of(Path.of("/tmp"), Path.of("/var/tmp"));
 
-  private static final Set<String> PARTS_OF_DATABASES = Set.of("-wal", "-shm", "-journal");
+  private static final Set<String> DATABASE_SUFFIXES = Set.of("-wal", "-shm", "-journal");
 
   /** Smallest block size of a database file. Its length is a multiple of this. */
   private static final int BLOCK_BYTES = 512;
 
-  private static final int HEAD_BYTES = 20;
+  private static final int HEADER_BYTES = 20;
 
   /** Maximum number of subfolders that are examined to suggest an alternative. */
   private static final int TRIES_MAX = 20;
@@ -48,7 +48,7 @@ final class NeededFiles {
    * Offsets and magic numbers of single-file databases: SQLite; GDBM; Berkeley DB as tree, hash and
    * queue; LMDB; bbolt. Source: file(1), and files that these programs made.
    */
-  private static final List<Map.Entry<Integer, String>> HEADS =
+  private static final List<Map.Entry<Integer, String>> MAGIC_NUMBERS =
       List.of(
           Map.entry(0, "SQLite format 3\0"),
           Map.entry(1, "\u009aW\u0013"),
@@ -60,35 +60,35 @@ final class NeededFiles {
 
   private final Path root;
   private final boolean shared;
-  private final Optional<String> above;
+  private final Optional<String> ancestorReason;
 
   /**
    * Why folders at or below the root are protected, according to package lists, git indexes and the
    * list of system folders.
    */
-  private final Map<Path, String> listed = new HashMap<>();
+  private final Map<Path, String> reasonByFolder = new HashMap<>();
 
   /**
    * Whether the root was found to be unprotected. Avoids scanning it twice, since it may be very
    * large.
    */
-  private boolean isRootFree;
+  private boolean isRootUnprotected;
 
   /**
    * Creates an instance and inspects the ancestors of {@code root}.
    *
    * @param root the real path of the folder to clean
    * @param shared whether unrelated programs put files into the root
-   * @param packaged folders with files of packages, from {@link PackageFiles}
+   * @param packageFileByFolder folders with files of packages, from {@link PackageFiles}
    */
-  NeededFiles(Path root, boolean shared, Map<Path, String> packaged) {
+  NeededFiles(Path root, boolean shared, Map<Path, String> packageFileByFolder) {
     this.root = root;
     this.shared = shared;
-    packaged.forEach((folder, file) -> listed.put(folder, "holds " + file));
+    packageFileByFolder.forEach((folder, file) -> reasonByFolder.put(folder, "holds " + file));
     CleanableFolder.systemFolders()
         .filter(folder -> folder.startsWith(root))
-        .forEach(folder -> listed.put(folder, "belongs to the system"));
-    this.above = findAbove();
+        .forEach(folder -> reasonByFolder.put(folder, "belongs to the system"));
+    this.ancestorReason = inspectAncestors();
   }
 
   /**
@@ -96,9 +96,10 @@ final class NeededFiles {
    *
    * @param mayHavePackages whether to look for files of packages, which takes time
    */
-  static NeededFiles around(Path root, boolean mayHavePackages) throws IOException {
-    Map<Path, String> packaged = mayHavePackages ? new PackageFiles().below(root) : Map.of();
-    return new NeededFiles(root, SHARED.contains(root), packaged);
+  static NeededFiles scan(Path root, boolean mayHavePackages) throws IOException {
+    Map<Path, String> packageFileByFolder =
+        mayHavePackages ? new PackageFiles().findBelow(root) : Map.of();
+    return new NeededFiles(root, SHARED_FOLDERS.contains(root), packageFileByFolder);
   }
 
   Path root() {
@@ -106,17 +107,19 @@ final class NeededFiles {
   }
 
   /** Returns why nothing in the root may be deleted, with advice; empty if it may be cleaned. */
-  Optional<String> ban(long deadlineNanos) throws IOException {
-    if (above.isPresent()) {
-      return above.map(why -> "it " + why + "; choose another folder");
+  Optional<String> banReason(long deadlineNanos) throws IOException {
+    if (ancestorReason.isPresent()) {
+      return ancestorReason.map(why -> "it " + why + "; choose another folder");
     }
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(root)) {
       if (!(stream instanceof SecureDirectoryStream<Path> folder)) {
         return Optional.empty(); // FolderCleanup refuses to run without a SecureDirectoryStream.
       }
       Optional<String> why = reason(folder, root, deadlineNanos);
-      isRootFree = why.isEmpty();
-      return isRootFree ? why : Optional.of("it " + why.get() + "; " + next(folder, deadlineNanos));
+      isRootUnprotected = why.isEmpty();
+      return isRootUnprotected
+          ? why
+          : Optional.of("it " + why.get() + "; " + suggestAlternative(folder, deadlineNanos));
     } catch (AccessDeniedException e) {
       return Optional.empty(); // a user who cannot list a folder cannot clean it either
     } catch (DirectoryIteratorException e) {
@@ -124,13 +127,13 @@ final class NeededFiles {
     }
   }
 
-  private String next(SecureDirectoryStream<Path> folder, long deadlineNanos) {
+  private String suggestAlternative(SecureDirectoryStream<Path> folder, long deadlineNanos) {
     int tries = 0;
     for (Path entry : folder) {
       Path path = root.resolve(entry.getFileName());
       boolean isHidden = path.getFileName().toString().startsWith(".");
       if (!isHidden && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-        if (mayBeNamed(folder, path, deadlineNanos)) {
+        if (isCleanable(folder, path, deadlineNanos)) {
           return "name a folder below it, such as " + path;
         } else if (++tries == TRIES_MAX) {
           break;
@@ -140,12 +143,12 @@ final class NeededFiles {
     return "choose another folder";
   }
 
-  private boolean mayBeNamed(SecureDirectoryStream<Path> parent, Path path, long deadlineNanos) {
+  private boolean isCleanable(SecureDirectoryStream<Path> parent, Path path, long deadlineNanos) {
     NeededFiles needed = new NeededFiles(path, false, Map.of());
     try (SecureDirectoryStream<Path> folder =
         parent.newDirectoryStream(path.getFileName(), LinkOption.NOFOLLOW_LINKS)) {
-      return !listed.containsKey(path)
-          && needed.above.isEmpty()
+      return !reasonByFolder.containsKey(path)
+          && needed.ancestorReason.isEmpty()
           && needed.reason(folder, path, deadlineNanos).isEmpty();
     } catch (IOException e) {
       return false;
@@ -161,12 +164,12 @@ final class NeededFiles {
    */
   Optional<String> reason(SecureDirectoryStream<Path> folder, Path path, long deadlineNanos)
       throws IOException {
-    if (listed.containsKey(path)) {
-      return Optional.of(listed.get(path));
-    } else if (isRootFree && path.equals(root)) {
+    if (reasonByFolder.containsKey(path)) {
+      return Optional.of(reasonByFolder.get(path));
+    } else if (isRootUnprotected && path.equals(root)) {
       return Optional.empty();
     }
-    ProtectedData.Names names = new ProtectedData.Names(path, data -> true);
+    ProtectedData.Detector names = new ProtectedData.Detector(path, data -> true);
     // Open a second stream, because the caller iterates over the first, which works only once.
     try (SecureDirectoryStream<Path> again =
         folder.newDirectoryStream(Path.of("."), LinkOption.NOFOLLOW_LINKS)) {
@@ -174,7 +177,7 @@ final class NeededFiles {
         Path name = entry.getFileName();
         Optional<ProtectedData> data = names.add(name.toString());
         if (data.isPresent()) {
-          return data.map(known -> "holds " + known.what() + " (" + name + ")");
+          return data.map(known -> "holds " + known.description() + " (" + name + ")");
         } else if (!isShared(path) && isDatabase(again, name)) {
           return Optional.of("holds the database " + name);
         } else if (System.nanoTime() - deadlineNanos >= 0) {
@@ -188,11 +191,11 @@ final class NeededFiles {
   }
 
   /** Whether a file must be kept even though its folder may be cleaned. */
-  boolean keeps(SecureDirectoryStream<Path> folder, Path path) throws IOException {
+  boolean mustKeep(SecureDirectoryStream<Path> folder, Path path) throws IOException {
     String name = path.getFileName().toString();
     return name.startsWith(GitIndex.FOLDER)
         || (isShared(path.getParent())
-            && (PARTS_OF_DATABASES.stream().anyMatch(name::endsWith)
+            && (DATABASE_SUFFIXES.stream().anyMatch(name::endsWith)
                 || isDatabase(folder, path.getFileName())));
   }
 
@@ -206,7 +209,9 @@ final class NeededFiles {
       BasicFileAttributes file = attributes(folder, name);
       return file.isRegularFile()
           && (ProtectedData.isDatabase(name.toString())
-              || (file.size() > 0 && file.size() % BLOCK_BYTES == 0 && hasHead(folder, name)));
+              || (file.size() > 0
+                  && file.size() % BLOCK_BYTES == 0
+                  && hasMagicNumber(folder, name)));
     } catch (NoSuchFileException e) {
       return false;
     }
@@ -219,35 +224,38 @@ final class NeededFiles {
         .readAttributes();
   }
 
-  private static boolean hasHead(SecureDirectoryStream<Path> folder, Path name) throws IOException {
+  private static boolean hasMagicNumber(SecureDirectoryStream<Path> folder, Path name)
+      throws IOException {
     byte[] bytes;
     try (SeekableByteChannel file =
         folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS))) {
-      bytes = Channels.newInputStream(file).readNBytes(HEAD_BYTES);
+      bytes = Channels.newInputStream(file).readNBytes(HEADER_BYTES);
     } catch (AccessDeniedException e) {
       return false; // An unreadable database can be recognised only by its name.
     }
     String head = new String(bytes, StandardCharsets.ISO_8859_1);
-    return HEADS.stream().anyMatch(known -> head.startsWith(known.getValue(), known.getKey()));
+    return MAGIC_NUMBERS.stream()
+        .anyMatch(known -> head.startsWith(known.getValue(), known.getKey()));
   }
 
   /**
    * Returns why an ancestor protects the root, if one does. Also records the folders with files
    * that git tracks.
    */
-  private Optional<String> findAbove() {
+  private Optional<String> inspectAncestors() {
     for (Path top = root.getParent(); top != null; top = top.getParent()) {
       Path below = top.relativize(root);
       Optional<ProtectedData> owner =
-          find(top, new ProtectedData.Names(top, data -> !data.frees(below)));
+          find(top, new ProtectedData.Detector(top, data -> !data.exempts(below)));
       // Ignore /, which always matches "a whole system".
       if (owner.isPresent() && top.getNameCount() > 0) {
-        return Optional.of("belongs to " + owner.get().what() + " in " + top);
+        return Optional.of("belongs to " + owner.get().description() + " in " + top);
       }
       if (Files.exists(top.resolve(GitIndex.FOLDER), LinkOption.NOFOLLOW_LINKS)) {
         try {
-          GitIndex.tracked(top, root)
-              .forEach((at, file) -> listed.put(at, "holds " + file + ", which git tracks"));
+          GitIndex.firstTrackedFileByFolder(top, root)
+              .forEach(
+                  (at, file) -> reasonByFolder.put(at, "holds " + file + ", which git tracks"));
         } catch (IOException e) {
           return Optional.of("may hold files that git tracks: " + e.getMessage());
         }
@@ -256,7 +264,7 @@ final class NeededFiles {
     return Optional.empty();
   }
 
-  private static Optional<ProtectedData> find(Path folder, ProtectedData.Names names) {
+  private static Optional<ProtectedData> find(Path folder, ProtectedData.Detector names) {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
       for (Path entry : entries) {
         Optional<ProtectedData> data = names.add(entry.getFileName().toString());
@@ -267,7 +275,7 @@ final class NeededFiles {
       return Optional.empty();
     } catch (IOException | DirectoryIteratorException e) {
       // This user cannot list the folder, but can still test for individual names.
-      return ProtectedData.plainNames()
+      return ProtectedData.literalNames()
           .filter(name -> Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS))
           .flatMap(name -> names.add(name).stream())
           .findFirst();

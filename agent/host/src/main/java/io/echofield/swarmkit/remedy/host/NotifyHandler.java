@@ -40,42 +40,42 @@ public final class NotifyHandler implements RemediationHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(NotifyHandler.class);
   private static final int TEXT_BYTES_MAX = 512;
-  private static final List<String> WAYS = List.of("webhook", "topic", "mail");
+  private static final List<String> DESTINATION_KEYS = List.of("webhook", "topic", "mail");
 
   private final Path dataFolder;
   private final InstantSource clock;
   private final String node;
-  private final AlertSink desk;
+  private final AlertSink alertSink;
   private final String action;
 
   public NotifyHandler(
-      Path dataFolder, InstantSource clock, String node, AlertSink desk, String action) {
+      Path dataFolder, InstantSource clock, String node, AlertSink alertSink, String action) {
     this.dataFolder = dataFolder;
     this.clock = clock;
     this.node = node;
-    this.desk = desk;
+    this.alertSink = alertSink;
     this.action = action;
   }
 
   /**
    * @param node the name of this node, which identifies the alert's origin
-   * @param desk delivers alerts to external destinations
+   * @param alertSink delivers alerts to external destinations
    */
-  public NotifyHandler(Path dataFolder, InstantSource clock, String node, AlertSink desk) {
-    this(dataFolder, clock, node, desk, "");
+  public NotifyHandler(Path dataFolder, InstantSource clock, String node, AlertSink alertSink) {
+    this(dataFolder, clock, node, alertSink, "");
   }
 
   /**
    * Returns a copy bound to the named action, so that a delayed alert can report whether the
    * problem has been resolved.
    */
-  public NotifyHandler of(String name) {
-    return new NotifyHandler(dataFolder, clock, node, desk, name);
+  public NotifyHandler forAction(String name) {
+    return new NotifyHandler(dataFolder, clock, node, alertSink, name);
   }
 
   /** Returns the text of an action that names no address; empty if it names one. */
   public static Optional<String> textWithoutAddress(SortedMap<String, String> parameters) {
-    if (WAYS.stream().anyMatch(parameters::containsKey)) {
+    if (DESTINATION_KEYS.stream().anyMatch(parameters::containsKey)) {
       return Optional.empty();
     }
     return Optional.ofNullable(parameters.get("text"));
@@ -84,45 +84,46 @@ public final class NotifyHandler implements RemediationHandler {
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
-    Parameters.only(parameters, "text", "webhook", "topic", "mail");
+    Parameters.rejectUnknown(parameters, "text", "webhook", "topic", "mail");
     String text = OneLine.of(Parameters.required(parameters, "text"), TEXT_BYTES_MAX);
     if (dryRun) {
       return OneLine.result("would notify: " + text);
     }
     LOG.warn("notify text=\"{}\"", text);
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    List<String> faults = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     try {
       append(now + " " + text + "\n");
     } catch (IOException e) {
       // The alert may be about this full disk, so still send it elsewhere.
-      faults.add("cannot write " + dataFolder.resolve(FILE));
+      errors.add("cannot write " + dataFolder.resolve(FILE));
     }
     // Prefix the node's name, because some services show only the text.
     Alert alert = new Alert(node, node + ": " + text, "", now, false);
-    boolean taken = false;
-    for (String way : WAYS) {
-      String to = parameters.get(way);
+    boolean accepted = false;
+    for (String destinationKey : DESTINATION_KEYS) {
+      String to = parameters.get(destinationKey);
       if (to != null) {
         try {
-          desk.send(destination(way, to), alert, action, deadlineNanos)
-              .ifPresent(why -> faults.add(way + " waits: " + why));
-          taken = true;
+          alertSink
+              .send(destination(destinationKey, to), alert, action, deadlineNanos)
+              .ifPresent(why -> errors.add(destinationKey + " waits: " + why));
+          accepted = true;
         } catch (DeliveryException e) {
-          faults.add(e.getMessage());
+          errors.add(e.getMessage());
         }
       }
     }
-    String but = String.join("; ", faults);
-    if (!faults.isEmpty() && !taken) {
-      throw OneLine.failure("logged, but " + but);
+    String errorText = String.join("; ", errors);
+    if (!errors.isEmpty() && !accepted) {
+      throw OneLine.failure("logged, but " + errorText);
     }
     // Report success if one destination has it: a retry would repeat the alert there.
-    return OneLine.result("notified: " + text + (faults.isEmpty() ? "" : "; but " + but));
+    return OneLine.result("notified: " + text + (errors.isEmpty() ? "" : "; but " + errorText));
   }
 
-  private static Destination destination(String way, String to) {
-    return switch (way) {
+  private static Destination destination(String destinationKey, String to) {
+    return switch (destinationKey) {
       case "mail" ->
           new Destination(Destination.Kind.PROGRAM, to, Destination.MAIL, new TreeMap<>(), "");
       case "topic" -> Destination.of(Destination.Kind.TOPIC, to);

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.remedy.RemedyException;
 /** Shortens any text to one line for the log or a task's result. */
 public final class OneLine {
   /** Prefix of a result that contains only the end of the output. */
-  public static final String CUT = "[...] ";
+  public static final String TRUNCATION_MARKER = "[...] ";
 
   /** Longest result of a handler, in bytes of UTF-8. */
   static final int RESULT_BYTES_MAX = 512;

@@ -19,12 +19,12 @@ import java.util.Map;
  * database, and {@link CleanableFolder} the folders in which packages keep their programs.
  */
 final class PackageFiles {
-  private static final String ENDING = ".list";
+  private static final String LIST_SUFFIX = ".list";
 
-  private final Path lists;
+  private final Path dpkgInfoFolder;
 
-  PackageFiles(Path lists) {
-    this.lists = lists;
+  PackageFiles(Path dpkgInfoFolder) {
+    this.dpkgInfoFolder = dpkgInfoFolder;
   }
 
   /** Uses the packages of this machine. */
@@ -36,12 +36,12 @@ final class PackageFiles {
    * Returns the folders at and below one folder that have files of packages, each with a
    * description of one such file. Reads all lists, but keeps only what it returns.
    */
-  Map<Path, String> below(Path folder) throws IOException {
+  Map<Path, String> findBelow(Path folder) throws IOException {
     Map<Path, String> folders = new HashMap<>();
-    if (Files.notExists(lists)) {
+    if (Files.notExists(dpkgInfoFolder)) {
       return folders;
     }
-    for (Path list : FolderListing.of(lists, "*" + ENDING)) {
+    for (Path list : FolderListing.of(dpkgInfoFolder, "*" + LIST_SUFFIX)) {
       read(list, folder + "/", folders);
     }
     return folders;
@@ -49,7 +49,7 @@ final class PackageFiles {
 
   private static void read(Path list, String prefix, Map<Path, String> folders) throws IOException {
     String name = list.getFileName().toString();
-    String owner = name.substring(0, name.length() - ENDING.length()).replaceFirst(":.*", "");
+    String owner = name.substring(0, name.length() - LIST_SUFFIX.length()).replaceFirst(":.*", "");
     // Unlike Files.lines, InputStreamReader tolerates file names that are not valid UTF-8.
     try (BufferedReader lines =
         new BufferedReader(

@@ -12,7 +12,8 @@ import java.util.SortedMap;
 final class Parameters {
   private Parameters() {}
 
-  static void only(SortedMap<String, String> parameters, String... known) throws RemedyException {
+  static void rejectUnknown(SortedMap<String, String> parameters, String... known)
+      throws RemedyException {
     for (String name : parameters.keySet()) {
       if (!List.of(known).contains(name)) {
         throw new RemedyException(FailureText.parameter(name, "is not known to this handler"));

@@ -26,11 +26,11 @@ public final class PowerHandler implements RemediationHandler {
   private static final long SYNC_SECONDS_MAX = 10;
 
   private final Path root;
-  private final String word;
+  private final String operation;
 
-  public PowerHandler(Path root, String word) {
+  public PowerHandler(Path root, String operation) {
     this.root = root;
-    this.word = word;
+    this.operation = operation;
   }
 
   /**
@@ -50,33 +50,34 @@ public final class PowerHandler implements RemediationHandler {
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
-    Parameters.only(parameters, "program", Orders.CONFIRM);
+    Parameters.rejectUnknown(parameters, "program", Orders.CONFIRM);
     String given = parameters.get("program");
-    List<String> command = given == null ? usual() : ProgramHandler.line(given).words();
+    List<String> command =
+        given == null ? defaultCommand() : ProgramHandler.parseCommand(given).words();
     String text = String.join(" ", command);
     if (dryRun) {
       return OneLine.result("would run " + text);
     }
     sync(deadlineNanos);
-    Program.Ended ended =
-        MachineCall.within(deadlineNanos, end -> Program.launchScriptAndRead(command, end));
-    if (ended.late() || ended.exit() != 0) {
+    Program.Ended result =
+        MachineCall.runWithin(deadlineNanos, end -> Program.launchScriptAndRead(command, end));
+    if (result.late() || result.exit() != 0) {
       throw OneLine.failure(
           text
-              + (ended.late()
+              + (result.late()
                   ? " did not end in time"
-                  : " failed, exit code " + ended.exit() + ": " + ended.output().strip()));
+                  : " failed, exit code " + result.exit() + ": " + result.output().strip()));
     }
-    return OneLine.result("asked for " + word + " by " + text);
+    return OneLine.result("asked for " + operation + " by " + text);
   }
 
-  private List<String> usual() throws RemedyException {
+  private List<String> defaultCommand() throws RemedyException {
     List<List<String>> all = new ArrayList<>();
     if (Files.isDirectory(root.resolve("run/systemd/system"))) {
-      all.add(List.of("usr/bin/systemctl", word));
+      all.add(List.of("usr/bin/systemctl", operation));
     }
-    all.add(List.of("sbin/shutdown", word.equals(REBOOT) ? "-r" : "-h", "now"));
-    all.add(List.of("sbin/" + word));
+    all.add(List.of("sbin/shutdown", operation.equals(REBOOT) ? "-r" : "-h", "now"));
+    all.add(List.of("sbin/" + operation));
     for (List<String> command : all) {
       Path program = root.resolve(command.get(0));
       if (Files.isExecutable(program)) {
@@ -86,14 +87,14 @@ public final class PowerHandler implements RemediationHandler {
       }
     }
     throw new RemedyException(
-        "found no program for it; name one: {" + word + ": /path/of/a/program}");
+        "found no program for it; name one: {" + operation + ": /path/of/a/program}");
   }
 
   private static void sync(long deadlineNanos) throws RemedyException {
     Path sync = Path.of("/bin/sync");
     if (Files.isExecutable(sync)) {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SYNC_SECONDS_MAX);
-      MachineCall.within(deadlineNanos, ignored -> Program.run(List.of(sync.toString()), end));
+      MachineCall.runWithin(deadlineNanos, ignored -> Program.run(List.of(sync.toString()), end));
     }
   }
 }

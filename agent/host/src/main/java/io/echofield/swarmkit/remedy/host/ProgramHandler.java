@@ -22,19 +22,19 @@ public final class ProgramHandler implements RemediationHandler {
   public static final String NAME = "command";
 
   /** Parameter that names the user who runs an action: {@value #ROOT}, or the node's own. */
-  public static final String AS = "as";
+  public static final String RUN_AS = "as";
 
   public static final String ROOT = "root";
 
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
-    CommandLine line = line(Parameters.required(parameters, "command"));
+    CommandLine line = parseCommand(Parameters.required(parameters, "command"));
     SortedMap<String, String> values = new TreeMap<>(parameters);
     values.keySet().removeAll(List.of("command", "daemon", "disruptive"));
     boolean asRoot = isAsRoot(parameters);
     if (asRoot) {
-      values.remove(AS);
+      values.remove(RUN_AS);
     }
     if (!values.keySet().equals(line.places())) {
       throw OneLine.failure(
@@ -42,7 +42,7 @@ public final class ProgramHandler implements RemediationHandler {
     }
     List<String> words = line.with(values);
     if (asRoot) {
-      MachineCall.within(
+      MachineCall.runWithin(
           deadlineNanos,
           end -> {
             RootFiles.checkCommand(words);
@@ -51,7 +51,7 @@ public final class ProgramHandler implements RemediationHandler {
     }
     boolean daemon = Parameters.flag(parameters, "daemon") || startsServices(words.get(0));
     if (dryRun) {
-      MachineCall.within(
+      MachineCall.runWithin(
           deadlineNanos,
           end -> {
             Program.check(words.get(0));
@@ -60,7 +60,7 @@ public final class ProgramHandler implements RemediationHandler {
       return OneLine.result("would run " + String.join(" ", words));
     }
     Program.Ended ended =
-        MachineCall.within(
+        MachineCall.runWithin(
             deadlineNanos,
             end -> daemon ? Program.tell(words, "", end) : Program.runScript(words, end));
     return result(words.get(0), ended, daemon);
@@ -71,8 +71,8 @@ public final class ProgramHandler implements RemediationHandler {
    * placeholder {as}, that parameter has no special meaning.
    */
   public static boolean isAsRoot(SortedMap<String, String> parameters) {
-    return ROOT.equals(parameters.get(AS))
-        && !parameters.getOrDefault("command", "").contains("{" + AS + "}");
+    return ROOT.equals(parameters.get(RUN_AS))
+        && !parameters.getOrDefault("command", "").contains("{" + RUN_AS + "}");
   }
 
   /** Whether the program is meant to leave a process running. */
@@ -82,7 +82,7 @@ public final class ProgramHandler implements RemediationHandler {
         || List.of("service", "invoke-rc.d", "rc-service").contains(path.getFileName().toString());
   }
 
-  static CommandLine line(String text) throws RemedyException {
+  static CommandLine parseCommand(String text) throws RemedyException {
     return Decoding.orThrow(
         CommandLine.read(text), reason -> new RemedyException("the command " + reason));
   }

@@ -19,20 +19,20 @@ import java.util.stream.Stream;
  *
  * <p>Source: the folders that these programs make, or the layouts that they document.
  *
- * @param what a description for messages, such as "a git repository"
- * @param marks the file names that together identify it: {@code *.ibd} matches an extension, {@code
- *     MANIFEST-#} any number, and {@code a/b} a file in a subfolder
- * @param free subfolders that are not protected; {@code .} means all of them
+ * @param description a description for messages, such as "a git repository"
+ * @param markers the file names that together identify it: {@code *.ibd} matches an extension,
+ *     {@code MANIFEST-#} any number, and {@code a/b} a file in a subfolder
+ * @param exemptFolders subfolders that are not protected; {@code .} means all of them
  */
-record ProtectedData(String what, List<String> marks, List<Path> free) {
-  private static final String ALL_BELOW = ".";
+record ProtectedData(String description, List<String> markers, List<Path> exemptFolders) {
+  private static final String ALL_SUBFOLDERS = ".";
 
   private static final List<ProtectedData> ALL =
       List.of(
           of("Debian's package database", "info status updates"),
           of("Debian's package database", "*.list *.md5sums"),
-          of("the records of apt", "extended_states", ALL_BELOW),
-          of("the records of debconf", "config.dat templates.dat", ALL_BELOW),
+          of("the records of apt", "extended_states", ALL_SUBFOLDERS),
+          of("the records of debconf", "config.dat templates.dat", ALL_SUBFOLDERS),
           of("the package database of RPM", "rpmdb.sqlite"),
           of("the package database of RPM", "Basenames Packages"),
           of("the package database of RPM", "Packages.db"),
@@ -43,47 +43,47 @@ record ProtectedData(String what, List<String> marks, List<Path> free) {
           of("the package database of pacman", "ALPM_DB_VERSION"),
           of("installed snaps", "assertions snaps state.json"),
           of("installed Flatpaks", ".changed repo"),
-          of("a whole system", "bin etc usr var", CleanableFolder.PASSING),
+          of("a whole system", "bin etc usr var", CleanableFolder.TRANSIENT_FOLDER_NAMES),
           of("a PostgreSQL database", "PG_VERSION", "log pg_log"),
           of("a PostgreSQL database", "archive_status"),
           of("a tablespace of PostgreSQL", "PG_#_#"),
           of("a MySQL database", "ibdata1"),
           of("a MySQL database", "aria_log_control"),
-          of("a MySQL database", "db.opt", ALL_BELOW),
-          of("a MySQL database", "*.ibd", ALL_BELOW),
-          of("a MySQL database", "*.MYI", ALL_BELOW),
-          of("the binary log of MySQL", "binlog.index", ALL_BELOW),
-          of("the binary log of MySQL", "mysql-bin.index", ALL_BELOW),
-          of("the binary log of MySQL", "mariadb-bin.index", ALL_BELOW),
+          of("a MySQL database", "db.opt", ALL_SUBFOLDERS),
+          of("a MySQL database", "*.ibd", ALL_SUBFOLDERS),
+          of("a MySQL database", "*.MYI", ALL_SUBFOLDERS),
+          of("the binary log of MySQL", "binlog.index", ALL_SUBFOLDERS),
+          of("the binary log of MySQL", "mysql-bin.index", ALL_SUBFOLDERS),
+          of("the binary log of MySQL", "mariadb-bin.index", ALL_SUBFOLDERS),
           of("a MongoDB database", "WiredTiger.wt"),
           of("a LevelDB or RocksDB database", "CURRENT MANIFEST-#"),
           of("a Berkeley DB database", "__db.#"),
           of("a Redis database", "appendonly.aof.manifest"),
           of("an InfluxDB database", "meta/meta.db"),
           of("an InfluxDB database", "engine influxd.bolt"),
-          of("an InfluxDB database", "*.tsm", ALL_BELOW),
+          of("an InfluxDB database", "*.tsm", ALL_SUBFOLDERS),
           of("a Prometheus database", "chunks_head wal"),
           of("a Prometheus database", "chunks index meta.json tombstones"),
-          of("a Graphite database", "*.wsp", ALL_BELOW),
+          of("a Graphite database", "*.wsp", ALL_SUBFOLDERS),
           of("a VictoriaMetrics database", "data/small flock.lock"),
-          of("a VictoriaMetrics database", "parts.json", ALL_BELOW),
-          of("a VictoriaMetrics database", "metaindex.bin", ALL_BELOW),
+          of("a VictoriaMetrics database", "parts.json", ALL_SUBFOLDERS),
+          of("a VictoriaMetrics database", "metaindex.bin", ALL_SUBFOLDERS),
           of("the data of Elasticsearch or OpenSearch", "node.lock"),
-          of("a Lucene index", "*.si", ALL_BELOW),
+          of("a Lucene index", "*.si", ALL_SUBFOLDERS),
           of("a CouchDB database", "_dbs.couch"),
-          of("a CouchDB database", "*.couch", ALL_BELOW),
+          of("a CouchDB database", "*.couch", ALL_SUBFOLDERS),
           of("a ClickHouse database", "metadata metadata_dropped"),
           of("a ClickHouse database", "detached format_version.txt"),
-          of("a ClickHouse database", "checksums.txt columns.txt", ALL_BELOW),
+          of("a ClickHouse database", "checksums.txt columns.txt", ALL_SUBFOLDERS),
           of("MinIO's storage", ".minio.sys"),
           of("MinIO's storage", "xl.meta"),
           of("an etcd database", "member/snap/db"),
-          of("the write-ahead log of a database", "*.wal", ALL_BELOW),
+          of("the write-ahead log of a database", "*.wal", ALL_SUBFOLDERS),
           of("Docker's storage", "containers image plugins volumes", "volumes"),
           of("Podman's storage", "overlay-images overlay-layers", "volumes"),
           of("containerd's storage", "io.containerd.metadata.v1.bolt"),
           // GitIndex determines which subfolders of a working tree are protected.
-          of("a git working tree", ".git", ALL_BELOW),
+          of("a git working tree", ".git", ALL_SUBFOLDERS),
           of("a git repository", "HEAD objects refs"),
           of("a Mercurial repository", ".hg"),
           of("a Subversion working copy", ".svn"),
@@ -95,90 +95,93 @@ record ProtectedData(String what, List<String> marks, List<Path> free) {
           of("a package repository", "repodata/repomd.xml"),
           of("the data of an EchoField node", "continuity store", "tmp"),
           of("the data of an EchoField node", "format journal runs"),
-          of("SSH keys", "authorized_keys", ALL_BELOW));
+          of("SSH keys", "authorized_keys", ALL_SUBFOLDERS));
 
   /** The kinds of protected data, indexed by the first path element of each marker. */
   private static final Map<String, List<ProtectedData>> BY_NAME =
       ALL.stream()
-          .flatMap(data -> data.marks.stream().map(mark -> Map.entry(first(mark), data)))
+          .flatMap(data -> data.markers.stream().map(mark -> Map.entry(firstElement(mark), data)))
           .collect(
               Collectors.groupingBy(
                   Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
 
   /** File extensions of single-file databases. */
-  private static final Set<String> DATABASES =
+  private static final Set<String> DATABASE_EXTENSIONS =
       Set.of("db", "db3", "sqlite", "sqlite3", "mdb", "rdb", "aof", "rrd");
 
   /** Thumbnail caches of Windows, which are not protected despite their extension. */
-  private static final Set<String> NO_DATABASES = Set.of("thumbs.db", "ehthumbs.db");
+  private static final Set<String> THUMBNAIL_CACHES = Set.of("thumbs.db", "ehthumbs.db");
 
   /** Matches a number in a file name, including one with a dot, as for PostgreSQL 9.6. */
   private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
 
-  private static ProtectedData of(String what, String marks) {
-    return new ProtectedData(what, List.of(marks.split(" ")), List.of());
+  private static ProtectedData of(String description, String markers) {
+    return new ProtectedData(description, List.of(markers.split(" ")), List.of());
   }
 
-  private static ProtectedData of(String what, String marks, String free) {
+  private static ProtectedData of(String description, String markers, String exemptFolders) {
     return new ProtectedData(
-        what, List.of(marks.split(" ")), Stream.of(free.split(" ")).map(Path::of).toList());
+        description,
+        List.of(markers.split(" ")),
+        Stream.of(exemptFolders.split(" ")).map(Path::of).toList());
   }
 
-  private static String first(String mark) {
+  private static String firstElement(String mark) {
     return mark.split("/", 2)[0];
   }
 
   /** Whether the subfolder is exempt from this data's protection. */
-  boolean frees(Path below) {
-    return free.contains(Path.of(ALL_BELOW)) || free.stream().anyMatch(below::startsWith);
+  boolean exempts(Path below) {
+    return exemptFolders.contains(Path.of(ALL_SUBFOLDERS))
+        || exemptFolders.stream().anyMatch(below::startsWith);
   }
 
   /** Whether a file is a database according to its name. */
   static boolean isDatabase(String name) {
     int dot = name.lastIndexOf('.');
     return dot >= 0
-        && DATABASES.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
-        && !NO_DATABASES.contains(name.toLowerCase(Locale.ROOT));
+        && DATABASE_EXTENSIONS.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
+        && !THUMBNAIL_CACHES.contains(name.toLowerCase(Locale.ROOT));
   }
 
   /** Returns the names to look for in a folder that cannot be listed. */
-  static Stream<String> plainNames() {
+  static Stream<String> literalNames() {
     return BY_NAME.keySet().stream().filter(name -> !name.startsWith("*") && !name.endsWith("#"));
   }
 
   /** Collects the names in one folder until they show what it holds. */
-  static final class Names {
+  static final class Detector {
     private final Path folder;
-    private final Predicate<ProtectedData> matters;
-    private final Set<String> seen = new HashSet<>();
+    private final Predicate<ProtectedData> filter;
+    private final Set<String> seenMarkers = new HashSet<>();
 
-    Names(Path folder, Predicate<ProtectedData> matters) {
+    Detector(Path folder, Predicate<ProtectedData> filter) {
       this.folder = folder;
-      this.matters = matters;
+      this.filter = filter;
     }
 
     /** Adds a file name, and returns the kind of data whose markers it completes, if any. */
     Optional<ProtectedData> add(String name) {
-      Optional<ProtectedData> known = addMark(name);
+      Optional<ProtectedData> known = addMarker(name);
       int dot = name.lastIndexOf('.');
       if (known.isEmpty() && dot >= 0) {
-        known = addMark("*" + name.substring(dot));
+        known = addMarker("*" + name.substring(dot));
       }
-      return known.isEmpty() ? addMark(NUMBER.matcher(name).replaceAll("#")) : known;
+      return known.isEmpty() ? addMarker(NUMBER.matcher(name).replaceAll("#")) : known;
     }
 
-    private Optional<ProtectedData> addMark(String mark) {
+    private Optional<ProtectedData> addMarker(String mark) {
       List<ProtectedData> all = BY_NAME.get(mark);
-      return all == null || !seen.add(mark)
+      return all == null || !seenMarkers.add(mark)
           ? Optional.empty()
-          : all.stream().filter(matters).filter(this::isThere).findFirst();
+          : all.stream().filter(filter).filter(this::hasAllMarkers).findFirst();
     }
 
-    private boolean isThere(ProtectedData data) {
-      return data.marks.stream()
+    private boolean hasAllMarkers(ProtectedData data) {
+      return data.markers.stream()
           .allMatch(
               mark ->
-                  seen.contains(first(mark))
+                  seenMarkers.contains(firstElement(mark))
                       && (!mark.contains("/")
                           || Files.exists(folder.resolve(mark), LinkOption.NOFOLLOW_LINKS)));
     }

@@ -18,12 +18,12 @@ public final class RestartHandler implements RemediationHandler {
 
   private final Services services;
   private final Interfaces interfaces;
-  private final Consumer<String> before;
+  private final Consumer<String> beforeRestart;
 
-  public RestartHandler(Services services, Interfaces interfaces, Consumer<String> before) {
+  public RestartHandler(Services services, Interfaces interfaces, Consumer<String> beforeRestart) {
     this.services = services;
     this.interfaces = interfaces;
-    this.before = before;
+    this.beforeRestart = beforeRestart;
   }
 
   public RestartHandler(Services services, Interfaces interfaces) {
@@ -31,7 +31,7 @@ public final class RestartHandler implements RemediationHandler {
   }
 
   /** Returns a handler that reports the service's state and last log lines before restarting it. */
-  public RestartHandler reporting(Consumer<String> report) {
+  public RestartHandler withReporter(Consumer<String> report) {
     return new RestartHandler(
         services, interfaces, name -> report.accept(new ServiceLog(Path.of("/")).report(name)));
   }
@@ -39,7 +39,7 @@ public final class RestartHandler implements RemediationHandler {
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)
       throws RemedyException {
-    Parameters.only(parameters, "service");
+    Parameters.rejectUnknown(parameters, "service");
     String name = Parameters.required(parameters, "service");
     boolean isInterface = interfaces.has(name);
     String kind = isInterface ? "interface" : kind(name, deadlineNanos);
@@ -47,17 +47,19 @@ public final class RestartHandler implements RemediationHandler {
       return OneLine.result("would restart " + name + " (" + kind + ")");
     }
     if (!isInterface) {
-      before.accept(name);
+      beforeRestart.accept(name);
     }
-    String how =
+    String outcome =
         isInterface
-            ? MachineCall.within(deadlineNanos, end -> interfaces.restart(name, end))
-            : process(MachineCall.within(deadlineNanos, end -> services.restart(name, end)));
-    return OneLine.result(ReportTexts.restarted(name) + " (" + kind + "), " + how);
+            ? MachineCall.runWithin(deadlineNanos, end -> interfaces.restart(name, end))
+            : describeProcess(
+                MachineCall.runWithin(deadlineNanos, end -> services.restart(name, end)));
+    return OneLine.result(ReportTexts.restarted(name) + " (" + kind + "), " + outcome);
   }
 
   private String kind(String name, long deadlineNanos) throws RemedyException {
-    Optional<Service> service = MachineCall.within(deadlineNanos, end -> services.look(name, end));
+    Optional<Service> service =
+        MachineCall.runWithin(deadlineNanos, end -> services.look(name, end));
     return service
         .map(found -> found.kind().words())
         .orElseThrow(
@@ -69,7 +71,7 @@ public final class RestartHandler implements RemediationHandler {
                             + ": no unit, init script, container or network interface")));
   }
 
-  private static String process(Services.Restarted restarted) {
+  private static String describeProcess(Services.Restarted restarted) {
     Service now = restarted.service();
     String process = now.pids().isEmpty() ? now.reason() : "process " + now.pids().get(0);
     return restarted.remark().isEmpty() ? process : process + "; " + restarted.remark();

@@ -45,8 +45,8 @@ public record ScriptFolder(Path path) {
   static final int FILES_MAX = 64;
 
   private static final int NAME_BYTES_MAX = 64;
-  private static final int OTHERS_WRITE = 0022;
-  private static final int ANY_RUNS = 0111;
+  private static final int GROUP_OR_OTHERS_WRITE = 0022;
+  private static final int ANY_EXECUTE = 0111;
 
   /** Matches files to ignore: hidden files, editor backups and READMEs. */
   private static final Pattern IGNORED = Pattern.compile("(?s)\\..*|.*~|README.*");
@@ -57,20 +57,20 @@ public record ScriptFolder(Path path) {
    * @param faults errors by script name, see {@link Orders#faults}; an error of the folder itself
    *     has the empty name
    */
-  public record Found(List<Action> scripts, SortedMap<String, String> faults) {}
+  public record Contents(List<Action> scripts, SortedMap<String, String> faults) {}
 
   /**
    * Reads the folder; a missing one is empty.
    *
-   * @param taken whether another action has the name of this script
+   * @param isNameTaken whether another action has the name of this script
    */
-  public Found read(Predicate<Path> taken) {
-    Found found = new Found(new ArrayList<>(), new TreeMap<>());
+  public Contents read(Predicate<Path> isNameTaken) {
+    Contents found = new Contents(new ArrayList<>(), new TreeMap<>());
     List<Path> files;
     try {
       files = files();
     } catch (IOException e) {
-      found.faults().put("", cannotRead(path));
+      found.faults().put("", unreadableMessage(path));
       return found;
     }
     if (files.size() > FILES_MAX) {
@@ -83,9 +83,9 @@ public record ScriptFolder(Path path) {
       String name =
           isFirst ? actionOf(file) : OneLine.of(file.getFileName().toString(), NAME_BYTES_MAX);
       try {
-        found.scripts().add(script(file, taken.or(any -> !isFirst)));
+        found.scripts().add(loadScript(file, isNameTaken.or(any -> !isFirst)));
       } catch (AccessDeniedException e) {
-        found.faults().put(name, OneLine.result(cannotRead(file)));
+        found.faults().put(name, OneLine.result(unreadableMessage(file)));
       } catch (IOException e) {
         found.faults().put(name, OneLine.result(String.valueOf(e.getMessage())));
       }
@@ -116,33 +116,35 @@ public record ScriptFolder(Path path) {
         .toList();
   }
 
-  private boolean isOfRoot() {
+  private boolean isSystemFolder() {
     return path.toString().equals(Orders.FOLDER);
   }
 
-  private static String cannotRead(Path file) {
+  private static String unreadableMessage(Path file) {
     return ThisUser.name() + " cannot read " + file + "; type: " + ThisUser.chmod("a+rx", file);
   }
 
-  private Action script(Path file, Predicate<Path> taken) throws IOException {
+  private Action loadScript(Path file, Predicate<Path> isNameTaken) throws IOException {
     String name = actionOf(file);
     if (!ActionName.isLegal(name)) {
       throw new IOException(
-          file + ": a name has up to 32 letters a-z, digits, - and _; rename it" + legal(name));
-    } else if (Orders.isBuiltIn(name) || taken.test(file)) {
+          file
+              + ": a name has up to 32 letters a-z, digits, - and _; rename it"
+              + suggestName(name));
+    } else if (Orders.isBuiltIn(name) || isNameTaken.test(file)) {
       throw new IOException(file + ": there is an action " + name + " already; rename the script");
     }
-    checkRights(file);
+    checkPermissions(file);
     ScriptHeader header = header(file);
     Map<String, String> fixed = new TreeMap<>();
     fixed.put(ScriptHandler.FILE, file.toString());
     fixed.put(ScriptHandler.TIMEOUT, Long.toString(header.timeoutMillis()));
-    if (header.asRoot() && !isOfRoot() && !ThisUser.isRoot()) {
+    if (header.asRoot() && !isSystemFolder() && !ThisUser.isRoot()) {
       throw new IOException(
           file + ": `# as: root` works only in " + Orders.FOLDER + "; remove that line");
     } else if (header.asRoot()) {
       Program.checkInterpreter(file);
-      fixed.put(ProgramHandler.AS, ProgramHandler.ROOT);
+      fixed.put(ProgramHandler.RUN_AS, ProgramHandler.ROOT);
     } else {
       Program.check(file.toString());
     }
@@ -151,23 +153,23 @@ public record ScriptFolder(Path path) {
   }
 
   /** Returns " to NAME" with a valid name for the script, or an empty string if none is obvious. */
-  private static String legal(String name) {
+  private static String suggestName(String name) {
     String plain = name.replaceFirst("\\.[^.]*$", "").toLowerCase(Locale.ROOT);
     String hyphens = plain.replaceAll("[_. ]+", "-");
     return ActionName.isLegal(hyphens) ? " to " + hyphens : "";
   }
 
-  private void checkRights(Path file) throws IOException {
-    if (isOfRoot()) {
+  private void checkPermissions(Path file) throws IOException {
+    if (isSystemFolder()) {
       RootFiles.check(file);
-    } else if ((mode(path) & OTHERS_WRITE) != 0) {
+    } else if ((mode(path) & GROUP_OR_OTHERS_WRITE) != 0) {
       throw new IOException(
           "others may change " + path + "; type: " + ThisUser.chmod("go-w", path));
     }
     // Reading a pipe would block for ever.
     if (!Files.isRegularFile(file)) {
       throw new IOException(file + " is no file; remove it");
-    } else if ((mode(file) & ANY_RUNS) == 0) {
+    } else if ((mode(file) & ANY_EXECUTE) == 0) {
       throw new IOException(file + " is not executable; type: " + ThisUser.chmod("a+rx", file));
     }
   }
@@ -176,16 +178,16 @@ public record ScriptFolder(Path path) {
     return (Integer) Files.getAttribute(file, "unix:mode");
   }
 
-  private static String beginning(Path file, int bytes) throws IOException {
+  private static String readPrefix(Path file, int bytes) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return FileText.lenient(in.readNBytes(bytes));
     }
   }
 
   private static ScriptHeader header(Path file) throws IOException {
-    String text = beginning(file, ScriptHeader.BYTES_USUAL);
-    if (!ScriptHeader.endsIn(text)) {
-      text = beginning(file, ScriptHeader.BYTES_MAX);
+    String text = readPrefix(file, ScriptHeader.INITIAL_READ_BYTES);
+    if (!ScriptHeader.containsCommand(text)) {
+      text = readPrefix(file, ScriptHeader.BYTES_MAX);
     }
     return Decoding.orThrow(ScriptHeader.read(text), why -> new IOException(file + ", " + why));
   }

@@ -37,17 +37,20 @@ public final class ScriptHandler implements RemediationHandler {
   /** Name of the parameter that holds the argument for a script shipped in the package. */
   public static final String ARGUMENT = "argument";
 
-  private final Consumer<String> whole;
+  private final Consumer<String> fullOutputSink;
   private final ScriptStreams streams;
 
-  /** Creates a handler; {@code whole} receives the full output whenever the result is truncated. */
-  public ScriptHandler(Consumer<String> whole) {
-    this(whole, ScriptStreams.NONE);
+  /**
+   * Creates a handler; {@code fullOutputSink} receives the full output whenever the result is
+   * truncated.
+   */
+  public ScriptHandler(Consumer<String> fullOutputSink) {
+    this(fullOutputSink, ScriptStreams.NONE);
   }
 
   /** Creates a handler with standard input or live output. */
-  public ScriptHandler(Consumer<String> whole, ScriptStreams streams) {
-    this.whole = whole;
+  public ScriptHandler(Consumer<String> fullOutputSink, ScriptStreams streams) {
+    this.fullOutputSink = fullOutputSink;
     this.streams = streams;
   }
 
@@ -61,7 +64,7 @@ public final class ScriptHandler implements RemediationHandler {
             argument,
             TIMEOUT,
             Long.toString(timeout.toMillis()),
-            ProgramHandler.AS,
+            ProgramHandler.RUN_AS,
             ProgramHandler.ROOT);
     return Action.of(name, Orders.SCRIPT, RiskClass.R2, fixed, List.of());
   }
@@ -87,35 +90,36 @@ public final class ScriptHandler implements RemediationHandler {
                 .orElseThrow()
             : Long.parseLong(Parameters.required(parameters, TIMEOUT));
     long timeout = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-    Program.Ended ended;
+    Program.Ended result;
     try {
-      ended =
-          MachineCall.within(
+      result =
+          MachineCall.runWithin(
               deadlineNanos, end -> run(file, parameters, end - timeout < 0 ? end : timeout));
     } catch (RemedyException e) {
       throw e.getCause() instanceof Program.Stopped stopped
-          ? new RemedyException("the script was stopped\n" + keep(stopped.output(), isCommand), e)
+          ? new RemedyException(
+              "the script was stopped\n" + truncateOutput(stopped.output(), isCommand), e)
           : e;
     }
-    String output = keep(withStrays(ended, isCommand), isCommand);
-    if (ended.late()) {
+    String output = truncateOutput(appendStrayNotice(result, isCommand), isCommand);
+    if (result.late()) {
       throw new RemedyException(ScriptEnd.killed(Spans.text(millis)) + "\n" + output);
-    } else if (ended.exit() != 0) {
-      throw new RemedyException(ScriptEnd.exited(ended.exit()) + "\n" + output);
+    } else if (result.exit() != 0) {
+      throw new RemedyException(ScriptEnd.exited(result.exit()) + "\n" + output);
     }
     return output;
   }
 
   /** Returns the output, with a last line about the processes that were stopped. */
-  private static String withStrays(Program.Ended ended, boolean isCommand) {
-    if (ended.strays().isEmpty()) {
-      return ended.output();
+  private static String appendStrayNotice(Program.Ended result, boolean isCommand) {
+    if (result.strays().isEmpty()) {
+      return result.output();
     }
     if (!isCommand) {
-      return withLine(ended.output(), ScriptEnd.straysLine(ended.strays()));
+      return withLine(result.output(), ScriptEnd.straysLine(result.strays()));
     }
-    String notice = ScriptEnd.strays(ended.strays());
-    CommandOutput output = CommandOutput.read(ended.output());
+    String notice = ScriptEnd.strays(result.strays());
+    CommandOutput output = CommandOutput.read(result.output());
     return new CommandOutput(
             output.out(), withLine(output.errors(), "echofield: " + notice), output.complete())
         .text();
@@ -126,11 +130,11 @@ public final class ScriptHandler implements RemediationHandler {
   }
 
   /** Returns the end of the output, and passes all of it on if there is more. */
-  private String keep(String output, boolean isCommand) {
+  private String truncateOutput(String output, boolean isCommand) {
     String end =
-        isCommand ? CommandOrder.result(CommandOutput.read(output)) : ScriptOutput.end(output);
-    if (end.startsWith(OneLine.CUT)) {
-      whole.accept(output);
+        isCommand ? CommandOrder.result(CommandOutput.read(output)) : ScriptOutput.tail(output);
+    if (end.startsWith(OneLine.TRUNCATION_MARKER)) {
+      fullOutputSink.accept(output);
     }
     return end;
   }

@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
  */
 record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
   /** Number of bytes read first. More is read only if they are all comments, such as a licence. */
-  static final int BYTES_USUAL = 8_192;
+  static final int INITIAL_READ_BYTES = 8_192;
 
   /** Maximum number of bytes read from a script. */
   static final int BYTES_MAX = 1 << 20;
 
-  static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
+  static final long DEFAULT_TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
   /** Maximum timeout of a script. The unit {@code echofield-root@.service} allows a little more. */
   static final long TIMEOUT_MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
@@ -40,32 +40,33 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
   private static final Pattern SETTING = Pattern.compile("(?is)#+\\s*(as|timeout)\\s*:(.*)");
 
   /** Matches a misspelt setting, which must not be mistaken for an ordinary comment. */
-  private static final Pattern SLIP =
+  private static final Pattern MISSPELT_SETTING =
       Pattern.compile(
           "(?i)#+\\s*(?:(?:as|user|run[ _-]?as)[ :=]+root|time-?out[ :=]+(?:none|[0-9]\\S*))");
 
   /** Whether the header ends within this text, that is, whether the text contains a command. */
-  static boolean endsIn(String text) {
-    return !text.lines().map(String::strip).allMatch(ScriptHeader::isNoCommand);
+  static boolean containsCommand(String text) {
+    return !text.lines().map(String::strip).allMatch(ScriptHeader::isBlankOrComment);
   }
 
-  private static boolean isNoCommand(String line) {
+  private static boolean isBlankOrComment(String line) {
     return line.isEmpty() || line.startsWith("#");
   }
 
   /** Parses the beginning of a script. A compiled program gets the defaults. */
   static Decoded<ScriptHeader> read(String text) {
-    ScriptHeader header = new ScriptHeader("", false, TIMEOUT_MILLIS);
+    ScriptHeader header = new ScriptHeader("", false, DEFAULT_TIMEOUT_MILLIS);
     List<String> lines = List.of(PastedText.withPlainSpaces(text).split("\n", -1));
-    Set<String> given = new TreeSet<>();
-    boolean isAbove = true;
+    Set<String> seenKeys = new TreeSet<>();
+    boolean inHeader = true;
     for (int i = 0; i < lines.size(); i++) {
-      String line = isAbove ? lines.get(i).strip() : lines.get(i).stripTrailing();
-      isAbove &= isNoCommand(line);
+      String line = inHeader ? lines.get(i).strip() : lines.get(i).stripTrailing();
+      inHeader &= isBlankOrComment(line);
       if (line.startsWith("#!")) {
         continue;
       }
-      Decoded<ScriptHeader> next = isAbove ? header.with(line, given) : header.below(line);
+      Decoded<ScriptHeader> next =
+          inHeader ? header.applyHeaderLine(line, seenKeys) : header.checkBodyLine(line);
       if (next instanceof Decoded.Rejected<ScriptHeader> fault) {
         return new Decoded.Rejected<>("line " + (i + 1) + ": " + fault.reason());
       }
@@ -80,21 +81,21 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     return new Decoded.Accepted<>(header);
   }
 
-  /** Applies a line above the first command; {@code given} holds the keys set so far. */
-  private Decoded<ScriptHeader> with(String line, Set<String> given) {
+  /** Applies a line above the first command; {@code seenKeys} holds the keys set so far. */
+  private Decoded<ScriptHeader> applyHeaderLine(String line, Set<String> seenKeys) {
     Matcher setting = SETTING.matcher(line);
     if (!setting.matches()) {
       String remark = OneLine.of(line.replaceFirst("^#+", "").strip(), HELP_BYTES_MAX).strip();
-      return SLIP.matcher(line).matches()
+      return MISSPELT_SETTING.matcher(line).matches()
           ? new Decoded.Rejected<>("invalid setting; write `# as: root` or `# timeout: 30m`")
           : new Decoded.Accepted<>(
               new ScriptHeader(help.isEmpty() ? remark : help, asRoot, timeoutMillis));
     }
     String key = setting.group(1).toLowerCase(Locale.ROOT);
     String value = setting.group(2).strip();
-    if (!given.add(key)) {
+    if (!seenKeys.add(key)) {
       return new Decoded.Rejected<>(key + " is set twice; remove one");
-    } else if (key.equals(ProgramHandler.AS)) {
+    } else if (key.equals(ProgramHandler.RUN_AS)) {
       return value.equals(ProgramHandler.ROOT)
           ? new Decoded.Accepted<>(new ScriptHeader(help, true, timeoutMillis))
           : new Decoded.Rejected<>("write `# as: root`, or remove the line for the node's user");
@@ -109,8 +110,8 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
   }
 
   /** Rejects a setting below the first command, where it would be silently ignored. */
-  private Decoded<ScriptHeader> below(String line) {
-    return SETTING.matcher(line).matches() && SLIP.matcher(line).matches()
+  private Decoded<ScriptHeader> checkBodyLine(String line) {
+    return SETTING.matcher(line).matches() && MISSPELT_SETTING.matcher(line).matches()
         ? new Decoded.Rejected<>("move this setting above the first command")
         : new Decoded.Accepted<>(this);
   }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Sanitises and truncates a script's output for a task result. Has no side effects. */
 final class ScriptOutput {
-  static final String NOTHING = "(no output)";
+  static final String NO_OUTPUT = "(no output)";
 
   private static final Pattern LINE_END = Pattern.compile("\\R");
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}&&[^\n]]");
@@ -19,24 +19,25 @@ final class ScriptOutput {
    * Returns the last {@value OneLine#RESULT_BYTES_MAX} bytes, in whole characters, and marked if
    * there were more. The line feed is the only control character in them.
    */
-  static String end(String output) {
-    String plain = plain(output);
+  static String tail(String output) {
+    String plain = sanitise(output);
     // Output that starts with the dry-run marker would make all nodes report that the script did
     // not run.
     String safe = plain.startsWith(RepairNote.DRY_RUN) ? " " + plain : plain;
     if (safe.getBytes(UTF_8).length > OneLine.RESULT_BYTES_MAX) {
-      return OneLine.CUT + last(safe, OneLine.RESULT_BYTES_MAX - OneLine.CUT.length());
+      return OneLine.TRUNCATION_MARKER
+          + lastBytes(safe, OneLine.RESULT_BYTES_MAX - OneLine.TRUNCATION_MARKER.length());
     }
-    return safe.isEmpty() ? NOTHING : safe;
+    return safe.isEmpty() ? NO_OUTPUT : safe;
   }
 
-  private static String plain(String output) {
+  private static String sanitise(String output) {
     String lines = LINE_END.matcher(TerminalCodes.strip(output)).replaceAll("\n");
     String plain = UNPRINTABLE.matcher(lines.replace('\t', ' ')).replaceAll("?").stripTrailing();
     return plain.replaceFirst("^\n+", "");
   }
 
-  private static String last(String text, int bytesMax) {
+  private static String lastBytes(String text, int bytesMax) {
     byte[] bytes = text.getBytes(UTF_8);
     int from = Math.max(0, bytes.length - bytesMax);
     while (from < bytes.length && ((bytes[from] & 0xc0) == 0x80 || bytes[from] == '\n')) {

@@ -19,11 +19,12 @@ public final class SharedScript {
   private SharedScript() {}
 
   /** Returns the action for a script, or the reason why the script is invalid. */
-  public static Decoded<Action> order(ActionName name, String text) {
-    return ScriptHeader.read(text).fold(header -> order(name, text, header), Decoded.Rejected::new);
+  public static Decoded<Action> toAction(ActionName name, String text) {
+    return ScriptHeader.read(text)
+        .fold(header -> toAction(name, text, header), Decoded.Rejected::new);
   }
 
-  private static Decoded<Action> order(ActionName name, String text, ScriptHeader header) {
+  private static Decoded<Action> toAction(ActionName name, String text, ScriptHeader header) {
     if (header.asRoot()) {
       return new Decoded.Rejected<>(
           "a shared script never runs as root; remove `# as: root`, or install it in "
@@ -44,7 +45,7 @@ public final class SharedScript {
   }
 
   /** Whether an action runs a shared script. */
-  public static boolean is(Action action) {
+  public static boolean isSharedScript(Action action) {
     return action.handler().equals(Orders.SCRIPT) && action.fixed().containsKey(TEXT);
   }
 }

@@ -256,8 +256,8 @@ class HostChecksTest {
         Pages inactive:                           20.
         Pages speculative:                         3.
         """;
-    assertThat(JvmMemoryCheck.available(text)).hasValue(33L * 16_384);
-    assertThat(JvmMemoryCheck.available("")).isEmpty();
+    assertThat(JvmMemoryCheck.parseAvailableBytes(text)).hasValue(33L * 16_384);
+    assertThat(JvmMemoryCheck.parseAvailableBytes("")).isEmpty();
   }
 
   @Test
@@ -265,7 +265,7 @@ class HostChecksTest {
     Hysteresis high = Hysteresis.high(Limit.of(80, 100));
     List<HealthState> states =
         Stream.of(79_999L, 80_000L, 78_000L, 77_999L, 79_999L, 100_000L, 99_000L, 97_999L, 70_000L)
-            .map(high::judge)
+            .map(high::classify)
             .toList();
     assertThat(states)
         .extracting(HealthState::word)

@@ -39,11 +39,11 @@ class LastWriteTest {
   }
 
   private static long minutes(LastWrite watch) throws IOException {
-    return TimeUnit.MILLISECONDS.toMinutes(watch.look(NEVER).orElseThrow().millis());
+    return TimeUnit.MILLISECONDS.toMinutes(watch.poll(NEVER).orElseThrow().millis());
   }
 
   private static String newest(LastWrite watch) throws IOException {
-    return watch.look(NEVER).orElseThrow().newest().orElseThrow().toString();
+    return watch.poll(NEVER).orElseThrow().newest().orElseThrow().toString();
   }
 
   @ParameterizedTest
@@ -73,7 +73,7 @@ class LastWriteTest {
   @ValueSource(strings = {"b.log.1", "a.2.log", "a-2.log", "a.log.bak", "a.logs", "xa.log.1"})
   void unrelatedLogsAreIgnored(String name) throws Exception {
     write(name, "line\n", 7);
-    assertThat(watch("a.log").look(NEVER)).isEmpty();
+    assertThat(watch("a.log").poll(NEVER)).isEmpty();
   }
 
   @Test
@@ -109,7 +109,7 @@ class LastWriteTest {
     assertThat(minutes(watch)).isEqualTo(7);
     Files.delete(log);
     assertThat(minutes(watch)).isEqualTo(7);
-    assertThat(watch.look(NEVER).orElseThrow().newest()).isEmpty();
+    assertThat(watch.poll(NEVER).orElseThrow().newest()).isEmpty();
   }
 
   @Test
@@ -174,8 +174,8 @@ class LastWriteTest {
 
   @Test
   void nothingMatches() throws Exception {
-    assertThat(watch("*.csv").look(NEVER)).isEmpty();
-    assertThat(watch("none/*.csv").look(NEVER)).isEmpty();
-    assertThat(watch("none-*/x.csv").look(NEVER)).isEmpty();
+    assertThat(watch("*.csv").poll(NEVER)).isEmpty();
+    assertThat(watch("none/*.csv").poll(NEVER)).isEmpty();
+    assertThat(watch("none-*/x.csv").poll(NEVER)).isEmpty();
   }
 }

@@ -36,68 +36,69 @@ class ResourcePressureTest {
 
   @Test
   void anIdleMachineHasNoShortage() throws IOException {
-    assertThat(shortage.since(secondAgo(), service())).isEmpty();
+    assertThat(shortage.shortageSince(secondAgo(), service())).isEmpty();
   }
 
   @Test
   void manyProgramsOnFewProcessorsAreAShortage() throws IOException {
     running(9);
-    ResourcePressure.Mark before = secondAgo();
+    ResourcePressure.Snapshot before = secondAgo();
     pressure("cpu", MINUTE);
     running(11);
-    assertThat(shortage.since(before, service())).contains("8 programs share 2 processors");
+    assertThat(shortage.shortageSince(before, service())).contains("8 programs share 2 processors");
   }
 
   /** They count for a moment only, or wait for a disk. */
   @Test
   void programsThatNeedNoProcessorAreNoShortage() throws IOException {
     running(9);
-    ResourcePressure.Mark before = secondAgo();
-    assertThat(shortage.since(before, service())).as("no pressure").isEmpty();
+    ResourcePressure.Snapshot before = secondAgo();
+    assertThat(shortage.shortageSince(before, service())).as("no pressure").isEmpty();
     pressure("cpu", MINUTE);
     running(2);
-    assertThat(shortage.since(before, service())).as("few programs").isEmpty();
+    assertThat(shortage.shortageSince(before, service())).as("few programs").isEmpty();
   }
 
   @Test
   void memoryThrashingIsAShortage() throws IOException {
-    ResourcePressure.Mark before = secondAgo();
+    ResourcePressure.Snapshot before = secondAgo();
     pressure("memory", MINUTE);
-    assertThat(shortage.since(before, service())).contains("programs wait for memory");
+    assertThat(shortage.shortageSince(before, service())).contains("programs wait for memory");
   }
 
   @Test
   void aKernelWithoutPressureCountsProgramsAndPageFaults() throws IOException {
     Files.delete(proc.resolve("pressure/cpu"));
     Files.delete(proc.resolve("pressure/memory"));
-    ResourcePressure.Mark before = secondAgo();
-    assertThat(shortage.since(before, service())).isEmpty();
+    ResourcePressure.Snapshot before = secondAgo();
+    assertThat(shortage.shortageSince(before, service())).isEmpty();
     write("vmstat", "pgfault 900\npgmajfault 900000\n");
-    assertThat(shortage.since(before, service())).contains("programs wait for memory");
+    assertThat(shortage.shortageSince(before, service())).contains("programs wait for memory");
     running(9);
-    assertThat(shortage.since(secondAgo(), service())).contains("8 programs share 2 processors");
+    assertThat(shortage.shortageSince(secondAgo(), service()))
+        .contains("8 programs share 2 processors");
   }
 
   /** A restart of that service ends the shortage. */
   @Test
   void aServiceThatCausesTheShortageIsNotExcused() throws IOException {
     running(9);
-    ResourcePressure.Mark now = shortage.mark(service());
-    assertThat(now.ownMillis()).isPositive();
-    ResourcePressure.Mark before =
-        new ResourcePressure.Mark(
+    ResourcePressure.Snapshot now = shortage.snapshot(service());
+    assertThat(now.serviceCpuMillis()).isPositive();
+    ResourcePressure.Snapshot before =
+        new ResourcePressure.Snapshot(
             now.nanos(), now.cpuMicros(), now.memoryMicros(), 0, 8, -1_000_000);
     pressure("cpu", MINUTE);
-    assertThat(shortage.since(before, service())).isEmpty();
+    assertThat(shortage.shortageSince(before, service())).isEmpty();
     pressure("memory", MINUTE);
     write("meminfo", "MemTotal:       90000 kB\n");
-    assertThat(shortage.since(before, service())).isEmpty();
+    assertThat(shortage.shortageSince(before, service())).isEmpty();
   }
 
   @Test
   void theFilesOfThisMachineCanBeRead() {
     ResourcePressure here = new ResourcePressure(Path.of("/proc"), Path.of("/sys"));
-    ResourcePressure.Mark mark = here.mark(service());
+    ResourcePressure.Snapshot mark = here.snapshot(service());
     assertThat(mark.faults()).isPositive();
     assertThat(mark.running()).isNotNegative();
     assertThat(mark.cpuMicros().isPresent())
@@ -108,15 +109,15 @@ class ResourcePressureTest {
    * Returns the counts of now as those of a second ago: the kernel counts processor time in steps,
    * and a single one fills a shorter time.
    */
-  private ResourcePressure.Mark secondAgo() {
-    ResourcePressure.Mark now = shortage.mark(service());
-    return new ResourcePressure.Mark(
+  private ResourcePressure.Snapshot secondAgo() {
+    ResourcePressure.Snapshot now = shortage.snapshot(service());
+    return new ResourcePressure.Snapshot(
         now.nanos() - 1_000_000_000,
         now.cpuMicros(),
         now.memoryMicros(),
         now.faults(),
         now.running(),
-        now.ownMillis());
+        now.serviceCpuMillis());
   }
 
   /** The process of this test. */

@@ -44,7 +44,7 @@ class AnswerBodyTest {
     AnswerBody body = body(text);
     assertThat(body.isError()).isTrue();
     assertThat(body.reason()).isEqualTo(reason);
-    assertThat(body.isPassing()).isEqualTo(passes);
+    assertThat(body.isTransient()).isEqualTo(passes);
   }
 
   /** Each of them would be sent again and again. */

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.notice.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.notice.Alert;
-import io.echofield.swarmkit.notice.host.Template.Form;
+import io.echofield.swarmkit.notice.host.Template.Format;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,17 +17,17 @@ class TemplateTest {
 
   @Test
   void eachPartIsEscapedForItsPlace() {
-    assertThat(Template.fill("{\"a\": \"{text}\"}", Form.JSON, NOTICE))
+    assertThat(Template.fill("{\"a\": \"{text}\"}", Format.JSON, NOTICE))
         .isEqualTo("{\"a\": \"a \\\"b\\\" & *c* \\\\ 5 %\"}");
-    assertThat(Template.fill("To=1&Body={text}", Form.URL, NOTICE))
+    assertThat(Template.fill("To=1&Body={text}", Format.URL, NOTICE))
         .isEqualTo("To=1&Body=a%20%22b%22%20%26%20*c*%20%5C%205%20%25");
-    assertThat(Template.fill("<t>{text}</t>", Form.MARKUP, NOTICE))
+    assertThat(Template.fill("<t>{text}</t>", Format.MARKUP, NOTICE))
         .isEqualTo("<t>a \"b\" &amp; *c* \\ 5 %</t>");
-    assertThat(Template.fill("{node} {time} {none}", Form.PLAIN, NOTICE))
+    assertThat(Template.fill("{node} {time} {none}", Format.PLAIN, NOTICE))
         .isEqualTo("base 2026-12-21T02:10:00Z {none}");
-    assertThat(Template.fill("{markdown}", Form.PLAIN, NOTICE))
+    assertThat(Template.fill("{markdown}", Format.PLAIN, NOTICE))
         .isEqualTo("a \"b\" \\& \\*c\\* \\\\ 5 %");
-    assertThat(Template.fill("{html}", Form.JSON, NOTICE))
+    assertThat(Template.fill("{html}", Format.JSON, NOTICE))
         .isEqualTo("a \\\"b\\\" &amp; *c* \\\\ 5 %");
   }
 
@@ -49,17 +49,17 @@ class TemplateTest {
         "%7Btext%7D"
       })
   void aPlaceholderOfAnotherToolIsRefusedEverywhere(String foreign) {
-    assertThat(Template.fault("{\"text\": \"" + foreign + "\"}", "")).isPresent();
-    assertThat(Template.fault(foreign, "text/plain")).isPresent();
-    assertThat(Template.urlFault("https://h/send?text=" + foreign)).isPresent();
-    assertThat(Template.headerFault(foreign)).isPresent();
+    assertThat(Template.bodyError("{\"text\": \"" + foreign + "\"}", "")).isPresent();
+    assertThat(Template.bodyError(foreign, "text/plain")).isPresent();
+    assertThat(Template.urlError("https://h/send?text=" + foreign)).isPresent();
+    assertThat(Template.headerError(foreign)).isPresent();
   }
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"%s", "$1", "{0}", "[ALERT_DESCRIPTION]", "<MESSAGE>"})
   void whatMayBeAPlaceholderIsRefusedIfNothingElseStandsForTheText(String foreign) {
-    assertThat(Template.fault("{\"text\": \"" + foreign + "\"}", "")).isPresent();
-    assertThat(Template.fault("{\"text\": \"" + foreign + " {text}\"}", "")).isEmpty();
+    assertThat(Template.bodyError("{\"text\": \"" + foreign + "\"}", "")).isPresent();
+    assertThat(Template.bodyError("{\"text\": \"" + foreign + " {text}\"}", "")).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -70,22 +70,23 @@ class TemplateTest {
         "{\"query\": \"mutation { say(words: \\\"{node}\\\") { id } }\"}"
       })
   void whatOnlyResemblesAPlaceholderIsAccepted(String template) {
-    assertThat(Template.fault(template, "")).isEmpty();
+    assertThat(Template.bodyError(template, "")).isEmpty();
   }
 
   @Test
   void aTemplateWithoutATypeIsSentAsWhatItLooksLike() {
-    assertThat(Template.form("token=1&message={text}", "")).isEqualTo(Form.URL);
-    assertThat(Template.form("message={text}", "")).isEqualTo(Form.URL);
-    assertThat(Template.form("message={text}", "text/plain")).isEqualTo(Form.PLAIN);
-    assertThat(Template.form("node={node}: {text}", "")).isEqualTo(Form.PLAIN);
-    assertThat(Template.form("<?xml version=\"1.0\"?><t>{text}</t>", "")).isEqualTo(Form.MARKUP);
+    assertThat(Template.formatOf("token=1&message={text}", "")).isEqualTo(Format.URL);
+    assertThat(Template.formatOf("message={text}", "")).isEqualTo(Format.URL);
+    assertThat(Template.formatOf("message={text}", "text/plain")).isEqualTo(Format.PLAIN);
+    assertThat(Template.formatOf("node={node}: {text}", "")).isEqualTo(Format.PLAIN);
+    assertThat(Template.formatOf("<?xml version=\"1.0\"?><t>{text}</t>", ""))
+        .isEqualTo(Format.MARKUP);
   }
 
   @Test
   void jsonWithinAFormIsEscapedForBoth() {
     Alert quoted = new Alert("base", "\"", "", Instant.EPOCH, false);
-    assertThat(Template.fill("payload={\"t\": \"{text}\"}&t={text}", Form.URL, quoted))
+    assertThat(Template.fill("payload={\"t\": \"{text}\"}&t={text}", Format.URL, quoted))
         .isEqualTo("payload={\"t\": \"%5C%22\"}&t=%22");
   }
 
@@ -120,7 +121,7 @@ class TemplateTest {
         "{message} | `` | has an unknown placeholder {message}; use one of {text}, {node}"
       })
   void aMistakeInATemplateIsFound(String template, String type, String fault) {
-    assertThat(Template.fault(template, type).orElse("")).startsWith(fault);
-    assertThat(Template.fault(template, type).isEmpty()).isEqualTo(fault.isEmpty());
+    assertThat(Template.bodyError(template, type).orElse("")).startsWith(fault);
+    assertThat(Template.bodyError(template, type).isEmpty()).isEqualTo(fault.isEmpty());
   }
 }

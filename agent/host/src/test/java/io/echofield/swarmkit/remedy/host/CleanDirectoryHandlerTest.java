@@ -300,7 +300,7 @@ class CleanDirectoryHandlerTest {
             () -> spool.toFile().list().length <= 2,
             Long.MAX_VALUE);
     for (long changedBefore :
-        CleanDirectoryHandler.steps(sweep.survey(System.currentTimeMillis() + 1_000))) {
+        CleanDirectoryHandler.cutoffTimes(sweep.survey(System.currentTimeMillis() + 1_000))) {
       sweep.run(changedBefore);
     }
     assertThat(left()).containsExactlyInAnyOrder("b", "c");

@@ -35,7 +35,7 @@ class CleanableFolderTest {
       })
   void aFolderForTemporaryDataNeedsNoConfirmation(String path) {
     assertThat(rehearsal(path, "false")).isEmpty();
-    assertThat(CleanableFolder.ban(Path.of(path), DATA, Path.of("/home/me"))).isEmpty();
+    assertThat(CleanableFolder.banReason(Path.of(path), DATA, Path.of("/home/me"))).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -53,8 +53,8 @@ class CleanableFolderTest {
   @Test
   void aSymbolicLinkIsJudgedByItsTarget(@TempDir Path folder) throws IOException {
     Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("/var/lib"));
-    Path misc = CleanableFolder.realOrNamed(link.resolve("misc"));
-    assertThat(CleanableFolder.rehearsal(new TreeMap<>(), misc, DATA).orElseThrow())
+    Path misc = CleanableFolder.realOrNormalised(link.resolve("misc"));
+    assertThat(CleanableFolder.dryRunReason(new TreeMap<>(), misc, DATA).orElseThrow())
         .startsWith("/var/lib/misc is");
     assertThat(rehearsal(folder.toString(), "no")).isEmpty();
   }
@@ -77,14 +77,14 @@ class CleanableFolderTest {
             Path.of("/srv"), Path.of("/var/srv"),
             Path.of("/home"), Path.of("/var/home"),
             Path.of("/mnt"), Path.of("/"));
-    assertThat(CleanableFolder.byLink(real, link -> links.getOrDefault(link, link)))
+    assertThat(CleanableFolder.conventionalPath(real, link -> links.getOrDefault(link, link)))
         .isEqualTo(usual);
   }
 
   @Test
   void homesOnAnotherDiskAreHomes() {
     assertThat(
-            CleanableFolder.byLink(
+            CleanableFolder.conventionalPath(
                 Path.of("/data/homes/me"),
                 link -> link.equals(Path.of("/home")) ? Path.of("/data/homes") : link))
         .isEqualTo(Path.of("/home/me"));
@@ -93,7 +93,7 @@ class CleanableFolderTest {
   @Test
   void itNeverThrows() {
     assertThat(rehearsal("a\0b", "")).isEmpty();
-    assertThat(CleanableFolder.rehearsal(new TreeMap<>(), DATA)).isEmpty();
+    assertThat(CleanableFolder.dryRunReason(new TreeMap<>(), DATA)).isEmpty();
   }
 
   /** To be sure changes nothing for these, so nothing suggests it. */
@@ -107,12 +107,12 @@ class CleanableFolderTest {
     "/var/lib/echofield/keys, own data"
   })
   void someFoldersAreNeverCleaned(String path, String why) {
-    assertThat(CleanableFolder.ban(Path.of(path), DATA, Path.of("/root")).orElseThrow())
+    assertThat(CleanableFolder.banReason(Path.of(path), DATA, Path.of("/root")).orElseThrow())
         .contains(why);
     assertThat(rehearsal(path, "false")).isEmpty();
   }
 
   private static Optional<String> rehearsal(String path, String sure) {
-    return CleanableFolder.rehearsal(new TreeMap<>(Map.of("path", path, "sure", sure)), DATA);
+    return CleanableFolder.dryRunReason(new TreeMap<>(Map.of("path", path, "sure", sure)), DATA);
   }
 }

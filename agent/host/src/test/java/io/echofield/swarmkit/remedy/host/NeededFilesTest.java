@@ -222,7 +222,7 @@ class NeededFilesTest extends CleaningFixture {
       write(spool.resolve(name));
     }
     NeededFiles needed = new NeededFiles(spool, true, Map.of());
-    assertThat(needed.ban(Long.MAX_VALUE)).isEmpty();
+    assertThat(needed.banReason(Long.MAX_VALUE)).isEmpty();
     FolderCleanup sweep = new FolderCleanup(needed, true, 100, false, () -> false, Long.MAX_VALUE);
     sweep.run(Long.MAX_VALUE);
     assertThat(files(spool).stream().map(spool::relativize).map(Path::toString))
@@ -239,7 +239,7 @@ class NeededFilesTest extends CleaningFixture {
         lists.resolve("chrome-stable:amd64.list"),
         "/.\n" + spool + "\n" + spool + "/chrome\n" + spool + "/chrome/chrome\n/usr/bin/x\n");
     Files.write(lists.resolve("latin.list"), "/usr/é\n".getBytes(StandardCharsets.ISO_8859_1));
-    Map<Path, String> packaged = new PackageFiles(lists).below(spool);
+    Map<Path, String> packaged = new PackageFiles(lists).findBelow(spool);
     assertThat(packaged)
         .containsExactly(Map.entry(spool.resolve("chrome"), "chrome of the package chrome-stable"));
     NeededFiles needed = new NeededFiles(spool, false, packaged);
@@ -250,7 +250,7 @@ class NeededFilesTest extends CleaningFixture {
         .endsWith(
             "left out 1 folder, " + spool + "/chrome holds chrome of the package chrome-stable");
     assertThat(files(spool)).hasSize(2);
-    assertThat(new PackageFiles(root.resolve("none")).below(spool)).isEmpty();
+    assertThat(new PackageFiles(root.resolve("none")).findBelow(spool)).isEmpty();
   }
 
   private static List<String> words(String text) {

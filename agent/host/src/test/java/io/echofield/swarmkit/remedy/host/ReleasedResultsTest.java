@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class ReleasedResultsTest {
   @Test
   void emptyAndShortenedOutputIsMarked() {
-    assertThat(ScriptOutput.NOTHING).isEqualTo("(no output)");
-    assertThat(OneLine.CUT).isEqualTo("[...] ");
+    assertThat(ScriptOutput.NO_OUTPUT).isEqualTo("(no output)");
+    assertThat(OneLine.TRUNCATION_MARKER).isEqualTo("[...] ");
     assertThat(CommandOutput.GAP).isEqualTo("\n[... the middle is left out ...]\n");
   }
 

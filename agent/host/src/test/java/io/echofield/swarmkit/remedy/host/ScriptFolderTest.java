@@ -31,7 +31,7 @@ class ScriptFolderTest {
       script(ignored, "rw-r--r--", "");
     }
 
-    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> file.endsWith("notify"));
+    ScriptFolder.Contents found = new ScriptFolder(folder).read(file -> file.endsWith("notify"));
 
     assertThat(found.scripts())
         .extracting(one -> one.name() + ": " + one.help())
@@ -51,7 +51,7 @@ class ScriptFolderTest {
     script("a-b", "rwxr-xr-x", "# Two");
     script("a_b", "rwxr-xr-x", "# Three");
     script("not_ready", "rw-r--r--", "");
-    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+    ScriptFolder.Contents found = new ScriptFolder(folder).read(file -> false);
     assertThat(found.scripts())
         .extracting(one -> one.name() + ": " + one.help())
         .containsExactly("a-b: Two", "sync-data: One");
@@ -67,7 +67,7 @@ class ScriptFolderTest {
     script("lonely", "rwxr-xr-x", "");
     Files.writeString(folder.resolve("lonely"), "#!/no/such/python\n");
 
-    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+    ScriptFolder.Contents found = new ScriptFolder(folder).read(file -> false);
 
     assertThat(found.scripts())
         .extracting(one -> one.help() + " " + one.fixed().get(ScriptHandler.TIMEOUT))
@@ -87,7 +87,7 @@ class ScriptFolderTest {
   void nothingRunsFromAFolderThatOthersMayChange() throws Exception {
     script("update-maps", "rwxr-xr-x", "");
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+    ScriptFolder.Contents found = new ScriptFolder(folder).read(file -> false);
     assertThat(found.scripts()).isEmpty();
     assertThat(found.faults().get("update-maps")).endsWith("chmod go-w " + folder);
   }
@@ -97,7 +97,7 @@ class ScriptFolderTest {
     for (int i = 0; i <= ScriptFolder.FILES_MAX; i++) {
       script("script-" + i, "rwxr-xr-x", "");
     }
-    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+    ScriptFolder.Contents found = new ScriptFolder(folder).read(file -> false);
     assertThat(found.scripts()).hasSize(ScriptFolder.FILES_MAX);
     assertThat(found.faults()).containsOnlyKeys("");
   }

@@ -53,20 +53,20 @@ class ScriptTextsTest {
 
   @Test
   void outputKeepsItsLinesAndLosesTerminalControlCodes() {
-    assertThat(ScriptOutput.end("\n\033[1;31mred\033[0m\r\n50%\r100%\ta\007\u202e\n\n"))
+    assertThat(ScriptOutput.tail("\n\033[1;31mred\033[0m\r\n50%\r100%\ta\007\u202e\n\n"))
         .isEqualTo("red\n50%\n100% a");
-    assertThat(ScriptOutput.end(" \n")).isEqualTo(ScriptOutput.NOTHING);
+    assertThat(ScriptOutput.tail(" \n")).isEqualTo(ScriptOutput.NO_OUTPUT);
   }
 
   @Test
   void longOutputKeepsItsLastWholeCharacters() {
-    assertThat(ScriptOutput.end("€".repeat(1_000) + "!"))
+    assertThat(ScriptOutput.tail("€".repeat(1_000) + "!"))
         .isEqualTo("[...] " + "€".repeat(168) + "!");
   }
 
   @Test
   void outputNeverPassesForADryRun() {
-    assertThat(ScriptOutput.end(RepairNote.DRY_RUN + "no")).doesNotStartWith(RepairNote.DRY_RUN);
+    assertThat(ScriptOutput.tail(RepairNote.DRY_RUN + "no")).doesNotStartWith(RepairNote.DRY_RUN);
   }
 
   @Test
@@ -101,7 +101,7 @@ class ScriptTextsTest {
                 return assertThat(header.help()).doesNotContainPattern("\\p{Cc}");
               },
               reason -> assertThat(reason).startsWith("line "));
-      String end = ScriptOutput.end(junk.toString());
+      String end = ScriptOutput.tail(junk.toString());
       assertThat(end.getBytes(UTF_8).length).isBetween(1, 512);
       assertThat(end).doesNotContainPattern("[\\p{Cc}\u2028\ufffd&&[^\n]]");
     }

@@ -112,7 +112,7 @@ final class AlertPreflight {
 
   private static Optional<String> fault(Address address, Destination destination) {
     if (address.service() == Address.Service.WEBHOOK) {
-      return Template.urlFault(address.url());
+      return Template.urlError(address.url());
     }
     return destination.equals(Destination.of(Destination.Kind.URL, destination.address()))
         ? Optional.empty()
@@ -173,7 +173,7 @@ final class AlertPreflight {
     try {
       all = AddressFile.read(file);
     } catch (FileText.TooLongException e) {
-      warnings.add(AddressFile.tooLong(file));
+      warnings.add(AddressFile.tooLargeMessage(file));
       return List.of();
     } catch (IOException e) {
       // Debian gives each user a group of the same name.
@@ -196,8 +196,8 @@ final class AlertPreflight {
     if (all.isEmpty()) {
       warnings.add(file + " is empty; write " + content);
     }
-    all.forEach(line -> line.fault(file).ifPresent(warnings::add));
-    return all.stream().filter(line -> line.fault(file).isEmpty()).toList();
+    all.forEach(line -> line.encodingError(file).ifPresent(warnings::add));
+    return all.stream().filter(line -> line.encodingError(file).isEmpty()).toList();
   }
 
   private static void checkPermissions(Path file, List<String> warnings) {

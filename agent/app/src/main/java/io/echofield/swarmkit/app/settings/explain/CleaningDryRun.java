@@ -88,7 +88,7 @@ public final class CleaningDryRun {
       return Optional.of(preview);
     }
     return Optional.of(
-        CleanableFolder.rehearsal(parameters, settings.dataDir())
+        CleanableFolder.dryRunReason(parameters, settings.dataDir())
             .map(why -> new Preview(false, preview.text() + " Dry run only: " + why + "."))
             .orElse(preview));
   }
@@ -126,6 +126,6 @@ public final class CleaningDryRun {
   private Optional<String> clean(SortedMap<String, String> parameters) throws RemedyException {
     Path home = Path.of(System.getProperty("user.home"));
     return new CleanDirectoryHandler(settings.dataDir(), home, InstantSource.system(), new Mounts())
-        .rehearse(parameters, deadlineNanos);
+        .preview(parameters, deadlineNanos);
   }
 }

@@ -30,7 +30,7 @@ public final class DryRunSettings implements DryRuns {
   @Override
   public Optional<String> unconfirmed(Action action, SortedMap<String, String> parameters) {
     return action.handler().equals(CleanDirectoryHandler.NAME)
-        ? CleanableFolder.rehearsal(parameters, settings.dataDir())
+        ? CleanableFolder.dryRunReason(parameters, settings.dataDir())
         : Optional.empty();
   }
 

@@ -44,7 +44,7 @@ final class ProgramPreflight {
     Map<String, String> lines = new LinkedHashMap<>();
     for (NamedCheck check : settings.checks().named()) {
       if (check.subject() instanceof LocalService service
-          && service.proof() instanceof ServiceProbe.WrittenFile written
+          && service.probe() instanceof ServiceProbe.WrittenFile written
           && ThisUser.isBlindTo(written.file())) {
         lines.put(
             "health.checks.service." + check.name(),

@@ -122,7 +122,7 @@ final class ServicePreflight {
     for (NamedCheck check : settings.checks().named()) {
       if (check.subject() instanceof LocalService local) {
         String consequence =
-            local.proof() instanceof ServiceProbe.Running
+            local.probe() instanceof ServiceProbe.Running
                 ? "the check " + check.name() + " cannot run"
                 : "the check " + check.name() + " only uses its liveness probe";
         add(uses, local.service(), CHECK_KEY_PREFIX + check.name(), consequence);

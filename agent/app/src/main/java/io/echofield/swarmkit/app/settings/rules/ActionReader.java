@@ -51,7 +51,7 @@ final class ActionReader {
     ActionReader reader = new ActionReader(section);
     boolean valid = true;
     for (String parameter : form.parameters().keySet()) {
-      if (parameter.equals(ProgramHandler.AS) && reader.isPlaceholder(parameter, handler)) {
+      if (parameter.equals(ProgramHandler.RUN_AS) && reader.isPlaceholder(parameter, handler)) {
         continue;
       }
       boolean isShort =

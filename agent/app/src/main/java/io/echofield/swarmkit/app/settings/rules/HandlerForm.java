@@ -61,9 +61,9 @@ record HandlerForm(
               new Ranged(new Parameter.Span(0, SPAN_MILLIS_MAX)),
               "recursive",
               BOOLEAN,
-              ProgramHandler.AS,
+              ProgramHandler.RUN_AS,
               USER,
-              CleanableFolder.SURE,
+              CleanableFolder.SURE_PARAMETER,
               new Fixed(new Parameter.Truth()),
               "until",
               new Ranged(new Parameter.WholeNumber(1, 99)),
@@ -104,7 +104,7 @@ record HandlerForm(
               BOOLEAN,
               "disruptive",
               BOOLEAN,
-              ProgramHandler.AS,
+              ProgramHandler.RUN_AS,
               USER),
           "command");
   private static final HandlerForm POWER = of(RiskClass.R2, "program", Map.of("program", PROGRAM));

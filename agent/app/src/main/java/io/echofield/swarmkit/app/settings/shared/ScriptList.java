@@ -107,7 +107,7 @@ public final class ScriptList {
       String text = texts.getOrDefault(script.name().text(), "");
       if (text.isBlank() || text.contains("\0")) {
         faults.add(script.origin(), KEY + ": " + script.path() + " is empty, missing or not text");
-      } else if (SharedScript.order(script.name(), text)
+      } else if (SharedScript.toAction(script.name(), text)
           instanceof Decoded.Rejected<Action> fault) {
         faults.add(Origin.file(script.path()), fault.reason());
       }

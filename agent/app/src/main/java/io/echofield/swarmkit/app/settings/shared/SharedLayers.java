@@ -422,8 +422,8 @@ public final class SharedLayers {
     Map<String, String> fixed = action.fixed();
     if (!action.ownRulesOnly()) {
       return Optional.empty(); // The owner already offers this action to operators' tasks.
-    } else if (fixed.containsKey(ProgramHandler.AS)
-        || fixed.containsKey(CleanableFolder.SURE)
+    } else if (fixed.containsKey(ProgramHandler.RUN_AS)
+        || fixed.containsKey(CleanableFolder.SURE_PARAMETER)
         || !action.variable().isEmpty()) {
       return Optional.of(action.name() + " is only for this machine's own rules");
     } else if (scripts.has(action.name()) && !local.remediation().actions().contains(action)) {

@@ -50,7 +50,7 @@ public final class SharedReader {
 
   private static final Set<String> ADDRESS_PARAMETERS = Set.of("webhook", "topic", "mail");
   private static final Set<String> PRIVILEGED_PARAMETERS =
-      Set.of(CleanableFolder.SURE, ProgramHandler.AS);
+      Set.of(CleanableFolder.SURE_PARAMETER, ProgramHandler.RUN_AS);
 
   /** The machine-specific keys that {@link SettingKey#values} does not list. */
   private static final Set<String> OTHER_LOCAL_KEYS =

@@ -51,7 +51,7 @@ final class SharedScripts {
         order =
             content == null
                 ? new Decoded.Rejected<>("it was not sent")
-                : SharedScript.order(name, content);
+                : SharedScript.toAction(name, content);
       }
       if (order instanceof Decoded.Accepted<Action> good) {
         scripts.put(name, good.value());

@@ -96,7 +96,7 @@ class SharedScriptsTest {
     Files.setPosixFilePermissions(local, PosixFilePermissions.fromString("rwx------"));
     assertThat(OrderRegistry.read(merged).actions())
         .singleElement()
-        .matches(order -> !SharedScript.is(order));
+        .matches(order -> !SharedScript.isSharedScript(order));
     assertThat(over(ACCEPTS, text).notices())
         .anyMatch(notice -> notice.contains("script maps is left out"));
 

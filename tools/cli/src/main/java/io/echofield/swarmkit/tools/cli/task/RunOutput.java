@@ -63,7 +63,7 @@ final class RunOutput {
       taskWait.sleep(POLL_MILLIS);
       latestOutput = queryOutput(task.id());
     }
-    if (!latestOutput.stored() && latestOutput.text().startsWith(OneLine.CUT)) {
+    if (!latestOutput.stored() && latestOutput.text().startsWith(OneLine.TRUNCATION_MARKER)) {
       requestTransfer(globals.isYes());
     }
   }

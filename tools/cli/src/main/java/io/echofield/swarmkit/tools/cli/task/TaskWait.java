@@ -284,7 +284,7 @@ public final class TaskWait {
     boolean done = task.status() == ReportedStatus.DONE;
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
     int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result);
-    if (result.stream().limit(1).anyMatch(line -> line.startsWith(OneLine.CUT))) {
+    if (result.stream().limit(1).anyMatch(line -> line.startsWith(OneLine.TRUNCATION_MARKER))) {
       HintPrinter.print(
           globals, List.of("Full output: echofield task output " + id.substring(0, 8)));
     }

@@ -53,7 +53,7 @@ public final class PlacePlugin implements SwarmPlugin {
     @Override
     public RemediationHandler handler(
         Action action, Job.RunAction job, RemediationHandler handler) {
-      if (!SharedScript.is(action)) {
+      if (!SharedScript.isSharedScript(action)) {
         return handler;
       }
 
